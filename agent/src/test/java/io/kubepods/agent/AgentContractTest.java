@@ -2,8 +2,10 @@ package io.kubepods.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kubepods.agent.exposition.Family;
 import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.kube.Wait;
+import io.kubepods.agent.metrics.AllFamilies;
 import io.kubepods.agent.metrics.MetricSettings;
 import java.io.IOException;
 import java.net.URI;
@@ -65,6 +67,8 @@ class AgentContractTest {
             "file",
             "finding",
             "le",
+            "operation",
+            "throttled",
             "reason",
             "resource",
             "scope",
@@ -103,7 +107,7 @@ class AgentContractTest {
                 if (Files.exists(full.stateFile)) {
                     new JsonFields(
                                     STATE,
-                                    Set.of("containers", "incidents", "nameless", "slices"),
+                                    Set.of("containers", "incidents", "last", "nameless", "slices"),
                                     Set.of("cause", "role", "scope"))
                             .read(JSON.readTree(Files.readString(full.stateFile)));
                 }
@@ -125,7 +129,7 @@ class AgentContractTest {
                 Duration.ofMillis(200),
                 null,
                 true,
-                MetricSettings.DEFAULT);
+                new MetricSettings(Map.of("label_app", "app"), Set.of()));
     }
 
     private static void read(Agent agent) throws IOException, InterruptedException {
@@ -185,6 +189,8 @@ class AgentContractTest {
                 "/metrics/cadvisor?name[]=container_cpu_usage_seconds_total",
                 "/api/v1/node",
                 "/api/v1/oom",
+                "/api/v1/advice",
+                "/?view=advice",
                 "/api/v1/explain",
                 "/api/v1/explain?pod=shop/order-api-0",
                 "/api/v1/explain?pod=shop/order-api-0/api",
@@ -251,6 +257,19 @@ class AgentContractTest {
     @Test
     void metrics() throws IOException {
         METRICS.check();
+    }
+
+    /** Includes those that no agent of this test serves, such as recommendations. */
+    @Test
+    void declaredMetrics() throws IOException {
+        Contract declared = new Contract("metrics-declared.txt", "The agent no longer has the metric %s.", READERS);
+        for (Family<?> family :
+                Stream.concat(AllFamilies.ofTheNode(), AllFamilies.ofCadvisor()).toList()) {
+            family.points()
+                    .forEach(point -> declared.offer(family.name()
+                            + (family.labels().isEmpty() ? "" : " " + family.labels() + "=" + point.labelValues())));
+        }
+        declared.check();
     }
 
     @Test

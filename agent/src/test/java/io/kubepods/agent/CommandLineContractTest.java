@@ -57,7 +57,7 @@ class CommandLineContractTest {
                 "flags.txt",
                 "The command line no longer has: %s.",
                 "Manifests and scripts of released versions use it.");
-        for (String command : List.of("", "serve", "snapshot", "explain", "top")) {
+        for (String command : List.of("", "serve", "snapshot", "explain", "top", "advise")) {
             run(Map.of(), command.isEmpty() ? List.of("--help") : List.of(command, "--help"));
             String prefix = command.isEmpty() ? "" : command + " ";
             Matcher flag = FLAG.matcher(out.toString(UTF_8));

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * <p>A new entry fails no test. {@code ./mvnw verify -Dgolden.update=true} adds it to the file. An entry that is gone fails until its
  * line is removed by hand.
  */
-final class Contract {
+public final class Contract {
     private static final boolean UPDATE = Boolean.getBoolean("golden.update");
     private static final Path DIRECTORY = Path.of("src/test/resources/contract");
 
@@ -33,7 +33,7 @@ final class Contract {
      * @param broken a sentence for an entry that is gone; %s is the entry
      * @param consequence a sentence that says whom this breaks
      */
-    Contract(String file, String broken, String consequence) {
+    public Contract(String file, String broken, String consequence) {
         this.file = DIRECTORY.resolve(file);
         this.broken = broken;
         this.consequence = consequence;
@@ -57,7 +57,7 @@ final class Contract {
         return !UPDATE && offered.containsAll(promised);
     }
 
-    void check() throws IOException {
+    public void check() throws IOException {
         Set<String> added = without(offered, promised);
         Set<String> missing = without(promised, offered);
         if (UPDATE) {

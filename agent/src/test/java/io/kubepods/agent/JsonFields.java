@@ -6,7 +6,7 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /** Offers the fields of a JSON document with their types, such as {@code containers[].memory.limitBytes (number)}. */
-final class JsonFields {
+public final class JsonFields {
     private final Contract to;
     private final Set<String> maps;
     private final Set<String> choices;
@@ -15,13 +15,13 @@ final class JsonFields {
      * @param maps names of objects whose keys are data, such as the names of containers; a key is written as {@code *}
      * @param choices names of fields with a fixed set of values; each value is an entry too
      */
-    JsonFields(Contract to, Set<String> maps, Set<String> choices) {
+    public JsonFields(Contract to, Set<String> maps, Set<String> choices) {
         this.to = to;
         this.maps = maps;
         this.choices = choices;
     }
 
-    void read(JsonNode document) {
+    public void read(JsonNode document) {
         read("", "", document);
     }
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.agent.Contract;
+import io.kubepods.agent.JsonFields;
 import io.kubepods.agent.NodeOnDisk;
 import io.kubepods.agent.pods.PodsFile;
 import io.kubepods.kernel.PosixFiles;
@@ -273,5 +275,25 @@ class AdviceApiTest {
                   cpu: "2"       # as now; needs 610m: throttles less than 1 % of periods; the busiest 100 ms took 503m
                   memory: 2Gi    # as now; needs 340Mi: the highest need and at least a tenth more
             """, text.substring(text.indexOf("  Recommended")));
+    }
+
+    /** These fields appear only after ten minutes, which {@code AgentContractTest} cannot wait for. */
+    @Test
+    void keepsTheReleasedFields() throws IOException {
+        String readers = "Scripts written for released versions read it.";
+        Contract advice = new Contract("api-advice.txt", "GET /api/v1/advice no longer has the field %s.", readers);
+        Contract explain =
+                new Contract("api-explain-advice.txt", "GET /api/v1/explain no longer has the field %s.", readers);
+        changePods("\"spec\": {", "\"spec\": {\"resources\": {\"limits\": {\"memory\": \"80Mi\"}}, ");
+        run(700);
+
+        Set<String> choices = Set.of("setting", "change");
+        new JsonFields(advice, Set.of(), choices)
+                .read(sampler.sample(model -> AdviceApi.json(model, sampler.ooms(), sampler::pod)));
+        new JsonFields(explain, Set.of(), choices)
+                .read(sampler.sample(model ->
+                        ExplainApi.explain(model, sampler.ooms(), "order-0").retain("recommended")));
+        advice.check();
+        explain.check();
     }
 }
