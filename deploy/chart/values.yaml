@@ -111,7 +111,7 @@ web:
   # True if the config requires client certificates. The kubelet's probes have none, so they only open a TCP connection.
   clientCertificates: false
   # Authorize clients through the Kubernetes API (--web.kubernetes-auth). Adds the permission to create tokenreviews and subjectaccessreviews,
-  # and a ClusterRole for scrapers with the suffix -reader.
+  # and a ClusterRole with the suffix -reader, which may read the metrics, the page and the JSON.
   kubernetesAuth: false
 
 # Port of the agent in its pod.

@@ -63,7 +63,7 @@ subjects:
     namespace: {{ .Release.Namespace }}
 {{- if .Values.web.kubernetesAuth }}
 ---
-# To be bound to the scraper's service account.
+# For scrapers and people. /kubepods-exporter/* stands for all paths of the agent.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -71,7 +71,7 @@ metadata:
   labels:
     {{- include "kubepods-exporter.labels" (list .) | nindent 4 }}
 rules:
-  - nonResourceURLs: [/metrics, /metrics/cadvisor]
+  - nonResourceURLs: [/metrics, /metrics/cadvisor, /kubepods-exporter/*]
     verbs: [get]
 {{- end }}
 {{- end }}

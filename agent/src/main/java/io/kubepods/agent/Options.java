@@ -152,8 +152,10 @@ final class Options {
 
     @Option(
             names = "--web.kubernetes-auth",
-            description = "Require a Kubernetes bearer token with permission to get the path (nonResourceURLs). Needs"
-                    + " permission to create tokenreviews and subjectaccessreviews.")
+            description =
+                    "Require a Kubernetes bearer token with permission to get /kubepods-exporter/* or, for metrics, their path"
+                            + " (nonResourceURLs). Needs"
+                            + " permission to create tokenreviews and subjectaccessreviews.")
     private boolean kubernetesAuth;
 
     @Option(

@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,23 @@ final class KubernetesAuthenticator implements Authenticator, AutoCloseable {
     private static final long STALE_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** A permission for this prefix and a path allows that path of the agent. No default role has one, except cluster-admin. */
+    private static final String PREFIX = "/kubepods-exporter";
+
+    /** The permissions that scrapers have for other exporters too. */
+    private static final Set<String> SCRAPED = Set.of("/metrics", "/metrics/cadvisor");
+
+    /** A user without roles of its own, in the groups to which Kubernetes and OpenShift give paths of the API server. */
+    private static final Map<String, Object> STRANGER = Map.of(
+            "user",
+            "kubepods-exporter:stranger",
+            "groups",
+            List.of(
+                    "system:authenticated",
+                    "system:authenticated:oauth",
+                    "system:serviceaccounts",
+                    "system:monitoring"));
 
     private static final Decision NO_TOKEN =
             new Decision(Response.text(401, "Unauthorized: a bearer token is required that the API server accepts.")
@@ -106,17 +125,36 @@ final class KubernetesAuthenticator implements Authenticator, AutoCloseable {
         if (!authentication.path("authenticated").asBoolean(false)) {
             return NO_TOKEN;
         }
-        Map<String, Object> spec = new HashMap<>(Map.of("nonResourceAttributes", Map.of("path", path, "verb", "get")));
+        Map<String, Object> user = new HashMap<>();
         authentication
                 .path("user")
-                .forEachEntry((key, value) -> spec.put(key.equals("username") ? "user" : key, value));
-        JsonNode authorization = create("authorization.k8s.io", "SubjectAccessReview", "subjectaccessreviews", spec);
-        return authorization.path("allowed").asBoolean(false)
+                .forEachEntry((key, value) -> user.put(key.equals("username") ? "user" : key, value));
+        return isAllowed(user, path)
                 ? Decision.GRANTED
                 : new Decision(Response.text(
                         403,
-                        "Forbidden: the token's owner needs a ClusterRole with {nonResourceURLs: [" + path
-                                + "], verbs: [get]}."));
+                        "Forbidden: the token's owner needs a ClusterRole with {nonResourceURLs: ["
+                                + (SCRAPED.contains(path) ? path : PREFIX + path) + "], verbs: [get]}."));
+    }
+
+    /**
+     * RBAC does not know which server a path belongs to, and every user may get some paths of the API server: system:discovery has /api/* and
+     * /version (plugin/pkg/auth/authorizer/rbac/bootstrappolicy, Kubernetes 1.34). A permission that everyone has does not count.
+     */
+    private boolean isAllowed(Map<String, Object> user, String path) throws IOException {
+        if (SCRAPED.contains(path)) {
+            return mayGet(user, path) || mayGet(user, PREFIX + path);
+        }
+        return mayGet(user, PREFIX + path)
+                || (!path.startsWith("/api/") && mayGet(user, path) && !mayGet(STRANGER, path));
+    }
+
+    private boolean mayGet(Map<String, Object> user, String path) throws IOException {
+        Map<String, Object> spec = new HashMap<>(user);
+        spec.put("nonResourceAttributes", Map.of("path", path, "verb", "get"));
+        return create("authorization.k8s.io", "SubjectAccessReview", "subjectaccessreviews", spec)
+                .path("allowed")
+                .asBoolean(false);
     }
 
     /** Returns the status of the created review. */

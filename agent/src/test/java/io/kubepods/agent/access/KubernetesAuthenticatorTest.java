@@ -66,6 +66,16 @@ class KubernetesAuthenticatorTest {
         "/metrics/cadvisor, Bearer scraper, 403",
         "/metrics, Bearer visitor, 403",
         "/metrics, Bearer nobody, 401",
+        "/metrics, Bearer reader, 200",
+        "/, Bearer reader, 200",
+        "/api/v1/oom, Bearer reader, 200",
+        "/api/v1/oom, Bearer scraper, 403",
+        "/api/v1/oom, Bearer visitor, 403",
+        "/version, Bearer visitor, 403",
+        "/apis/metrics, Bearer visitor, 403",
+        "/version, Bearer reader, 200",
+        "/custom, Bearer scraper, 200",
+        "/custom, Bearer visitor, 403",
     })
     void asksTheApiServer(String path, String authorization, int status) {
         assertEquals(status, status(authenticator.decide(new Credentials(path, authorization))));

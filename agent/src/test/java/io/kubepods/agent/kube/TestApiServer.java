@@ -38,6 +38,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The part of an API server that the agent uses: lists and watches of pods, one node, events and reviews, over TLS. It can
@@ -51,6 +53,12 @@ public final class TestApiServer implements AutoCloseable {
 
     private static final String STATUS =
             "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\",\"code\":%d," + "\"message\":\"%s\"}";
+
+    /** The paths that each user may get, and those of the default role system:discovery. */
+    private static final Map<String, String> PATHS =
+            Map.of("scraper", "/metrics|/custom", "reader", "/kubepods-exporter/.*", "visitor", "");
+
+    private static final String PATHS_OF_ALL = "/(api|apis|openapi)(/.*)?|/version/?|/livez";
     private static final int REMEMBERED = 2_000;
     private static final Pattern CONTINUE = Pattern.compile("continue=([^&]*)");
 
@@ -375,13 +383,13 @@ public final class TestApiServer implements AutoCloseable {
         }
     }
 
-    /** Two tokens are valid: "scraper" may get /metrics, "visitor" may not. */
+    /** The names in {@link #PATHS} are valid tokens. */
     private void tokenReview(HttpExchange exchange) throws IOException {
         String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
         if (isAccepted(exchange)) {
             created.add(exchange.getRequestURI() + " " + body);
             String name = body.replaceAll(".*\"token\":\"([^\"]*)\".*", "$1");
-            boolean isKnown = name.equals("scraper") || name.equals("visitor");
+            boolean isKnown = PATHS.containsKey(name);
             answer(
                     exchange,
                     201,
@@ -398,7 +406,10 @@ public final class TestApiServer implements AutoCloseable {
         String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
         if (isAccepted(exchange)) {
             created.add(exchange.getRequestURI() + " " + body);
-            boolean isAllowed = body.contains("\"user\":\"scraper\"") && body.contains("\"path\":\"/metrics\"");
+            JsonNode spec = new ObjectMapper().readTree(body).path("spec");
+            String path = spec.at("/nonResourceAttributes/path").asString();
+            boolean isAllowed = path.matches(PATHS_OF_ALL)
+                    || path.matches(PATHS.getOrDefault(spec.path("user").asString(), ""));
             answer(exchange, 201, "{\"kind\":\"SubjectAccessReview\",\"status\":{\"allowed\":" + isAllowed + "}}");
         }
     }
