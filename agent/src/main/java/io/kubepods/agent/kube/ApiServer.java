@@ -11,7 +11,6 @@ import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SNIHostName;
@@ -26,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record ApiServer(
         String url, Trust trust, User user, @Nullable InetSocketAddress proxy) {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
-
     /**
      * How the server is verified.
      *
@@ -139,9 +136,9 @@ public record ApiServer(
                 authorities == null ? null : authorities.read(), trust.verify(), login.certificate(), login.key());
     }
 
+    /** Only a request's own timeout applies. The JDK's connect timeout would include the TLS handshake, which takes long on a starved node. */
     HttpClient connect(ClientTls tls) throws ApiException {
         HttpClient.Builder builder = HttpClient.newBuilder()
-                .connectTimeout(CONNECT_TIMEOUT)
                 // Nothing sends HTTP/2 pings here, so a dead HTTP/2 connection would be used again and again.
                 .version(HttpClient.Version.HTTP_1_1);
         try {

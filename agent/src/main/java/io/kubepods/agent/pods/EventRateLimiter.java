@@ -14,6 +14,9 @@ final class EventRateLimiter {
     private static final long NODE_INTERVAL_NANOS = 5_000_000_000L;
     private static final long MAX_SAVED_NANOS = 20 * NODE_INTERVAL_NANOS;
 
+    /** Rejected events are remembered for as long as the API server keeps Events by default (--event-ttl). */
+    private static final long REJECTED_KEPT_NANOS = 3_600_000_000_000L;
+
     private final Map<String, Kind> kinds = new HashMap<>();
 
     /** The node has saved the time since then. Each event takes {@link #NODE_INTERVAL_NANOS} of it. */
@@ -30,7 +33,9 @@ final class EventRateLimiter {
     /** Returns {@link #REJECTED}, or the number of events of this kind that were rejected since the last accepted one. */
     int tryAcquire(String kind, long now) {
         savedSince = now - Math.min(MAX_SAVED_NANOS, now - savedSince);
-        kinds.values().removeIf(old -> old.rejected == 0 && now - old.acceptedAt >= KIND_INTERVAL_NANOS);
+        kinds.values()
+                .removeIf(
+                        old -> now - old.acceptedAt >= (old.rejected == 0 ? KIND_INTERVAL_NANOS : REJECTED_KEPT_NANOS));
         Kind known = kinds.getOrDefault(kind, new Kind(now - KIND_INTERVAL_NANOS, 0));
         if (now - savedSince < NODE_INTERVAL_NANOS || now - known.acceptedAt < KIND_INTERVAL_NANOS) {
             kinds.put(kind, new Kind(known.acceptedAt, known.rejected + 1));

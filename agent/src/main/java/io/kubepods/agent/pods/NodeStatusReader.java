@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 final class NodeStatusReader {
     private static final Duration REFRESH_AFTER = Duration.ofMinutes(4);
     private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration BODY_TIMEOUT = Duration.ofSeconds(5);
     private static final String RULE = "{apiGroups: [\"\"], resources: [nodes], verbs: [get]}";
     private static final String CONFIG_RULE =

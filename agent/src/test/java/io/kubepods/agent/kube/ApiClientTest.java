@@ -13,6 +13,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,5 +95,14 @@ class ApiClientTest {
                 "500 a \"b\" é\\",
                 new ApiException(500, KubernetesJson.text(status, "message"), Duration.ZERO).getMessage());
         assertEquals("410 too old", new ApiException(410, "too\nold", Duration.ZERO).getMessage());
+    }
+
+    /** The JDK's connect timeout includes the TLS handshake. On a starved node, each attempt would fail. */
+    @Test
+    void connectingMayTakeAsLongAsTheRequest() throws Exception {
+        ApiServer server = ApiServer.of(kubeconfig("https://127.0.0.1:6443"));
+        assertEquals(
+                Optional.empty(),
+                server.connect(server.tls(Credentials.Login.NONE)).connectTimeout());
     }
 }

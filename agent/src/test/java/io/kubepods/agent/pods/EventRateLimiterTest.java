@@ -50,4 +50,12 @@ class EventRateLimiterTest {
         }
         assertEquals(12, limiter.size());
     }
+
+    @Test
+    void forgetsAKindWhoseLastEventWasRejected() {
+        tryAcquire("deleted pod", 0);
+        assertEquals(REJECTED, tryAcquire("deleted pod", 1));
+        tryAcquire("another", 3_600);
+        assertEquals(1, limiter.size());
+    }
 }
