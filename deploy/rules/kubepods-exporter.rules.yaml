@@ -111,15 +111,20 @@ groups:
       description: In the last five minutes, {{ $value | humanizePercentage }} of the periods ended throttled by the limit that the containers share.
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspodthrottled
 
-  # An exporter that runs only while it is scraped has no calm seconds between its bursts.
+  # An exporter that runs only while it is scraped has no calm seconds between its bursts. With native histograms there are no
+  # buckets, and the counters take their place: histogram_count() would make Prometheus before 2.40 reject this file.
   - alert: KubepodsThrottledInBursts
     expr: |
       (
         (
           increase(kubepods_container_cpu_throttle_tick_ratio_count[1h])
           - ignoring (le) increase(kubepods_container_cpu_throttle_tick_ratio_bucket{le="0.5"}[1h])
+          or sum without (throttled) (increase(kubepods_container_cpu_throttle_ticks_total{throttled="most"}[1h]))
         ) > 36
-        and ignoring (le) increase(kubepods_container_cpu_throttle_tick_ratio_bucket{le="0.5"}[1h]) > 300
+        and ignoring (le, throttled) (
+          increase(kubepods_container_cpu_throttle_tick_ratio_bucket{le="0.5"}[1h])
+          or increase(kubepods_container_cpu_throttle_ticks_total{throttled="few"}[1h])
+        ) > 300
         unless namespace_pod_container:kubepods_throttled_periods:ratio5m > 0.25
       )
       unless time() - kubepods_container_start_time_seconds < 3600
@@ -130,11 +135,14 @@ groups:
       description: Most CPU periods ended throttled in {{ $value | printf "%.0f" }} seconds of the last hour, although few did on average.
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledinbursts
 
+  # increase() misses an OOM before the first scrape of its series. The timestamp then counts as one.
   - alert: KubepodsOom
     expr: |
       sum without (container) (
-        increase(kubepods_container_oom_incidents_total{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m])
-        or increase(kubepods_pod_unattributed_oom_incidents_total{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m])
+        increase(kubepods_container_oom_incidents_total{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m]) != 0
+        or increase(kubepods_pod_unattributed_oom_incidents_total{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m]) != 0
+        or max_over_time(kubepods_container_oom_last_timestamp_seconds{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m]) > bool time() - 900
+        or max_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m]) > bool time() - 900
       ) > 0
     labels: {severity: warning}
     annotations:
@@ -145,13 +153,28 @@ groups:
   - alert: KubepodsNodeOom
     expr: |
       sum without (slice) (
-        increase(kubepods_slice_oom_incidents_total{slice="kubepods", cause=~"node|node_allocatable|qos_limit"}[15m])
+        increase(kubepods_slice_oom_incidents_total{slice="kubepods", cause=~"node|node_allocatable|qos_limit"}[15m]) != 0
+        or max_over_time(kubepods_slice_oom_last_timestamp_seconds{slice="kubepods", cause=~"node|node_allocatable|qos_limit"}[15m]) > bool time() - 900
       ) > 0
     labels: {severity: critical}
     annotations:
       summary: Node {{ $labels.instance }} killed processes of pods that were within their limits ({{ $labels.cause }}).
       description: "OOMs in the last 15 minutes, caused by a limit on all pods or by the node's own memory: {{ $value | printf `%.0f` }}."
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
+
+  - alert: KubepodsNodeOomVictim
+    expr: |
+      sum without (container) (
+        increase(kubepods_container_oom_incidents_total{cause=~"node|node_allocatable|qos_limit"}[15m]) != 0
+        or increase(kubepods_pod_unattributed_oom_incidents_total{cause=~"node|node_allocatable|qos_limit"}[15m]) != 0
+        or max_over_time(kubepods_container_oom_last_timestamp_seconds{cause=~"node|node_allocatable|qos_limit"}[15m]) > bool time() - 900
+        or max_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause=~"node|node_allocatable|qos_limit"}[15m]) > bool time() - 900
+      ) > 0
+    labels: {severity: warning}
+    annotations:
+      summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} was OOM-killed because memory was short on {{ $labels.instance }} ({{ $labels.cause }}).
+      description: "OOMs in the last 15 minutes: {{ $value | printf `%.0f` }}. The pod was within its own limits."
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoomvictim
 
   - alert: KubepodsReclaiming
     expr: |

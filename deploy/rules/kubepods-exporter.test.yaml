@@ -213,6 +213,43 @@ tests:
   - {series: 'kubepods_container_start_time_seconds{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c"}', values: '-10000+0x120'}
   alert_rule_test:
   - {alertname: KubepodsThrottledInBursts, eval_time: 100m, exp_alerts: []}
+- name: "KubepodsThrottledInBursts: without classic buckets"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_cpu_throttle_ticks_total{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", throttled="most"}', values: '0+2x120'}
+  - {series: 'kubepods_container_cpu_throttle_ticks_total{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", throttled="few"}', values: '0+53x120'}
+  alert_rule_test:
+  - alertname: KubepodsThrottledInBursts
+    eval_time: 100m
+    exp_alerts:
+    - exp_labels: {job: kubepods-exporter, instance: n1, namespace: shop, pod: p, container: c, severity: info}
+      exp_annotations:
+        description: "Most CPU periods ended throttled in 120 seconds of the last hour, although few did on average."
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledinbursts"
+        summary: "Container c of shop/p is throttled in bursts."
+- name: "KubepodsThrottledInBursts: without classic buckets, and hardly any calm seconds"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_cpu_throttle_ticks_total{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", throttled="most"}', values: '0+2x120'}
+  - {series: 'kubepods_container_cpu_throttle_ticks_total{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", throttled="few"}', values: '0+1x120'}
+  alert_rule_test:
+  - {alertname: KubepodsThrottledInBursts, eval_time: 100m, exp_alerts: []}
+- name: "KubepodsThrottledInBursts: one alert with buckets and counters"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_cpu_throttle_ticks_total{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", throttled="most"}', values: '0+2x120'}
+  - {series: 'kubepods_container_cpu_throttle_ticks_total{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", throttled="few"}', values: '0+53x120'}
+  - {series: 'kubepods_container_cpu_throttle_tick_ratio_count{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c"}', values: '0+55x120'}
+  - {series: 'kubepods_container_cpu_throttle_tick_ratio_bucket{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", le="0.5"}', values: '0+53x120'}
+  alert_rule_test:
+  - alertname: KubepodsThrottledInBursts
+    eval_time: 100m
+    exp_alerts:
+    - exp_labels: {job: kubepods-exporter, instance: n1, namespace: shop, pod: p, container: c, severity: info}
+      exp_annotations:
+        description: "Most CPU periods ended throttled in 120 seconds of the last hour, although few did on average."
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledinbursts"
+        summary: "Container c of shop/p is throttled in bursts."
 - name: "KubepodsThrottledInBursts: in its first hour"
   interval: 1m
   input_series:
@@ -297,6 +334,76 @@ tests:
   - {series: 'kubepods_pod_unattributed_oom_incidents_total{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", cause="node"}', values: '0+0x120'}
   alert_rule_test:
   - {alertname: KubepodsOom, eval_time: 25m, exp_alerts: []}
+- name: "KubepodsOom: before the first scrape of a pod, which is then deleted"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_incidents_total{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_x20 1x5 stale'}
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_x20 1190x5 stale'}
+  alert_rule_test:
+  - alertname: KubepodsOom
+    eval_time: 34m
+    exp_alerts:
+    - exp_labels: {job: kubepods-exporter, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
+      exp_annotations:
+        description: "OOMs in the last 15 minutes: 1. Each may have killed several processes."
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom"
+        summary: "Pod shop/p ran out of memory (container_limit)."
+  - {alertname: KubepodsOom, eval_time: 19m, exp_alerts: []}
+  - {alertname: KubepodsOom, eval_time: 35m, exp_alerts: []}
+- name: "KubepodsOom: before the first scrape, without a container"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_pod_unattributed_oom_incidents_total{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", cause="container_limit"}', values: '_x20 1x5 stale'}
+  - {series: 'kubepods_pod_unattributed_oom_last_timestamp_seconds{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", cause="container_limit"}', values: '_x20 1190x5 stale'}
+  alert_rule_test:
+  - alertname: KubepodsOom
+    eval_time: 20m
+    exp_alerts:
+    - exp_labels: {job: kubepods-exporter, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
+      exp_annotations:
+        description: "OOMs in the last 15 minutes: 1. Each may have killed several processes."
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom"
+        summary: "Pod shop/p ran out of memory (container_limit)."
+- name: "KubepodsOom: an old one when Prometheus starts, and after a restart of the agent"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_incidents_total{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_x20 1x5 stale _x20 1x5'}
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_x20 60x5 stale _x20 60x5'}
+  alert_rule_test:
+  - {alertname: KubepodsOom, eval_time: 20m, exp_alerts: []}
+  - {alertname: KubepodsOom, eval_time: 48m, exp_alerts: []}
+- name: "KubepodsNodeOom: before the first scrape of a node"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_slice_oom_incidents_total{job="kubepods-exporter", instance="n1", slice="kubepods", cause="node"}', values: '_x20 1x5 stale'}
+  - {series: 'kubepods_slice_oom_last_timestamp_seconds{job="kubepods-exporter", instance="n1", slice="kubepods", cause="node"}', values: '_x20 1190x5 stale'}
+  alert_rule_test:
+  - alertname: KubepodsNodeOom
+    eval_time: 20m
+    exp_alerts:
+    - exp_labels: {job: kubepods-exporter, instance: n1, cause: node, severity: critical}
+      exp_annotations:
+        description: "OOMs in the last 15 minutes, caused by a limit on all pods or by the node's own memory: 1."
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom"
+        summary: "Node n1 killed processes of pods that were within their limits (node)."
+  - {alertname: KubepodsNodeOom, eval_time: 35m, exp_alerts: []}
+- name: "KubepodsNodeOomVictim: names the pod"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_incidents_total{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", cause="node"}', values: '_x20 1x5 stale'}
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", cause="node"}', values: '_x20 1190x5 stale'}
+  - {series: 'kubepods_container_oom_incidents_total{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_x20 1x5 stale'}
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_x20 1190x5 stale'}
+  alert_rule_test:
+  - alertname: KubepodsNodeOomVictim
+    eval_time: 20m
+    exp_alerts:
+    - exp_labels: {job: kubepods-exporter, instance: n1, namespace: shop, pod: p, cause: node, severity: warning}
+      exp_annotations:
+        description: "OOMs in the last 15 minutes: 1. The pod was within its own limits."
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoomvictim"
+        summary: "Pod shop/p was OOM-killed because memory was short on n1 (node)."
+  - {alertname: KubepodsNodeOomVictim, eval_time: 35m, exp_alerts: []}
 - name: "KubepodsNodeOom: node_allocatable"
   interval: 1m
   input_series:

@@ -86,6 +86,8 @@ class KubepodsExporterJarIT {
         return AllFamilies.ofTheNode()
                 .map(Family::name)
                 .filter(name -> !names.contains(name))
+                // Each OOM of the demo has a container.
+                .filter(name -> !name.equals("kubepods_pod_unattributed_oom_last_timestamp_seconds"))
                 .toList();
     }
 

@@ -1,8 +1,13 @@
 package io.kubepods.agent;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.agent.dashboards.Dashboard;
+import io.kubepods.agent.dashboards.Panel;
+import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -62,6 +67,10 @@ class PrometheusFormatsLiveTest {
             prometheus.assertNoScrapeFailed("");
             prometheus.await("1", nativeQuantile("job=\"protobuf\""));
             prometheus.await("1", "max(kubepods_container_oom_incidents_total) >= bool 1");
+            assertEquals("", prometheus.query("kubepods_container_cpu_throttle_tick_ratio_count"));
+            prometheus.await("1", "count(" + burstsAlertWithoutWaits() + ") > bool 0");
+            String heatMap = prometheus.get("/api/v1/query?query=" + URLEncoder.encode(heatMap(), UTF_8));
+            assertTrue(heatMap.contains("\"buckets\":"), heatMap);
             String exemplars = prometheus.get(
                     "/api/v1/query_exemplars?query=kubepods_container_oom_incidents_total&start=0&end=9999999999");
             assertTrue(exemplars.contains("\"command\":"), exemplars);
@@ -73,5 +82,23 @@ class PrometheusFormatsLiveTest {
     private static String nativeQuantile(String labels) {
         return "histogram_quantile(0.9, sum(rate(kubepods_container_cpu_throttle_tick_ratio{container=\"cart\", "
                 + labels + "}[1m]))) > bool 0.1";
+    }
+
+    private static String burstsAlertWithoutWaits() throws IOException {
+        return RulesTest.rules().stream()
+                .filter(rule -> rule.path("alert").asString("").equals("KubepodsThrottledInBursts"))
+                .map(rule -> rule.path("expr").asString().replaceAll("([<>]) (36|300|3600)\\b", "$1 1"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static String heatMap() {
+        return Dashboard.all().stream()
+                .flatMap(dashboard -> dashboard.panels().stream())
+                .filter(panel -> panel.kind() == Panel.Kind.HEATMAP)
+                .map(panel ->
+                        panel.queries().get(0).expression().replace("{@}", "").replace("$__rate_interval", "10m"))
+                .findFirst()
+                .orElseThrow();
     }
 }

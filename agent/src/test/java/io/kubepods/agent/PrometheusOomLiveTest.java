@@ -2,8 +2,10 @@ package io.kubepods.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kubepods.agent.Exposition.Sample;
+import io.kubepods.agent.dashboards.Dashboard;
 import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -149,6 +152,30 @@ class PrometheusOomLiveTest {
         }
         kill(next, 2);
         expect("proxy");
+        assertPromtoolAgrees();
+    }
+
+    @Test
+    void dashboardsShowAnOomBeforeTheFirstScrape() throws Exception {
+        String labels = "{namespace=\"shop\",pod=\"job\",container=\"work\",cause=\"container_limit\"}";
+        valuesOf.put("kubepods_container_oom_incidents_total" + labels, List.of("_x40 1x100"));
+        valuesOf.put("kubepods_container_oom_last_timestamp_seconds" + labels, List.of("_x40 595x100"));
+        for (Dashboard dashboard : Dashboard.all()) {
+            Stream.concat(
+                            dashboard.marks().stream().map(Dashboard.Mark::expression),
+                            dashboard.panels().stream()
+                                    .map(panel -> panel.queries().get(0).expression()))
+                    .filter(query -> query.contains("kubepods_container_oom_incidents_total"))
+                    .map(query -> dashboard
+                            .expand(query)
+                            .replaceAll("\\$__\\w+", "5m")
+                            .replaceAll("\\$\\w+", ".*"))
+                    .forEach(query -> expected.append("""
+                    - {expr: 'sum(%1$s)', eval_time: 11m, exp_samples: [{labels: '{}', value: 1}]}
+                    - {expr: 'sum(%1$s) > 0', eval_time: 20m, exp_samples: []}
+                    """.formatted(query)));
+        }
+        assertFalse(expected.isEmpty());
         assertPromtoolAgrees();
     }
 

@@ -59,9 +59,8 @@ final class ServedSeries {
             Set<String> bucket = new HashSet<>(own);
             bucket.add("le");
             labels.put(family.name() + "_bucket", bucket);
-        } else {
-            labels.put(family.name(), own);
         }
+        labels.put(family.name(), own);
     }
 
     private static Set<String> subject(String family) {

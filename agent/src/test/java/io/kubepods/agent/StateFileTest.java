@@ -46,12 +46,16 @@ class StateFileTest {
                     "uid",
                     "shop",
                     "order-api-0",
-                    new OomState.Counts(2, Map.of("node", 1L), null),
+                    new OomState.Counts(2, Map.of("node", 1L), null, null),
                     Map.of(
                             "api",
-                            new OomState.Counts(7, Map.of("pod_limit", 2L), new OomState.Instance("id", "shop/api:1"))),
-                    Map.of("0a1b2c", new OomState.Counts(1, Map.of("unknown", 1L), null)))),
-            Map.of("/kubepods.slice", new OomState.Counts(9, Map.of("node", 1L, "pod_limit", 2L), null)),
+                            new OomState.Counts(
+                                    7,
+                                    Map.of("pod_limit", 2L),
+                                    new OomState.Instance("id", "shop/api:1"),
+                                    Map.of("pod_limit", Instant.parse("2026-03-01T10:00:00.123Z")))),
+                    Map.of("0a1b2c", new OomState.Counts(1, Map.of("unknown", 1L), null, null)))),
+            Map.of("/kubepods.slice", new OomState.Counts(9, Map.of("node", 1L, "pod_limit", 2L), null, null)),
             List.of(
                     incident(new OomKill(
                             7,
@@ -69,7 +73,9 @@ class StateFileTest {
                             "/a",
                             null,
                             new OomMemory(8192, 8192, 4096, 0, 0, Value.ABSENT))),
-                    incident(null)));
+                    incident(null)),
+            new OomState.Clock(9_000, -20),
+            List.of(60L));
 
     private static OomIncident incident(@Nullable OomKill victim) {
         return new OomIncident(
@@ -204,7 +210,7 @@ class StateFileTest {
         Files.copy(Path.of("src/test/resources/state/0.1.0.json"), path);
         OomState read = StateFile.open(path, directory.resolve("proc")).read().orElseThrow();
         assertEquals(
-                Map.of("api", new OomState.Counts(3, Map.of("container_limit", 3L), null)),
+                Map.of("api", new OomState.Counts(3, Map.of("container_limit", 3L), null, null)),
                 read.pods().get(0).containers());
         assertEquals(4, read.accounts().size());
         assertEquals(2, read.slices().size());

@@ -72,7 +72,7 @@ public final class Cgroup {
         // kept open.
         boolean isKept = named.role().isListed && named.role() != CgroupName.Role.OUTSIDE;
         KernelDirectory below = isKept ? directory.child(childName) : directory.passing(childName);
-        boolean isNew = (known || seenFromBirth) && leftOut == 0 && !isCapped && !isAbandoned(inode);
+        boolean isNew = (known || seenFromBirth) && !hasLeftOutChildren() && !isAbandoned(inode);
         return new Cgroup(below, this, named, inode, isNew);
     }
 
@@ -84,6 +84,11 @@ public final class Cgroup {
         abandoned = LongStream.concat(LongStream.of(abandoned), LongStream.of(child.id))
                 .sorted()
                 .toArray();
+    }
+
+    /** True if some children are not read, because there are too many. */
+    public boolean hasLeftOutChildren() {
+        return leftOut > 0 || isCapped;
     }
 
     public CgroupName name() {

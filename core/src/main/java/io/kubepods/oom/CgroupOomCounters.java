@@ -82,6 +82,9 @@ final class CgroupOomCounters {
     /** True if the cgroup existed when the agent started without saved state. Kills before the first read are counted without a cause. */
     boolean predatesAgent;
 
+    /** True if the cgroup was created while the agent was down. */
+    boolean isNewSinceSave;
+
     /** True if the first read was evaluated, or the counters continue from a saved state. */
     boolean hasStarted;
 
@@ -277,7 +280,11 @@ final class CgroupOomCounters {
                 counters[i].startAt(counters[i].now, isParent() ? unexplained(i) : 0);
             }
             localOoms.startAt(localOoms.now, 0);
-            exportedCounts().addKills(pod != null && isParent() ? Math.max(0, kills.removed) : earlierKills);
+            exportedCounts()
+                    .addKills(
+                            pod == null
+                                    ? earlierKills
+                                    : pod.deductCounted(isParent() ? Math.max(0, kills.removed) : earlierKills));
         }
     }
 
@@ -290,7 +297,8 @@ final class CgroupOomCounters {
         for (CgroupOomCounters other : children) {
             known += other.hasStarted ? other.kills.now : 0;
         }
-        return hasStarted && (kills.removed >= child.kills.now || known + child.kills.now > kills.now);
+        boolean fitsInRemoved = !child.isNewSinceSave && kills.removed >= child.kills.now;
+        return hasStarted && (fitsInRemoved || known + child.kills.now > kills.now);
     }
 
     /** Returns true for a pod or a slice. */

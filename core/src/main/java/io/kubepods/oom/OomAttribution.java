@@ -4,14 +4,20 @@ import static io.kubepods.oom.CgroupOomCounters.GROUP_KILLS;
 import static io.kubepods.oom.CgroupOomCounters.KILLS;
 import static io.kubepods.oom.CgroupOomCounters.OOMS;
 
+import io.kubepods.cgroup.CgroupName;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSource;
+import io.kubepods.kubelet.QosClass;
 import io.kubepods.oom.OomHistory.Report;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the container of kills that only its pod or slice has counted, because the container was removed before it was read again.
@@ -38,7 +44,9 @@ final class OomAttribution {
         }
         long[] left = {Math.max(0, parent.unexplained(KILLS)), Math.max(0, parent.unexplained(GROUP_KILLS)), ooms};
         if (parent.pod != null) {
-            assignToLogged(parent, parent.pod, left);
+            assignToLoggedContainers(parent, parent.pod, left);
+        } else {
+            assignToLoggedPods(parent, source, left);
         }
         CgroupOomCounters unfinished = null;
         for (CgroupOomCounters child : parent.children) {
@@ -67,27 +75,49 @@ final class OomAttribution {
         }
     }
 
-    private void assignToLogged(CgroupOomCounters parent, PodOoms pod, long[] left) {
-        Map<String, List<Report>> byContainer = history.reports(pod.uid).stream()
-                .collect(Collectors.groupingBy(Report::containerId, LinkedHashMap::new, Collectors.toList()));
-        byContainer.forEach((id, reports) -> {
-            CgroupOomCounters found = parent.children.stream()
-                    .filter(child -> child.containerId().equals(id))
-                    .findAny()
-                    .orElse(null);
+    private void assignToLoggedContainers(CgroupOomCounters parent, PodOoms pod, long[] left) {
+        groupBy(history.reports(pod.uid), Report::containerId).forEach((id, reports) -> {
+            CgroupOomCounters found = child(parent, each -> each.containerId().equals(id));
             if (left[KILLS] > 0 && (found == null || found.isRemoved)) {
-                CgroupOomCounters child = found == null ? addRemoved.apply(parent, id) : found;
-                long kills = reports.stream()
-                        .mapToLong(report -> report.kills().size())
-                        .sum();
-                assign(
-                        left,
-                        child,
-                        kills - child.unrecorded(KILLS),
-                        reports.size() - child.unrecorded(GROUP_KILLS),
-                        reports.size());
+                assignReports(left, found == null ? addRemoved.apply(parent, id) : found, reports);
             }
         });
+    }
+
+    private void assignToLoggedPods(CgroupOomCounters slice, PodSource source, long[] left) {
+        groupBy(history.reports(), Report::podUid).forEach((uid, reports) -> {
+            CgroupOomCounters found = child(slice, each -> each.pod != null && each.pod.uid.equals(uid));
+            if (left[KILLS] > 0 && (found == null ? wasIn(slice, reports.get(0), source) : found.isRemoved)) {
+                assignReports(left, found == null ? addRemoved.apply(slice, "pod" + uid) : found, reports);
+            }
+        });
+    }
+
+    /** The nodes of a kind cluster share one log, in which each has a prefix. There, only the API knows whose pod it was. */
+    private static boolean wasIn(CgroupOomCounters slice, Report report, PodSource source) {
+        String path = Objects.requireNonNullElse(report.victim().taskMemcg(), "");
+        int start = path.indexOf(slice.cgroup.path() + "/");
+        QosClass ofSlice = Objects.requireNonNullElse(slice.cgroup.name().qos(), QosClass.GUARANTEED);
+        return CgroupName.ownerOf(path).qos() == ofSlice
+                && (start == 0 || (start > 0 && source.find(report.podUid()) != null));
+    }
+
+    private static void assignReports(long[] left, CgroupOomCounters child, List<Report> reports) {
+        long kills = reports.stream().mapToLong(report -> report.kills().size()).sum();
+        assign(
+                left,
+                child,
+                kills - child.unrecorded(KILLS),
+                reports.size() - child.unrecorded(GROUP_KILLS),
+                reports.size());
+    }
+
+    private static Map<String, List<Report>> groupBy(List<Report> reports, Function<Report, String> key) {
+        return reports.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    private static @Nullable CgroupOomCounters child(CgroupOomCounters parent, Predicate<CgroupOomCounters> wanted) {
+        return parent.children.stream().filter(wanted).findAny().orElse(null);
     }
 
     /**
@@ -105,7 +135,8 @@ final class OomAttribution {
                 found = isSame ? found + 1 : Integer.MIN_VALUE;
             }
         }
-        if (only != null && found >= incidents) {
+        // A container usually ends with its first OOM, but a pod can have many.
+        if (only != null && found >= (only.isParent() ? 1 : incidents)) {
             return only;
         }
         CgroupOomCounters unknown = addRemoved.apply(parent, "");

@@ -17,6 +17,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,14 @@ public final class OomHistory {
     /** The API names a container shortly after its start. An incident without a name is reported after 10 s at most. */
     private static final long NAME_WAIT_NANOS = 10_000_000_000L;
 
+    /** After a longer time without an agent, a kill that is not in the log may be too old for an alert. */
+    private static final long LONG_DOWNTIME_NANOS = 3_600_000_000_000L;
+
+    /** The first tick must reach the end of the log, where the kills of the downtime are. This is enough for the largest logs in use. */
+    private static final int READS_IN_FIRST_TICK = 100;
+
+    private final LogClock clock;
+    private boolean wasDownForLong;
     private final Deque<Report> reports = new ArrayDeque<>();
     private final List<OomIncident> incidents = new ArrayList<>();
     private final List<NewIncident> newIncidents = new ArrayList<>();
@@ -59,8 +68,9 @@ public final class OomHistory {
      *
      * @param containerId "" if the victim was in no container of the pod
      * @param kills the killed processes, as many as memory.events counts; the first is the one that the kernel chose
+     * @param nanos the monotonic time of the first kill
      */
-    record Report(String podUid, String containerId, List<OomKill> kills, long tick) {
+    record Report(String podUid, String containerId, List<OomKill> kills, long tick, long nanos) {
         OomKill victim() {
             return kills.get(0);
         }
@@ -68,6 +78,11 @@ public final class OomHistory {
 
     /** @param until when it is reported without a name, in nanoseconds */
     private record NewIncident(OomIncident incident, long until) {}
+
+    /** @param nanos {@link System#nanoTime()} */
+    public OomHistory(LongSupplier nanos) {
+        clock = new LogClock(nanos);
+    }
 
     /** Adds details from the kernel log to incidents from now on. */
     public void watch(
@@ -81,9 +96,22 @@ public final class OomHistory {
 
     /** Reads new records of the kernel log. Call after memory.events was read: its kills are then in the log by the next tick. */
     public void readLog(long nanos) {
-        if (log != null) {
-            isLogNew |= log.read(nanos);
+        if (log == null || readToEnd(log, nanos)) {
+            isLogNew = true;
+            clock.readUntil(nanos);
         }
+    }
+
+    private boolean readToEnd(OomLogReader reader, long nanos) {
+        long before = reader.position();
+        boolean isAtEnd = false;
+        for (int reads = tick == 0 ? READS_IN_FIRST_TICK : 1; reads > 0 && !isAtEnd; reads--) {
+            isAtEnd = reader.read(nanos);
+        }
+        if (isLogNew && reader.position() > before) {
+            clock.align(reader.timestampUsec());
+        }
+        return isAtEnd;
     }
 
     /** Returns the number of log records that were overwritten before they were read; {@link Value#ABSENT} without a log. */
@@ -91,9 +119,20 @@ public final class OomHistory {
         return log == null ? Value.ABSENT : log.lost();
     }
 
-    /** Returns the last log record that was processed. */
+    /** Returns the last log record that the next agent can skip. It needs the reports that still wait here. */
     long logPosition() {
+        if (!reports.isEmpty()) {
+            return reports.getFirst().victim().sequence() - 1;
+        }
         return log == null ? logPosition : log.position();
+    }
+
+    OomState.Clock saveClock() {
+        return reports.isEmpty() ? clock.save() : clock.saveAsOf(reports.getFirst().nanos);
+    }
+
+    boolean wasDownForLong() {
+        return wasDownForLong;
     }
 
     /** Adds a kill to the last report if it is of the same OOM: the lines of a group kill may come in two reads. */
@@ -103,10 +142,16 @@ public final class OomHistory {
             last.kills.add(kill);
             return;
         }
-        lastReport = isLogNew ? report(kill, containerOfPid) : null;
+        lastReport = isLogNew && !isRecorded(kill) ? report(kill, containerOfPid) : null;
         if (lastReport != null) {
             reports.add(lastReport);
         }
+    }
+
+    /** True if the previous agent has recorded this OOM while an earlier report was waiting. */
+    private boolean isRecorded(OomKill kill) {
+        return incidents.stream()
+                .anyMatch(each -> each.victim() != null && each.victim().report() == kill.report());
     }
 
     private @Nullable Report report(OomKill kill, IntFunction<@Nullable ContainerState> containerOfPid) {
@@ -117,10 +162,16 @@ public final class OomHistory {
                 : container.cgroup().name();
         String uid = owner.podUid();
         String id = Objects.requireNonNullElse(owner.containerId(), "");
-        return uid == null ? null : new Report(uid, id, new ArrayList<>(List.of(kill)), tick);
+        return uid == null
+                ? null
+                : new Report(uid, id, new ArrayList<>(List.of(kill)), tick, clock.align(kill.timestampUsec()));
     }
 
-    /** Returns the reports of OOMs in the pod that were not taken yet, the oldest first. */
+    /** Returns the reports that were not taken yet, the oldest first. */
+    List<Report> reports() {
+        return List.copyOf(reports);
+    }
+
     List<Report> reports(String podUid) {
         return reports.stream().filter(report -> report.podUid.equals(podUid)).toList();
     }
@@ -190,10 +241,10 @@ public final class OomHistory {
     }
 
     /** @param kills {@link Value#ABSENT} if several OOM events were read together */
-    void add(CgroupOomCounters container, OomLimit limit, long kills, @Nullable Report report) {
+    OomIncident add(CgroupOomCounters container, OomLimit limit, long kills, @Nullable Report report) {
         PodOoms pod = container.pod;
         OomIncident incident = new OomIncident(
-                Instant.ofEpochMilli(readMillis),
+                report == null ? Instant.ofEpochMilli(readMillis) : clock.toInstant(report.nanos),
                 pod == null ? "" : pod.namespace,
                 pod == null ? "" : pod.name,
                 pod == null ? "" : pod.uid,
@@ -207,21 +258,34 @@ public final class OomHistory {
                 report == null ? null : report.victim());
         keep(incident);
         newIncidents.add(new NewIncident(incident, now + NAME_WAIT_NANOS));
+        return incident;
     }
 
     private void keep(OomIncident incident) {
-        incidents.add(0, incident);
+        int at = 0; // the kills of a downtime are recorded in the order of their cgroups
+        while (at < incidents.size() && isLaterInLog(incidents.get(at).victim(), incident.victim())) {
+            at++;
+        }
+        incidents.add(at, incident);
         if (incidents.size() > MAX_INCIDENTS) {
             incidents.remove(MAX_INCIDENTS);
         }
         namesGeneration = Value.ABSENT;
     }
 
+    private static boolean isLaterInLog(@Nullable OomKill kill, @Nullable OomKill other) {
+        return kill != null && other != null && kill.sequence() > other.sequence();
+    }
+
     /** Restores the incidents, which are not new again, and the position in the kernel log. Call before {@link #watch}. */
-    void restore(OomState state) {
+    void restore(OomState state, long nanos) {
         for (int i = state.incidents().size() - 1; i >= 0; i--) {
             keep(state.incidents().get(i));
         }
         logPosition = state.logPosition();
+        if (state.clock() != null) {
+            clock.restore(state.clock());
+        }
+        wasDownForLong = clock.sinceRead(nanos) > LONG_DOWNTIME_NANOS;
     }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One OOM event that killed at least one process in a pod.
  *
- * @param time when the kills were read, up to one tick after they happened
+ * @param time of the first kill in the kernel log; without the log, when the kills were read
  * @param namespace "" if the API has not named the pod
  * @param pod the pod's name, or its uid
  * @param container the container's name, or the first 12 digits of its id; "" if the container is not known

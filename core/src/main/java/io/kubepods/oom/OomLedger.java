@@ -10,6 +10,7 @@ import io.kubepods.node.ContainerState;
 import io.kubepods.node.SliceState;
 import io.kubepods.oom.OomHistory.Report;
 import io.kubepods.procfs.InitProcess;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -51,6 +52,8 @@ public final class OomLedger {
     /** Cgroups of a saved state that have not been found yet; null if no state was restored. */
     private @Nullable Map<OomState.Identity, OomState.Account> saved;
 
+    private List<Long> savedPartlyRead = List.of();
+
     /** True if the state has changed since it was last saved. */
     private boolean isUnsaved;
     /** True if other series may have to be exported. */
@@ -66,7 +69,7 @@ public final class OomLedger {
         this.history = history;
         this.nested = nested;
         this.source = source;
-        attribution = new OomAttribution(history, (parent, name) -> addRemoved(parent, name, NEVER_READ));
+        attribution = new OomAttribution(history, this::addNeverRead);
     }
 
     /** Returns the counts to export, as of the last {@link #updateSeries}. */
@@ -95,13 +98,24 @@ public final class OomLedger {
                         ? !cgroup.isSeenFromBirth()
                         : above != null && above.predatesAgent);
         counters.predatesAgent = hasReturned || (!hasStarted() && saved == null);
+        if (hasReturned && counters.isParent() && counters.pod != null) {
+            counters.pod.cgroupReturned();
+        }
         if (saved != null) {
             String uid = Objects.requireNonNullElse(cgroup.name().podUid(), "");
             OomState.Account account = saved.remove(new OomState.Identity(cgroup.id(), uid, counters.containerId()));
             if (account != null) {
                 account.restore(counters);
             }
+            counters.isNewSinceSave =
+                    account == null && !hasStarted() && parent != null && !savedPartlyRead.contains(parent.id());
         }
+    }
+
+    /** True if the saved state has this pod, and the first tick has not found it yet. Its cgroups must be read even if they are empty. */
+    public boolean awaits(String podUid) {
+        return saved != null
+                && saved.keySet().stream().anyMatch(cgroup -> cgroup.podUid().equals(podUid));
     }
 
     private CgroupOomCounters add(Cgroup cgroup, @Nullable CgroupOomCounters above) {
@@ -116,6 +130,14 @@ public final class OomLedger {
         seriesChanged = true;
         isUnsaved = true;
         quietTicks = 0;
+        return counters;
+    }
+
+    private CgroupOomCounters addNeverRead(CgroupOomCounters parent, String name) {
+        CgroupOomCounters counters = addRemoved(parent, name, NEVER_READ);
+        if (counters.isParent()) {
+            totals.updateNames(source);
+        }
         return counters;
     }
 
@@ -172,8 +194,9 @@ public final class OomLedger {
         for (OomState.Account account : state.accounts()) {
             saved.put(new OomState.Identity(account.id(), account.podUid(), account.containerId()), account);
         }
+        savedPartlyRead = Objects.requireNonNullElse(state.partlyRead(), List.of());
         totals.restore(state, nanos);
-        history.restore(state);
+        history.restore(state, nanos);
     }
 
     /** Returns the state to save, or null if it has not changed since the last call. */
@@ -184,8 +207,24 @@ public final class OomLedger {
         }
         isUnsaved = false;
         List<OomState.Account> accounts = all.stream().map(OomState.Account::of).toList();
+        List<Long> partlyRead = all.stream()
+                .map(each -> each.cgroup)
+                .filter(Cgroup::hasLeftOutChildren)
+                .map(Cgroup::id)
+                .toList();
         return new OomState(
-                bootId, history.logPosition(), accounts, totals.savePods(), totals.saveSlices(), history.incidents());
+                bootId,
+                history.logPosition(),
+                accounts,
+                totals.savePods(),
+                totals.saveSlices(),
+                history.incidents(),
+                history.saveClock(),
+                partlyRead);
+    }
+
+    public boolean isUnsaved() {
+        return isUnsaved;
     }
 
     /** Call if the last state could not be written, or {@link OomTotals.Counts#setFirst} has changed it: the next {@link #save} returns it. */
@@ -273,21 +312,25 @@ public final class OomLedger {
         OomTotals.Counts counts = new OomTotals.Counts();
         if (pod != null) {
             updateName(container);
+            pod.unattributed.setKnown(); // dashboards find a pod by this series, even if its cgroup was never read
             counts = pod.countsFor(container, now);
         }
         counts.addKills(kills);
         long incidents = container.incidents(kills, groupKills);
         for (long i = 0; i < incidents; i++) {
             Report report = pod == null ? null : history.takeReport(pod.uid, container.containerId());
-            OomLimit limit = OomLimit.of(container, report, saved != null && ticks <= 1);
-            counts.addIncidents(limit.cause(), 1);
+            boolean afterRestart = saved != null && ticks <= 1;
+            OomLimit limit = OomLimit.of(container, report, afterRestart);
+            long ofReport = report == null ? Value.ABSENT : report.kills().size();
+            OomIncident incident =
+                    history.add(container, limit, incidents == 1 && kills > 0 ? kills : ofReport, report);
+            Instant time = report == null && afterRestart && history.wasDownForLong() ? null : incident.time();
+            counts.addIncident(limit.cause(), time);
             for (CgroupOomCounters at = container.parent; at != null; at = at.parent) {
                 if (at.pod == null) {
-                    at.counts.addIncidents(limit.cause(), 1);
+                    at.counts.addIncident(limit.cause(), time);
                 }
             }
-            long ofReport = report == null ? Value.ABSENT : report.kills().size();
-            history.add(container, limit, incidents == 1 && kills > 0 ? kills : ofReport, report);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.kubepods.oom;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param logPosition the last processed record of the kernel log
  * @param slices counts by path
  * @param incidents the last incidents, the newest first
+ * @param clock null in the state of a version that did not save it, like partlyRead
+ * @param partlyRead the ids of pods with containers that were left out, and have no account
  */
 public record OomState(
         String bootId,
@@ -20,7 +23,9 @@ public record OomState(
         List<Account> accounts,
         List<Pod> pods,
         Map<String, Counts> slices,
-        List<OomIncident> incidents) {
+        List<OomIncident> incidents,
+        @Nullable Clock clock,
+        @Nullable List<Long> partlyRead) {
     public OomState {
         accounts = List.copyOf(accounts);
         pods = List.copyOf(pods);
@@ -102,6 +107,12 @@ public record OomState(
         }
     }
 
+    /**
+     * @param readAtNanos CLOCK_MONOTONIC when the log was read up to {@link #logPosition}
+     * @param logOffsetNanos CLOCK_MONOTONIC minus the clock of the kernel log
+     */
+    public record Clock(long readAtNanos, long logOffsetNanos) {}
+
     /** Identifies a cgroup. The id is unique on cgroup2; other file systems, as in tests, reuse inodes. */
     record Identity(long id, String podUid, String containerId) {}
 
@@ -131,12 +142,14 @@ public record OomState(
     /**
      * @param incidents OOM events by the cause's label, without zeros
      * @param first see {@link OomTotals.Counts#first}
+     * @param last the time of the last OOM event by the cause's label; null if there is none
      */
     public record Counts(
             long kills,
             Map<String, Long> incidents,
-            @Nullable Instance first) {
-        public static final Counts NONE = new Counts(0, Map.of(), null);
+            @Nullable Instance first,
+            @Nullable Map<String, Instant> last) {
+        public static final Counts NONE = new Counts(0, Map.of(), null, null);
 
         public Counts {
             incidents = Map.copyOf(incidents);

@@ -4,13 +4,16 @@ import io.kubepods.cgroup.Value;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.node.ContainerState;
 import io.kubepods.node.SliceState;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +42,10 @@ public final class OomTotals {
         private static final OomCause[] CAUSES = OomCause.values();
 
         private final long[] incidents = new long[CAUSES.length];
+
+        /** The time of the last OOM event of each cause; null before the first, because most containers never have one. */
+        private @Nullable Map<OomCause, Instant> last;
+
         private long kills;
         private boolean known;
         private OomState.@Nullable Instance first;
@@ -74,6 +81,26 @@ public final class OomTotals {
             return known ? sum : Value.ABSENT;
         }
 
+        /** The time of the last OOM event; null if there was none, or if its time is not known. */
+        public @Nullable Instant last(OomCause cause) {
+            return last == null ? null : last.get(cause);
+        }
+
+        /** @param time null if it is not known */
+        void addIncident(OomCause cause, @Nullable Instant time) {
+            addIncidents(cause, 1);
+            if (time != null) {
+                addTime(cause, time);
+            }
+        }
+
+        private void addTime(OomCause cause, Instant time) {
+            if (last == null) {
+                last = new EnumMap<>(OomCause.class);
+            }
+            last.merge(cause, time, (one, other) -> one.isAfter(other) ? one : other);
+        }
+
         /** Exports the counts from now on, even if they are 0. */
         void setKnown() {
             known = true;
@@ -88,7 +115,7 @@ public final class OomTotals {
             kills += count;
         }
 
-        void addIncidents(OomCause cause, long count) {
+        private void addIncidents(OomCause cause, long count) {
             known = true;
             incidents[cause.ordinal()] += count;
         }
@@ -97,6 +124,9 @@ public final class OomTotals {
             known |= other.known;
             first = first == null ? other.first : first;
             kills += other.kills;
+            if (other.last != null) {
+                other.last.forEach(this::addTime);
+            }
             for (int i = 0; i < incidents.length; i++) {
                 incidents[i] += other.incidents[i];
             }
@@ -110,7 +140,11 @@ public final class OomTotals {
                     nonZero.put(cause.label(), count);
                 }
             }
-            return new OomState.Counts(kills, nonZero, first);
+            Map<String, Instant> times = last == null
+                    ? null
+                    : last.entrySet().stream()
+                            .collect(Collectors.toMap(each -> each.getKey().label(), Map.Entry::getValue));
+            return new OomState.Counts(kills, nonZero, first, times);
         }
 
         /** Adds saved counts. A cause that this version does not know counts as unknown. */
@@ -120,6 +154,9 @@ public final class OomTotals {
             }
             saved.incidents().forEach((label, count) -> addIncidents(OomCause.ofLabel(label), count));
             first = saved.first();
+            if (saved.last() != null) {
+                saved.last().forEach((label, time) -> addTime(OomCause.ofLabel(label), time));
+            }
         }
     }
 
@@ -265,5 +302,18 @@ public final class OomTotals {
             slice(path).restore(counts);
             sliceRemoved(path, now);
         });
+        if (state.clock() == null) {
+            state.incidents().forEach(this::restoreTime);
+        }
+    }
+
+    /** Earlier versions have saved times only in their incidents. */
+    private void restoreTime(OomIncident incident) {
+        for (PodOoms pod : allPods) {
+            Counts counts = pod.byName.getOrDefault(incident.container(), pod.unattributed);
+            if (pod.uid.equals(incident.podUid()) && counts.incidents(incident.cause()) > 0) {
+                counts.addTime(incident.cause(), incident.time());
+            }
+        }
     }
 }

@@ -7,6 +7,7 @@ import io.kubepods.oom.OomTotals.Counts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,9 @@ final class PodOoms {
     int cgroups;
     /** When the last of them was removed, in nanoseconds. */
     long deletedAt;
+
+    /** Kills in these counts that the counters of a returned cgroup have too. */
+    private long killsBeforeReturn;
 
     /** @param until when the counts go to the pod if there is still no name, in nanoseconds */
     private record Nameless(Counts counts, long until) {}
@@ -116,6 +120,23 @@ final class PodOoms {
                     }
                     return isAssigned;
                 });
+    }
+
+    /** Call when the pod's cgroup is read again after it was taken for abandoned. */
+    void cgroupReturned() {
+        killsBeforeReturn = Stream.of(
+                        Stream.of(unattributed),
+                        byName.values().stream(),
+                        nameless.values().stream().map(Nameless::counts))
+                .flatMapToLong(counts -> counts.mapToLong(each -> Math.max(0, each.kills())))
+                .sum();
+    }
+
+    /** Returns the part of the kills in a cgroup's first read that is not counted yet. */
+    long deductCounted(long kills) {
+        long counted = Math.min(kills, killsBeforeReturn);
+        killsBeforeReturn -= counted;
+        return kills - counted;
     }
 
     boolean isZero() {

@@ -49,7 +49,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     private final ErrorCounts readErrors = new ErrorCounts("kubepods_agent_read_errors_total");
     private final ErrorCounts malformed = new ErrorCounts("kubepods_agent_malformed_files_total");
     private final NodeModel model;
-    private final OomHistory oomHistory = new OomHistory();
+    private final OomHistory oomHistory;
     private final OomLedger oomLedger;
     private final CgroupTree tree;
     private final HeapCapacity room;
@@ -113,6 +113,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         tree = new CgroupTree(directories, cgroupfs, readErrors, room, this);
         reader = new NodeReader(posix, files, directories, procfs, tree, readErrors, malformed);
         model = reader.model();
+        oomHistory = new OomHistory(clock);
         oomLedger = new OomLedger(oomHistory, new NestedCgroups(directories, reader.cgroups()), pods);
         namespaces = new NamespaceCheck(cgroupfs, tree, reader.processes());
     }
@@ -160,6 +161,10 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     /** Returns the state to save for the next start; null if it has not changed since the last call. */
     public synchronized @Nullable OomState takeState(String bootId) {
         return oomLedger.save(bootId);
+    }
+
+    public synchronized boolean isStateUnsaved() {
+        return oomLedger.isUnsaved();
     }
 
     /** Call if the state could not be written, or was changed by a scrape: the next {@link #takeState} returns it. */
@@ -344,7 +349,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     @Override
     public boolean isAbandoned(CgroupName pod, KernelDirectory directory) {
         String uid = pod.podUid();
-        if (uid == null) {
+        if (uid == null || oomLedger.awaits(uid)) {
             return false;
         }
         Pod known = pods.find(uid);

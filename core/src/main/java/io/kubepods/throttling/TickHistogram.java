@@ -1,7 +1,5 @@
 package io.kubepods.throttling;
 
-import java.util.Arrays;
-
 /**
  * A histogram of ticks by their share of throttled periods, since the cgroup was first seen. It keeps every burst, regardless of
  * the scrape interval and the number of scrapers. Has classic buckets and those of a native histogram (Prometheus, "Native
@@ -75,7 +73,20 @@ public final class TickHistogram {
 
     /** The number of ticks. */
     public long count() {
-        return Arrays.stream(counts).sum();
+        long ticks = 0;
+        for (long each : counts) {
+            ticks += each;
+        }
+        return ticks;
+    }
+
+    /** The number of ticks in which more than half of the periods ended throttled. */
+    public long mostlyThrottled() {
+        long ticks = 0;
+        for (int i = 1; i < counts.length; i++) {
+            ticks += BOUNDS[i - 1] >= 0.5 ? counts[i] : 0;
+        }
+        return ticks;
     }
 
     /** The count of the native histogram's zero bucket. */

@@ -14,6 +14,8 @@ import io.kubepods.kernel.Errno;
 import io.kubepods.oom.log.OomKill;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -35,6 +37,7 @@ class OomLogTest {
     private final Deque<String> log = new ArrayDeque<>();
     private OomNode oom;
     private long sequence = 100;
+    private long timestampUsec = 100_000;
 
     @BeforeEach
     void makeNode() {
@@ -67,7 +70,7 @@ class OomLogTest {
     }
 
     private void record(int priority, String text) {
-        log.add(priority + "," + sequence++ + "," + sequence * 1000 + ",-;" + text + "\n");
+        log.add(priority + "," + sequence++ + "," + timestampUsec + ",-;" + text + "\n");
     }
 
     /** The kernel's lines about a group kill. */
@@ -255,5 +258,84 @@ class OomLogTest {
         record(6, "something");
         oom.tick();
         assertEquals(7, oom.node.sampler.lostLogRecords());
+    }
+
+    private void killAndReport(int pod, int container) {
+        String path = containerPath(pod, container);
+        oom.ownLimit(path, 1);
+        report(path, path, 4_700 + container, "");
+    }
+
+    private void restart() {
+        oom.restart();
+        watchLog();
+        oom.settle();
+    }
+
+    private void pass(Duration time) {
+        oom.node.now += time.toNanos();
+        timestampUsec += time.toNanos() / 1_000;
+    }
+
+    @Test
+    void killsDuringTheDowntimeHaveTheTimesOfTheLog() {
+        record(6, "a record that shows the offset of the log's clock");
+        oom.node.sampler.markStateUnsaved();
+        oom.tick();
+        pass(Duration.ofDays(1));
+        killAndReport(1, 2);
+        pass(Duration.ofDays(2));
+        killAndReport(1, 1);
+        pass(Duration.ofDays(4).plusHours(1));
+        restart();
+
+        assertEquals(
+                List.of("api 4", "log 6"),
+                oom.node.sampler.ooms().stream()
+                        .map(each -> each.container() + " "
+                                + Duration.between(each.time(), Instant.now()).toDays())
+                        .toList());
+    }
+
+    /** The second pod is a Job that also started during the downtime. The third had no OOM. */
+    @Test
+    void logNamesPodsDeletedDuringTheDowntime() {
+        oom.container(3, 4, "max", LIMIT);
+        oom.tick();
+        oom.container(2, 3, "max", LIMIT);
+        oom.node.name(uid(2), "job-0", Map.of(id(3), "work"));
+        killAndReport(1, 1);
+        killAndReport(2, 3);
+        killAndReport(1, 2);
+        List.of(1, 2, 3).forEach(pod -> oom.remove(podPath(pod)));
+        oom.node.pods.remove(uid(1));
+        restart();
+
+        for (String container : List.of("shop-0/api", "shop-0/log", "job-0/work")) {
+            assertEquals("2 container_limit=1", oom.shown().get(container), container);
+        }
+        assertEquals("6 container_limit=3", oom.shown().get("kubepods"));
+    }
+
+    @Test
+    void aDeletedPodOfAnotherKindNodeGetsNoKills() {
+        report(containerPath(9, 9), containerPath(9, 9), 4711, "/docker/" + id(77));
+        killAndReport(1, 1);
+        oom.remove(podPath(1));
+        restart();
+
+        assertEquals("api", only().container());
+    }
+
+    @Test
+    void aReportThatWaitedAtTheStopIsReadAgain() {
+        killAndReport(1, 1);
+        List<String> records = List.copyOf(log);
+        oom.node.sampler.markStateUnsaved();
+        oom.tick();
+        log.addAll(records);
+        restart();
+
+        assertEquals(4_701, Objects.requireNonNull(only().victim()).pid());
     }
 }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -221,6 +222,15 @@ public final class OomNode {
             }
             return shown;
         });
+    }
+
+    /** Returns the time of the last OOM at its own limit for each container that has one. */
+    Map<String, Instant> lastOoms() {
+        Map<String, Instant> times = new HashMap<>();
+        for (OomSeries ooms : node.sampler.oomTotals().containers()) {
+            times.computeIfAbsent(ooms.container(), name -> ooms.counts().last(OomCause.CONTAINER_LIMIT));
+        }
+        return times;
     }
 
     private static String text(OomTotals.Counts ooms) {

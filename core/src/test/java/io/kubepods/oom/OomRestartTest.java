@@ -7,12 +7,16 @@ import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An agent that is ended at any time loses nothing that was counted, doubles nothing, and finds what happened meanwhile. */
 class OomRestartTest {
@@ -218,5 +222,81 @@ class OomRestartTest {
         oom.settle();
         assertEquals(before, oom.node.sampler.ooms());
         assertEquals(List.of(), oom.node.sampler.takeNewOoms());
+    }
+
+    @Test
+    void killInANewContainerIsNotTakenForOldKillsOfARemovedOne() {
+        oom.twoContainers("max");
+        oom.ownLimit(containerPath(1, 1), 1);
+        oom.remove(containerPath(1, 1));
+        oom.settle();
+        oom.container(1, 3, "max", MEBI_20);
+        oom.node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "job"));
+        oom.ownLimit(containerPath(1, 3), 1);
+        oom.remove(containerPath(1, 2));
+        oom.restart();
+        oom.settle();
+
+        assertEquals("2 container_limit=1", shown("shop-0/job"));
+        assertEquals("2 container_limit=1", shown("shop-0/api"));
+        assertEquals("4 container_limit=2", shown("kubepods"));
+    }
+
+    @Test
+    void theOnlyDeletedPodGetsAllItsOoms() {
+        oom.twoContainers("max");
+        oom.ownLimit(containerPath(1, 1), 1);
+        oom.ownLimit(containerPath(1, 2), 1);
+        oom.remove(podPath(1));
+        oom.restart();
+        oom.settle();
+
+        assertEquals("4 unknown=2", shown("shop-0"));
+    }
+
+    /** With CRI-O, a pod in a crash loop has no process. It looks abandoned until the API lists it. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 60})
+    void emptyPodThatTheApiListsLateCountsOnce(int seconds) {
+        oom.twoContainers("max");
+        oom.ownLimit(containerPath(1, 1), 1);
+        oom.remove(containerPath(1, 1));
+        oom.ownLimit(containerPath(1, 2), 2);
+        oom.settle();
+        Map<String, String> before = oom.shown();
+        oom.node.files.write(podPath(1), "cgroup.events", "populated 0\nfrozen 0\n");
+        oom.restart();
+        oom.node.pods.clear();
+        oom.shown();
+        oom.ticks(seconds);
+        oom.nameTwoContainers();
+        oom.ticks(20);
+
+        assertEquals(before, oom.shown());
+    }
+
+    @Test
+    void keepsTheTimeOfTheLastOom() {
+        oom.twoContainers("max");
+        oom.ownLimit(containerPath(1, 1), 1);
+        oom.settle();
+        Map<String, Instant> expected =
+                Map.of("api", oom.node.sampler.ooms().get(0).time());
+        assertEquals(expected, oom.lastOoms());
+        oom.restart();
+        oom.settle();
+        assertEquals(expected, oom.lastOoms());
+    }
+
+    @Test
+    void aKillInALongDowntimeHasNoTimeWithoutTheLog() {
+        oom.twoContainers("max");
+        oom.ownLimit(containerPath(1, 1), 1);
+        oom.node.now += Duration.ofDays(3).toNanos();
+        oom.restart();
+        oom.settle();
+
+        assertEquals("2 container_limit=1", shown("shop-0/api"));
+        assertEquals(Map.of(), oom.lastOoms());
     }
 }

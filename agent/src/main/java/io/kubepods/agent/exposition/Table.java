@@ -71,7 +71,7 @@ public final class Table<T> {
         collect(subjects, null, scrape);
     }
 
-    /** @param exemplars for families with a label; null for none */
+    /** @param exemplars for counters with a label; null for none */
     public void collect(List<T> subjects, @Nullable Exemplars<T> exemplars, Scrape scrape) {
         Subjects<T> labelled = latest.get();
         if (labelled == null || labelled.source != subjects) {
@@ -81,7 +81,8 @@ public final class Table<T> {
         for (int i = 0; i < families.size(); i++) {
             Family<T> family = families.get(i);
             MetricMetadata metadata = templates.get(i).metadata;
-            Exemplars<T> own = family.labels().isEmpty() ? null : exemplars;
+            Exemplars<T> own =
+                    family.type() != Family.Type.COUNTER || family.labels().isEmpty() ? null : exemplars;
             if (!scrape.wants(metadata.getPrometheusName())) {
                 continue;
             }

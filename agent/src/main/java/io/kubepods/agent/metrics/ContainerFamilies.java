@@ -11,6 +11,7 @@ import io.kubepods.cgroup.Value;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.node.ContainerState;
 import io.kubepods.procfs.InitProcess;
+import io.kubepods.throttling.TickHistogram;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -58,6 +59,13 @@ final class ContainerFamilies {
         }
     }
 
+    private static double ticks(ContainerState container, ToLongFunction<TickHistogram> count) {
+        TickHistogram histogram = container.throttle().histogram();
+        return container.cpuMax().hasQuota() && histogram.mostlyThrottled() > 0
+                ? (double) count.applyAsLong(histogram)
+                : Double.NaN;
+    }
+
     private static void cpu(CgroupFamilies<ContainerState> all) {
         all.cpuTime();
         all.quota(ContainerState::cpuMax, ContainerState::throttling);
@@ -66,6 +74,13 @@ final class ContainerFamilies {
                 ContainerState::effectiveCpuLimit,
                 "the container's or its pod's quota, whichever throttled more periods",
                 ContainerState::throttle);
+        // A rule cannot count the ticks in a native histogram without histogram_count(), which older servers reject.
+        all.add("cpu_throttle_ticks_total", "throttled")
+                .help(
+                        "Ticks in which the container's own quota throttled more than half of the periods (most), or fewer (few),"
+                                + " as in cpu_throttle_tick_ratio. No series before the first tick with most.")
+                .with("few", container -> ticks(container, each -> each.count() - each.mostlyThrottled()))
+                .with("most", container -> ticks(container, TickHistogram::mostlyThrottled));
         all.add("cpu_throttle_ratio_by_pod", ContainerState::podThrottleRatio)
                 .help("Share of periods in the last minute at whose end the pod's CPU limit throttled the container,"
                         + " 0 to 1. 0 if the container waited for less than 1 % of the minute. No series unless"

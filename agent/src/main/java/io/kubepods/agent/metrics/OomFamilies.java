@@ -6,12 +6,13 @@ import io.kubepods.agent.exposition.MetricUnits;
 import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomSeries;
 import io.kubepods.oom.OomTotals;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 
 /**
  * OOM counts, which continue when a container restarts or a pod is replaced. Every cause starts with a series at 0, so
- * that the first OOM is an increase.
+ * that the first OOM is an increase. An OOM before the first scrape is no increase, so alerts use its time too.
  *
  * <pre>
  * kubepods_container_oom_kills_total{container="api",namespace="shop",pod="order-api-0"} 4.0
@@ -45,6 +46,15 @@ final class OomFamilies {
             all.with(
                     cause.label(),
                     subject -> MetricUnits.of(counts.apply(subject).incidents(cause)));
+        }
+        all.add("last_timestamp_seconds", "cause")
+                .help("Time of the last OOM event " + where
+                        + ", in seconds since 1970. No series before the first one.");
+        for (OomCause cause : OomCause.values()) {
+            all.with(cause.label(), subject -> {
+                Instant last = counts.apply(subject).last(cause);
+                return last == null ? Double.NaN : last.toEpochMilli() / 1e3;
+            });
         }
         return all.toList();
     }

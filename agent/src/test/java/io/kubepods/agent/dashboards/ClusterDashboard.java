@@ -54,10 +54,7 @@ final class ClusterDashboard {
                             "OOM events over time, by the limit that was hit. Many at once with cause node or "
                                     + "node_allocatable point to one node in trouble. A steady rate with cause container_limit "
                                     + "points to one container with a low limit. The next table shows which.",
-                            line(
-                                    "{{cause}}",
-                                    "sum by (cause) (increase(kubepods_container_oom_incidents_total{@}[$__rate_interval])"
-                                            + " or increase(kubepods_pod_unattributed_oom_incidents_total{@}[$__rate_interval]))")),
+                            line("{{cause}}", "sum by (cause) (" + Ooms.inPods("$__rate_interval") + ")")),
                     Worst.OOM_LIST.width(12),
                     Panel.least(
                                     20,

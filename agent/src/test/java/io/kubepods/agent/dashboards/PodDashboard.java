@@ -22,8 +22,7 @@ final class PodDashboard {
                             "OOM",
                             "red",
                             "{{pod}}/{{container}}: {{cause}}",
-                            "sum by (@container, cause) (increase(kubepods_container_oom_incidents_total{@}[2m])"
-                                    + " or increase(kubepods_pod_unattributed_oom_incidents_total{@}[2m])) > 0"),
+                            "sum by (@container, cause) (" + Ooms.inPods("2m") + ") > 0"),
                     new Dashboard.Mark(
                             "Restart",
                             "blue",
@@ -100,11 +99,12 @@ final class PodDashboard {
                             "percentunit",
                             "Seconds of each minute by their share of throttled periods. No second between two "
                                     + "scrapes is lost. Dark at the bottom is good. A second band at the top means that work "
-                                    + "is throttled each time it comes: raise the limit. Empty if Prometheus stores only "
-                                    + "native histograms (see always_scrape_classic_histograms).",
+                                    + "is throttled each time it comes: raise the limit.",
                             line(
                                     "{{le}}",
-                                    "sum by (le) (increase(kubepods_container_cpu_throttle_tick_ratio_bucket{@}[$__rate_interval]))")),
+                                    "sum by (le) (increase(kubepods_container_cpu_throttle_tick_ratio_bucket{@}[$__rate_interval]))"
+                                            + " or (sum(increase(kubepods_container_cpu_throttle_tick_ratio{@}[$__rate_interval]))"
+                                            + " unless on () kubepods_container_cpu_throttle_tick_ratio_count{@})")),
                     Panel.of(
                             Panel.Kind.LINES,
                             "Average pause",
@@ -194,8 +194,7 @@ final class PodDashboard {
                                     + "the node are involved, see the node's dashboard.",
                             line(
                                     "{{container}} {{cause}}",
-                                    "sum by (container, cause) (increase(kubepods_container_oom_incidents_total{@}[$__rate_interval])"
-                                            + " or increase(kubepods_pod_unattributed_oom_incidents_total{@}[$__rate_interval]))")),
+                                    "sum by (container, cause) (" + Ooms.inPods("$__rate_interval") + ")")),
                     Panel.of(
                             Panel.Kind.LINES,
                             "Threads",

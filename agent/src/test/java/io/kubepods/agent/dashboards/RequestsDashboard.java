@@ -170,7 +170,7 @@ final class RequestsDashboard {
                                     column(
                                             "OOMs",
                                             "short",
-                                            "sum without (cause) (increase(kubepods_container_oom_incidents_total{@}[$__range]))"))
+                                            "sum without (cause) (" + Ooms.inContainers("$__range") + ")"))
                             .levels(0.8, 0.9),
                     Panel.of(
                             Panel.Kind.LINES,

@@ -20,11 +20,12 @@ public record Variable(String name, String label, String title, String query, bo
             true,
             true);
 
+    /** Each pod has this series, even one that was OOM-killed before its first scrape. */
     static final Variable NAMESPACES = new Variable(
             "namespace",
             "namespace",
             "Namespace",
-            "label_values(kubepods_pod_memory_usage_bytes{cluster=~\"$cluster\"}, namespace)",
+            "label_values(kubepods_pod_unattributed_oom_kills_total{cluster=~\"$cluster\"}, namespace)",
             true,
             true);
 
@@ -32,7 +33,7 @@ public record Variable(String name, String label, String title, String query, bo
             "pod",
             "pod",
             "Pod",
-            "label_values(kubepods_pod_memory_usage_bytes{cluster=~\"$cluster\", namespace=~\"$namespace\"}, pod)",
+            "label_values(kubepods_pod_unattributed_oom_kills_total{cluster=~\"$cluster\", namespace=~\"$namespace\"}, pod)",
             true,
             true);
 

@@ -73,11 +73,7 @@ final class Worst {
                     + "so that fewer pods are scheduled there. node: the whole machine is out of memory. "
                     + "Reserve more for the system. An empty container means that the OOM could not be "
                     + "assigned to one.",
-            column(
-                    "OOMs",
-                    "short",
-                    "topk(50, sum by (@container, cause) (increase(kubepods_container_oom_incidents_total{@}[$__range])"
-                            + " or increase(kubepods_pod_unattributed_oom_incidents_total{@}[$__range])) > 0)"));
+            column("OOMs", "short", "topk(50, sum by (@container, cause) (" + Ooms.inPods("$__range") + ") > 0)"));
 
     static final Panel THROTTLED_COUNT = Panel.stat(
                     "Throttled containers",
@@ -100,8 +96,7 @@ final class Worst {
                     "short",
                     "OOM events in containers and pods in the selected time range. An event counts once, "
                             + "even if it killed several processes. The table of OOMs shows the containers and causes.",
-                    "sum(increase(kubepods_container_oom_incidents_total{@}[$__range])"
-                            + " or increase(kubepods_pod_unattributed_oom_incidents_total{@}[$__range]))")
+                    "sum(" + Ooms.inPods("$__range") + ")")
             .levels(1, 10);
 
     private Worst() {}

@@ -77,6 +77,7 @@ public final class OomLogReader {
     private long tooLong;
     private long expected = NONE;
     private long lost;
+    private long timestampUsec;
 
     /** The sequence number of the current report's first record; NONE between two reports. */
     private long report = NONE;
@@ -161,6 +162,11 @@ public final class OomLogReader {
         return lost;
     }
 
+    /** Returns the timestamp of the last record that was read. */
+    public long timestampUsec() {
+        return timestampUsec;
+    }
+
     /** Returns the last processed record, after which another reader can continue in the same boot. */
     public long position() {
         if (held != null) {
@@ -182,6 +188,7 @@ public final class OomLogReader {
             endReport();
         }
         expected = sequence + 1;
+        timestampUsec = next.timestampUsec;
         if (next.isFromKernel()) {
             parse(next);
         }
