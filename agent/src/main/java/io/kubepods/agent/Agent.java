@@ -10,6 +10,7 @@ import io.kubepods.agent.http.Request;
 import io.kubepods.agent.http.Response;
 import io.kubepods.agent.http.Route;
 import io.kubepods.agent.kube.ApiException.Reason;
+import io.kubepods.agent.logging.Logging;
 import io.kubepods.agent.metrics.AgentMetrics;
 import io.kubepods.agent.metrics.CadvisorMetrics;
 import io.kubepods.agent.metrics.MetricGroup;
@@ -79,7 +80,8 @@ final class Agent implements AutoCloseable {
             Config.Kube kube = config.kube();
             security = new WebSecurity(
                     kube != null && config.web().kubernetesAuth() ? kube.server() : null,
-                    config.web().configFile());
+                    config.web().configFile(),
+                    new FileThread("web config file"));
             agentMetrics = new AgentMetrics(node.sampler, Main.version(), families(node, loop, security));
             server = HttpServer.start(
                     config.web().listenAddress(),
@@ -137,7 +139,7 @@ final class Agent implements AutoCloseable {
         StateFile state = node.state;
         if (state != null) {
             all.add("state_file_errors_total", status -> state.errors())
-                    .help("Failed writes of the state file. The agent tries again in every tick.");
+                    .help("Failed writes of the state file, and ticks in which a write hung. The agent keeps trying.");
         }
         PodEvents events = node.events;
         if (events != null) {
@@ -188,6 +190,7 @@ final class Agent implements AutoCloseable {
     /** Exits with 0 after SIGTERM. The JVM's 143 would be a failure for systemd. */
     private void stop() {
         close();
+        Logging.flush();
         Runtime.getRuntime().halt(0);
     }
 
@@ -211,6 +214,10 @@ final class Agent implements AutoCloseable {
 
     InetSocketAddress address() {
         return server.address();
+    }
+
+    Set<String> paths() {
+        return server.paths();
     }
 
     private Response metrics(Request request) {

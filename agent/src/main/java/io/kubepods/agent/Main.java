@@ -195,7 +195,13 @@ public final class Main implements Callable<Integer> {
             customSynopsis = "kubepods-exporter serve [FLAGS]",
             description = "Read the node's files and serve metrics. The default command.")
     int serve() throws Exception {
-        Agent.run(config(options.logLevel));
+        Config config = config(options.logLevel);
+        Logging.neverBlock();
+        try {
+            Agent.run(config);
+        } finally {
+            Logging.flush();
+        }
         return 0;
     }
 

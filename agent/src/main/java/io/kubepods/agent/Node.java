@@ -10,7 +10,6 @@ import io.kubepods.kernel.KernelLogDevice;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.oom.OomIncident;
-import io.kubepods.oom.OomState;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,6 +21,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,6 +46,8 @@ final class Node implements AutoCloseable {
     final @Nullable PodEvents events;
     final KernelLogDevice kernelLog;
     final @Nullable StateFile state;
+    private final @Nullable StateSaver saver;
+    private final Executor podsThread;
     private final Inotify.Opened watches;
     private final @Nullable DemoNode demo;
     /** The time since the last tick that was already simulated. */
@@ -55,11 +58,15 @@ final class Node implements AutoCloseable {
     private boolean warnedWithoutNames;
 
     Node(Config config) throws IOException {
-        this(config, System::nanoTime);
+        this(config, System::nanoTime, FileThread::new);
     }
 
-    /** @param clock {@link System#nanoTime()} */
+    /** For simulated time, in which a tick waits for its files however long they take. */
     Node(Config config, LongSupplier clock) throws IOException {
+        this(config, clock, file -> new FileThread(file, Long.MAX_VALUE));
+    }
+
+    private Node(Config config, LongSupplier clock, Function<String, FileThread> threads) throws IOException {
         this.clock = clock;
         demo = config.demo() ? DemoNode.create(Files.createTempDirectory("kubepods-demo"), Instant.now()) : null;
         Path cgroupfs = demo == null ? config.cgroupfs() : demo.cgroupfs();
@@ -84,6 +91,8 @@ final class Node implements AutoCloseable {
         PodSource names = pods != null ? pods : watcher != null ? watcher : PodSource.NONE;
         PosixFiles files = new PosixFiles();
         sampler = new NodeSampler(files, files, cgroupfs, procfs, names, clock);
+        saver = state == null ? null : new StateSaver(state, sampler, threads.apply("state file"));
+        podsThread = demo == null ? threads.apply("pods file") : Runnable::run; // the demo writes it in each tick
         watches = Inotify.open();
         watch();
         if (state != null) {
@@ -159,7 +168,7 @@ final class Node implements AutoCloseable {
             }
         }
         if (pods != null) {
-            pods.refresh();
+            podsThread.execute(pods::refresh);
         }
         if (watcher != null) {
             watcher.refresh();
@@ -170,11 +179,8 @@ final class Node implements AutoCloseable {
             }
         }
         sampler.tick();
-        if (state != null) {
-            OomState changed = sampler.takeState(state.bootId());
-            if (changed != null && !state.write(changed, clock.getAsLong())) {
-                sampler.markStateUnsaved();
-            }
+        if (saver != null) {
+            saver.saveChanges(clock.getAsLong());
         }
         if (events != null) {
             events.refresh();
@@ -209,6 +215,9 @@ final class Node implements AutoCloseable {
 
     @Override
     public void close() {
+        if (saver != null) {
+            saver.saveLast(clock.getAsLong());
+        }
         sampler.takeLastOoms().forEach(this::report);
         if (watcher != null) {
             watcher.close();

@@ -25,7 +25,7 @@ import tools.jackson.databind.node.StringNode;
  * Keeps the OOM counts across restarts in one JSON file, which is read once and replaced as a whole. It is not synced
  * to disk: after a crash of the machine all cgroups are new, so the counts are useless anyway.
  *
- * <p>Used only by the tick thread.
+ * <p>Written by one thread at a time.
  */
 final class StateFile {
     private static final Logger log = LoggerFactory.getLogger(StateFile.class);
@@ -50,6 +50,9 @@ final class StateFile {
         if (Files.isDirectory(file)) {
             throw new IOException("--state.file=" + file + " is a directory. Set it to a file.");
         }
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new IOException("--state.file=" + file + " is a pipe, socket or device. Set it to a regular file.");
+        }
         if (!Files.isWritable(directory)) {
             throw new IOException("--state.file=" + file + ": permission denied to create files in " + directory + ".");
         }
@@ -66,6 +69,10 @@ final class StateFile {
 
     String bootId() {
         return bootId;
+    }
+
+    void countError() {
+        errors.incrementAndGet();
     }
 
     long errors() {
@@ -127,7 +134,7 @@ final class StateFile {
             Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             return true;
         } catch (IOException e) {
-            errors.incrementAndGet();
+            countError();
             if (warning.isDue(now)) {
                 log.warn(
                         "Cannot write state file {} ({}: {}). After a restart, OOM counts continue from the last"

@@ -286,7 +286,7 @@ enum FuzzTarget {
         void run(byte[] input) throws IOException {
             Path file = Files.write(directory().resolve("web.yaml"), input);
             try {
-                new WebSecurity(null, file).close();
+                new WebSecurity(null, file, Runnable::run).close();
             } catch (IOException e) {
                 isOneLine(String.valueOf(e.getMessage()));
             }

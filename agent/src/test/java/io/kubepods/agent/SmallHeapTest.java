@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.exposition.Format;
-import io.kubepods.agent.kube.Wait;
 import io.kubepods.agent.logging.Logging;
 import io.kubepods.agent.metrics.CadvisorMetrics;
 import io.kubepods.agent.metrics.NodeMetrics;
@@ -103,8 +102,8 @@ class SmallHeapTest {
             inJson.write("]}");
         }
         assertTrue(Files.size(json) > 30_000_000);
-        assertEquals("30 pods, 0 errors, read in the background", last(run(HEAP, Names.class, json)));
-        assertEquals("30 pods, 0 errors, read in the background", last(run(HEAP, Names.class, yaml)));
+        assertEquals("30 pods, 0 errors", last(run(HEAP, Names.class, json)));
+        assertEquals("30 pods, 0 errors", last(run(HEAP, Names.class, yaml)));
     }
 
     /** The agent keeps the previous pods if a file does not fit. */
@@ -125,8 +124,8 @@ class SmallHeapTest {
                 text.write("- {kind: Pod, metadata: {name: p%1$d, namespace: shop, uid: u%1$d}}\n".formatted(pod));
             }
         }
-        assertEquals("1 pods, 1 errors, read in the background", last(run(HEAP, Names.class, largeObject)));
-        assertEquals("1 pods, 1 errors, read in the background", last(run(HEAP, Names.class, manyPods)));
+        assertEquals("1 pods, 1 errors", last(run(HEAP, Names.class, largeObject)));
+        assertEquals("1 pods, 1 errors", last(run(HEAP, Names.class, manyPods)));
     }
 
     private static String last(List<String> said) {
@@ -224,12 +223,8 @@ class SmallHeapTest {
             Files.writeString(small, "{kind: Pod, metadata: {name: a, namespace: b, uid: c}}");
             PodsFile pods = new PodsFile(small, arguments[0].contains("many") ? "" : "n7", Set.of());
             Files.move(Path.of(arguments[0]), small, StandardCopyOption.REPLACE_EXISTING);
-            long generation = pods.generation();
             pods.refresh();
-            boolean isRead = pods.generation() > generation || pods.errors() > 0;
-            Wait.until("read", () -> pods.generation() > generation || pods.errors() > 0);
-            System.out.println(pods.all().size() + " pods, " + pods.errors() + " errors, read "
-                    + (isRead ? "in one tick" : "in the background"));
+            System.out.println(pods.all().size() + " pods, " + pods.errors() + " errors");
         }
     }
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -31,26 +32,34 @@ public final class WebSecurity implements ServerSecurity, AutoCloseable {
     private final @Nullable KubernetesAuthenticator kubernetes;
     private final @Nullable Path file;
     private final LongSupplier nanos;
+    private final Executor fileThread;
     private WatchedFiles files = new WatchedFiles();
-    private WebConfig config = WebConfig.NONE;
+    private volatile WebConfig config = WebConfig.NONE;
     private long checkedAt;
     private volatile long configErrors;
     private volatile boolean isConfigRejected;
 
-    /** Authorizes requests by the API server and the web config file. Either may be null. */
-    public WebSecurity(@Nullable ApiServer apiServer, @Nullable Path file) throws IOException {
+    /**
+     * Authorizes requests by the API server and the web config file. Either may be null.
+     *
+     * @param fileThread looks for changes of the files, one task at a time
+     */
+    public WebSecurity(@Nullable ApiServer apiServer, @Nullable Path file, Executor fileThread) throws IOException {
         this(
                 apiServer == null
                         ? null
                         : new KubernetesAuthenticator(new ApiClient(apiServer, System::nanoTime), System::nanoTime),
                 file,
+                fileThread,
                 System::nanoTime);
     }
 
-    WebSecurity(@Nullable KubernetesAuthenticator kubernetes, @Nullable Path file, LongSupplier nanos)
+    WebSecurity(
+            @Nullable KubernetesAuthenticator kubernetes, @Nullable Path file, Executor fileThread, LongSupplier nanos)
             throws IOException {
         this.kubernetes = kubernetes;
         this.file = file;
+        this.fileThread = fileThread;
         this.nanos = nanos;
         if (file != null) {
             read(file);
@@ -86,7 +95,6 @@ public final class WebSecurity implements ServerSecurity, AutoCloseable {
     }
 
     @Override
-    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread counts
     public void refresh() {
         if (kubernetes != null) {
             kubernetes.refresh();
@@ -95,6 +103,12 @@ public final class WebSecurity implements ServerSecurity, AutoCloseable {
             return;
         }
         checkedAt = nanos.getAsLong();
+        Path watched = file;
+        fileThread.execute(() -> readIfChanged(watched));
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread counts
+    private void readIfChanged(Path file) {
         if (!files.haveChanged()) {
             return;
         }

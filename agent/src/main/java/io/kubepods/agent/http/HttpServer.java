@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.UnresolvedAddressException;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -85,6 +86,11 @@ public final class HttpServer implements AutoCloseable {
             return "permission denied; choose a port from 1024, or grant CAP_NET_BIND_SERVICE";
         }
         return text;
+    }
+
+    /** The paths of all routes. */
+    public Set<String> paths() {
+        return router.paths();
     }
 
     /** The server's address with the actual port. */

@@ -96,6 +96,10 @@ final class Router {
         }
     }
 
+    Set<String> paths() {
+        return routes.keySet();
+    }
+
     /** True if the path needs no authorization. */
     boolean isPublic(String path) {
         return routes.get(path) instanceof Route.Immediate immediate && immediate.isPublic();

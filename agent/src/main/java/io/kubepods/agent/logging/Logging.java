@@ -15,6 +15,8 @@ public final class Logging {
         JSON
     }
 
+    private static final String OUTPUT = "stderr";
+
     private Logging() {}
 
     public static void configure(Level level, Format format) {
@@ -22,12 +24,13 @@ public final class Logging {
         context.reset();
         ConsoleAppender<ILoggingEvent> stderr = new ConsoleAppender<>();
         stderr.setContext(context);
+        stderr.setName(OUTPUT);
         stderr.setTarget("System.err");
         LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
         encoder.setLayout(new LogLayout(format));
         stderr.setEncoder(encoder);
         stderr.start();
-        Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
+        Logger root = root();
         root.addAppender(stderr);
         // Libraries log only warnings and errors.
         root.setLevel(level == Level.ERROR ? ch.qos.logback.classic.Level.ERROR : ch.qos.logback.classic.Level.WARN);
@@ -35,5 +38,22 @@ public final class Logging {
         // channel ids. That is harmless.
         context.getLogger("io.netty.util.internal.MacAddressUtil").setLevel(ch.qos.logback.classic.Level.ERROR);
         context.getLogger("io.kubepods").setLevel(ch.qos.logback.classic.Level.convertAnSLF4JLevel(level));
+    }
+
+    /** From now on, logging never waits for stderr. Call after {@link #configure}, and {@link #flush} before the process ends. */
+    public static void neverBlock() {
+        Logger root = root();
+        QueuedAppender queue = new QueuedAppender(root.getLoggerContext(), root.getAppender(OUTPUT));
+        root.detachAppender(OUTPUT);
+        root.addAppender(queue);
+    }
+
+    /** Waits up to a second for the last lines. Later ones are lost. */
+    public static void flush() {
+        root().detachAndStopAllAppenders();
+    }
+
+    private static Logger root() {
+        return (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     }
 }

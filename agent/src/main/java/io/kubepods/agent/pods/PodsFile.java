@@ -36,8 +36,6 @@ import tools.jackson.databind.JsonNode;
 public final class PodsFile extends PodStore {
     private static final Logger log = LoggerFactory.getLogger(PodsFile.class);
 
-    private static final long LARGE = 1 << 20;
-
     /** Each pod takes a few KiB, and the previous pods stay until the file is read. */
     private static final long MAX_PODS = Runtime.getRuntime().maxMemory() >> 14;
 
@@ -46,7 +44,6 @@ public final class PodsFile extends PodStore {
     private final Set<String> labels;
     private final AtomicLong errors = new AtomicLong();
     private String lastStamp;
-    private @Nullable Thread background;
     private boolean openFailed;
 
     /**
@@ -90,30 +87,14 @@ public final class PodsFile extends PodStore {
         return errors.get();
     }
 
-    /**
-     * Reads the file again if it has changed, or could not be opened before. A large file is read in the background, because
-     * that takes seconds.
-     */
+    /** Reads the file again if it has changed, or could not be opened before. A large file takes seconds. */
     public void refresh() {
-        if (background != null && background.isAlive()) {
-            return;
-        }
         String stamp = TextFile.stamp(path);
         boolean hasChanged = !stamp.equals(lastStamp);
         if (!hasChanged && !openFailed) {
             return;
         }
         lastStamp = stamp;
-        if (path.toFile().length() < LARGE) {
-            readAgain(hasChanged);
-        } else {
-            background = new Thread(() -> readAgain(hasChanged), "pods file");
-            background.setDaemon(true);
-            background.start();
-        }
-    }
-
-    private void readAgain(boolean hasChanged) {
         openFailed = false;
         try {
             setPods(read());

@@ -49,7 +49,7 @@ class ExporterToolkitRulesTest {
                 yaml.replace("SERVER", "cert_file: DIR/server-rsa.crt, key_file: DIR/server-rsa.key")
                         .replace("DIR/", tls)
                         .replace("USERS", USERS));
-        return new WebSecurity(null, file, () -> 0);
+        return new WebSecurity(null, file, Runnable::run, () -> 0);
     }
 
     @ParameterizedTest

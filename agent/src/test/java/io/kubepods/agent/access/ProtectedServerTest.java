@@ -93,8 +93,8 @@ class ProtectedServerTest {
 
     private HttpServer serving(String yaml) throws IOException {
         Files.writeString(directory.resolve("web.yml"), yaml);
-        WebSecurity security =
-                new WebSecurity(null, directory.resolve("web.yml"), () -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(1)));
+        WebSecurity security = new WebSecurity(
+                null, directory.resolve("web.yml"), Runnable::run, () -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(1)));
         return HttpServer.start(ListenAddress.parse("127.0.0.1:0"), routes, security);
     }
 

@@ -59,7 +59,7 @@ class WebSecurityTest {
 
     private WebSecurity open(String yaml) throws IOException {
         Files.writeString(file, yaml);
-        return new WebSecurity(null, file, () -> nanos);
+        return new WebSecurity(null, file, Runnable::run, () -> nanos);
     }
 
     @Test
@@ -145,7 +145,7 @@ class WebSecurityTest {
         Files.write(certificate, (mark + named).getBytes(Charset.forName(encoding)));
         Files.write(file, (mark + "# M\u00fcller\r\n" + TLS.replace("\n", "\r\n")).getBytes(Charset.forName(encoding)));
 
-        assertNotNull(new WebSecurity(null, file, () -> nanos).tls());
+        assertNotNull(new WebSecurity(null, file, Runnable::run, () -> nanos).tls());
     }
 
     static Stream<Arguments> complaints() {
@@ -280,7 +280,7 @@ class WebSecurityTest {
 
     @Test
     void saysThatThereIsNoFile() {
-        IOException e = assertThrows(IOException.class, () -> new WebSecurity(null, file, () -> nanos));
+        IOException e = assertThrows(IOException.class, () -> new WebSecurity(null, file, Runnable::run, () -> nanos));
 
         assertEquals(
                 "Cannot use the web config file of --web.config.file: file " + file + " does not exist.",

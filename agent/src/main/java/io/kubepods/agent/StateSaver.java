@@ -1,0 +1,50 @@
+package io.kubepods.agent;
+
+import io.kubepods.oom.OomState;
+import io.kubepods.sampler.NodeSampler;
+import java.util.concurrent.TimeUnit;
+
+/** Decides when the state file is written. Used by the tick thread, and after its end by the thread that stops the agent. */
+final class StateSaver {
+    /** An unchanged state is saved too, so that the next agent knows roughly when this one crashed. */
+    private static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    private final StateFile file;
+    private final NodeSampler sampler;
+    private final FileThread thread;
+    private boolean hasSaved;
+    private long savedAt;
+
+    StateSaver(StateFile file, NodeSampler sampler, FileThread thread) {
+        this.file = file;
+        this.sampler = sampler;
+        this.thread = thread;
+    }
+
+    /** Call after each tick. */
+    void saveChanges(long now) {
+        if (sampler.isStateUnsaved() || now - savedAt >= MAX_AGE_NANOS || thread.isBusy()) {
+            hasSaved = true;
+            savedAt = now;
+            thread.execute(() -> save(now));
+        }
+        if (thread.isHung()) {
+            file.countError();
+        }
+    }
+
+    /** Does nothing for a command without ticks, which must not replace the file of a running agent. */
+    void saveLast(long now) {
+        if (hasSaved) {
+            thread.executeLast(() -> save(now));
+        }
+    }
+
+    private void save(long now) {
+        sampler.markStateUnsaved();
+        OomState state = sampler.takeState(file.bootId());
+        if (state != null && !file.write(state, now)) {
+            sampler.markStateUnsaved();
+        }
+    }
+}
