@@ -465,12 +465,12 @@
         <packaged.tests.at.once>6</packaged.tests.at.once><!-- most of their time the kernels wait -->
       </properties>
     </profile>
-    <!-- ./mvnw -Pnode-lab verify -Dnode.lab=PROGRAM: the packaged jar beside a real kubelet, on a node that NodeLab describes; those tests and no others. -->
+    <!-- ./mvnw -Pnode-lab verify: only the tests of the packaged jar beside a real kubelet, and of image and chart on a real cluster. -->
     <profile>
       <id>node-lab</id>
       <properties>
         <unit.tests.skip>true</unit.tests.skip>
-        <packaged.tests>**/NodeLab*LiveTest.java</packaged.tests>
+        <packaged.tests>%regex[.*/(NodeLab|Cluster)LiveTest.*]</packaged.tests>
         <packaged.tests.required>true</packaged.tests.required>
       </properties>
     </profile>

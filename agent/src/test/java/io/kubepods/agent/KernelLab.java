@@ -1,13 +1,10 @@
 package io.kubepods.agent;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -17,17 +14,13 @@ import java.util.stream.Stream;
  * <p>All tests run on {@link #KERNEL}. Tests whose result depends on the kernel run on {@link #kernels()}.
  */
 final class KernelLab {
-    private static final Path LAB = Path.of("src/test/lab").toAbsolutePath();
     private static final Path RESULTS = Path.of("target/kernel-lab").toAbsolutePath();
     private static final Path NODE = Path.of("../core/src/test/resources/nodes/kubeadm");
 
     private static final String DEBIANS_KERNEL = "linux.uml";
 
-    /** The kernel that {@code -Dkernel.lab.linux=PATH} names, or else that of Debian's package user-mode-linux. */
-    static final String KERNEL = System.getProperty("kernel.lab.linux", DEBIANS_KERNEL);
-
-    /** Ends a run that hangs. The slowest script takes about two minutes. */
-    private static final int LIMIT_MINUTES = 60;
+    /** The lab's Linux 6.12, unless the environment names another kernel. */
+    static final String KERNEL = System.getenv().getOrDefault("KERNEL", "");
 
     private static boolean hasArchive;
 
@@ -50,8 +43,7 @@ final class KernelLab {
             name.add("debian");
         }
         KernelLab lab = new KernelLab(RESULTS.resolve(String.join("-", name)));
-        delete(lab.results);
-        Files.createDirectories(lab.results);
+        Lab.clear(lab.results);
         lab.run(kernel, script, archive(), arguments);
         return lab;
     }
@@ -69,16 +61,6 @@ final class KernelLab {
         return KernelLabResponse.parse(Files.readAllBytes(results.resolve(file)));
     }
 
-    private static void delete(Path directory) throws IOException {
-        if (Files.exists(directory)) {
-            try (Stream<Path> old = Files.walk(directory)) {
-                for (Path path : old.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(path);
-                }
-            }
-        }
-    }
-
     /** The class data of the agent's JVM (CDS), from a short run on this machine. With it, the agent starts faster in the guest. */
     private static synchronized Path archive() throws IOException {
         Path archive = RESULTS.resolve("agent.jsa");
@@ -90,10 +72,7 @@ final class KernelLab {
                     "--path.procfs=" + NODE.resolve("proc"),
                     "--pods.file=" + NODE.resolve("pods.yaml"))) {
                 for (String path : List.of("/metrics", "/metrics/cadvisor", "/api/v1/oom")) {
-                    URI.create("http://127.0.0.1:" + agent.port() + path)
-                            .toURL()
-                            .openStream()
-                            .close();
+                    agent.get(path);
                 }
                 agent.stop();
             }
@@ -108,7 +87,7 @@ final class KernelLab {
         // wait for other guests.
         boolean isMeasured = script.equals("throttle.sh") || script.equals("advice.sh");
         List<String> command = new ArrayList<>(List.of("nice", "-n", isMeasured ? "-10" : "0"));
-        command.addAll(List.of(LAB.resolve("run").toString(), "-k", kernel));
+        command.addAll(List.of("env", "KERNEL=" + kernel, Lab.RUN, "bare"));
         command.addAll(List.of(
                 "env",
                 "JAVA_HOME=" + System.getProperty("java.home"),
@@ -117,26 +96,8 @@ final class KernelLab {
                                 .toAbsolutePath(),
                 "ARCHIVE=" + archive,
                 "bash",
-                LAB.resolve("guest").resolve(script).toString()));
+                Lab.DIRECTORY.resolve("guest").resolve(script).toString()));
         command.addAll(List.of(arguments));
-        Path console = results.resolve("console.log");
-        Process process = new ProcessBuilder(command)
-                .directory(results.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(console.toFile())
-                .start();
-        try {
-            if (!process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)) {
-                throw new AssertionError(
-                        "the guest has not ended after " + LIMIT_MINUTES + " minutes:\n" + Files.readString(console));
-            }
-        } finally {
-            process.descendants().forEach(ProcessHandle::destroy);
-            process.destroy();
-        }
-        if (process.exitValue() != 0) {
-            throw new AssertionError(
-                    "the guest ended with status " + process.exitValue() + ":\n" + Files.readString(console));
-        }
+        Lab.run(new ProcessBuilder(command).directory(results.toFile()), results.resolve("console.log"));
     }
 }

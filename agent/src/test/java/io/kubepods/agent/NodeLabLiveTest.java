@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** Compares the agent with the kubelet on a real node, and checks that it follows changes of pods. {@link NodeLab} describes the node. */
+/** Compares the agent with the kubelet on a real node, and checks that it follows changes of pods. */
 @Order(1)
 class NodeLabLiveTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -43,7 +43,10 @@ class NodeLabLiveTest {
 
     @BeforeAll
     static void run() throws IOException, InterruptedException {
-        lab = NodeLab.run();
+        lab = new NodeLab("kubelet");
+        Files.copy(Path.of("../deploy/manifests/full.yaml"), lab.share.resolve("manifest.yaml"));
+        Files.copy(Path.of(System.getProperty("kubepods.jar")), lab.share.resolve("kubepods-exporter.jar"));
+        lab.run("api", Map.of("PODS", ""));
     }
 
     private static Map<NodeLabSeries, Double> series(String file) throws IOException {
