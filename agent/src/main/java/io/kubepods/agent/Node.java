@@ -1,5 +1,7 @@
 package io.kubepods.agent;
 
+import io.kubepods.agent.cli.Config;
+import io.kubepods.agent.cli.LocalNode;
 import io.kubepods.agent.demo.DemoNode;
 import io.kubepods.agent.pods.PodEvents;
 import io.kubepods.agent.pods.PodWatcher;
@@ -32,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * Everything that the agent reads: the cgroup files of this machine or the simulated node, pod names and the kernel
  * log.
  */
-final class Node implements AutoCloseable {
+public final class Node implements LocalNode {
     private static final Logger log = LoggerFactory.getLogger(Node.class);
     /** The time between two samples of CPU usage. */
     private static final Duration PERIOD = Duration.ofMillis(100);
@@ -54,20 +56,22 @@ final class Node implements AutoCloseable {
     private Duration simulated = Duration.ZERO;
 
     private final LongSupplier clock;
+    private final Duration sampleInterval;
     private final long syncUntil;
     private boolean warnedWithoutNames;
 
-    Node(Config config) throws IOException {
+    public Node(Config config) throws IOException {
         this(config, System::nanoTime, FileThread::new);
     }
 
     /** For simulated time, in which a tick waits for its files however long they take. */
-    Node(Config config, LongSupplier clock) throws IOException {
+    public Node(Config config, LongSupplier clock) throws IOException {
         this(config, clock, file -> new FileThread(file, Long.MAX_VALUE));
     }
 
     private Node(Config config, LongSupplier clock, Function<String, FileThread> threads) throws IOException {
         this.clock = clock;
+        sampleInterval = config.sampleInterval();
         demo = config.demo() ? DemoNode.create(Files.createTempDirectory("kubepods-demo"), Instant.now()) : null;
         Path cgroupfs = demo == null ? config.cgroupfs() : demo.cgroupfs();
         Path procfs = demo == null ? config.procfs() : demo.procfs();
@@ -136,15 +140,20 @@ final class Node implements AutoCloseable {
         return watcher == null || watcher.isSynced() || clock.getAsLong() - syncUntil >= 0;
     }
 
-    /** Waits for the pods' names, at most --kube.sync-timeout. */
-    void awaitNames() throws InterruptedException {
+    @Override
+    public NodeSampler sampler() {
+        return sampler;
+    }
+
+    @Override
+    public void awaitNames() throws InterruptedException {
         if (watcher != null && !watcher.awaitSync(Duration.ofNanos(syncUntil - clock.getAsLong()))) {
             log.warn("No pod list from the API server within --kube.sync-timeout. Continuing without pod names.");
         }
     }
 
-    /** For a program that Ctrl-C ends without {@link #close}. */
-    void deleteDemoAtExit() {
+    @Override
+    public void deleteDemoAtExit() {
         if (demo != null) {
             Runtime.getRuntime().addShutdownHook(new Thread(demo::close, "demo"));
         }
@@ -159,9 +168,10 @@ final class Node implements AutoCloseable {
         return sampler.samplePeriods();
     }
 
-    void tick(Config config) {
+    @Override
+    public void tick() {
         if (demo != null) {
-            Duration left = config.sampleInterval().minus(simulated);
+            Duration left = sampleInterval.minus(simulated);
             simulated = Duration.ZERO;
             if (!left.isNegative()) {
                 simulate(demo, left);

@@ -2,6 +2,7 @@ package io.kubepods.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.exposition.Family;
 import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.kube.Wait;

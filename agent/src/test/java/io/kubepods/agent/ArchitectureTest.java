@@ -56,6 +56,8 @@ class ArchitectureTest {
                 .definedBy("io.kubepods.agent.view")
                 .layer("demo")
                 .definedBy("io.kubepods.agent.demo")
+                .layer("cli")
+                .definedBy("io.kubepods.agent.cli")
                 .layer("agent")
                 .definedBy("io.kubepods.agent")
                 .whereLayer("kernel")
@@ -88,6 +90,8 @@ class ArchitectureTest {
                 .mayOnlyAccessLayers("http", "json", "node", "cgroup", "kernel", "kubelet")
                 .whereLayer("demo")
                 .mayOnlyAccessLayers("kubelet")
+                .whereLayer("cli")
+                .mayOnlyBeAccessedByLayers("agent")
                 .whereLayer("agent")
                 .mayNotBeAccessedByAnyLayer()
                 .check(OURS);

@@ -2,6 +2,7 @@ package io.kubepods.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kubepods.agent.cli.Commands;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -34,7 +35,8 @@ class CommandLineContractTest {
     private int run(Map<String, String> environment, List<String> arguments) {
         out.reset();
         errors.reset();
-        return Main.run(
+        return Commands.run(
+                new Main(),
                 arguments.toArray(String[]::new),
                 environment,
                 new PrintStream(out, true, UTF_8),

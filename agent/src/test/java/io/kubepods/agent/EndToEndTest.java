@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.agent.cli.Config;
+import io.kubepods.agent.cli.Snapshot;
 import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.metrics.MetricSettings;
 import java.io.ByteArrayOutputStream;
@@ -70,7 +72,7 @@ public class EndToEndTest {
     @MethodSource("nodes")
     void snapshotPrintsTheSameSeries(Path node) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Agent.snapshot(config(node), out);
+        Snapshot.print(new Main(), config(node), out);
         List<String> golden = Files.readAllLines(node.resolve("metrics.prom")).stream()
                 .filter(line -> !line.contains("kubepods_agent_"))
                 .toList();
@@ -146,7 +148,8 @@ public class EndToEndTest {
             assertEquals(pod, get(agent, "/pod?name=order-api"), "it is the same by its name alone");
             assertEquals("Add the name of a pod: /pod?name=shop/order-api\n", get(agent, "/pod"));
             assertEquals(400, response(agent, "/pod").statusCode());
-            for (String path : Agent.OTHER_PATHS) {
+            for (String path : agent.paths()) {
+                assertEquals(!path.equals("/metrics"), Config.Web.isTaken(path), path);
                 assertTrue(response(agent, path).statusCode() != 404, path);
             }
             HttpResponse<String> none = response(agent, "/pod?name=shop/order-ap");

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.agent.cli.Commands;
+import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.metrics.MetricSettings;
 import java.io.ByteArrayOutputStream;
@@ -45,7 +47,12 @@ class ExplainTest {
     private int run(String... arguments) {
         out.reset();
         errors.reset();
-        return Main.run(arguments, Map.of(), new PrintStream(out, true, UTF_8), new PrintStream(errors, true, UTF_8));
+        return Commands.run(
+                new Main(),
+                arguments,
+                Map.of(),
+                new PrintStream(out, true, UTF_8),
+                new PrintStream(errors, true, UTF_8));
     }
 
     private int explain(String pod, Path pods, String... more) {

@@ -1,5 +1,6 @@
 package io.kubepods.agent;
 
+import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.kube.TestApiServer;
 import io.kubepods.agent.metrics.MetricSettings;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.agent.Exposition.Sample;
+import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.exposition.MetricSource;
 import io.kubepods.agent.metrics.CadvisorMetrics;
@@ -184,10 +185,10 @@ class HostileLabelsTest {
                                 ",", "{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": [", "]}")));
         Config config = EndToEndTest.config(directory);
         try (Node node = new Node(config)) {
-            node.tick(config);
+            node.tick();
             oom(onDisk);
             for (int i = 0; i < 5; i++) {
-                node.tick(config);
+                node.tick();
             }
             NodeMetrics metrics = new NodeMetrics(node.sampler);
             assertTold(unescaped(Exposition.parse(new String(written(Format.TEXT, metrics), UTF_8))), "text");

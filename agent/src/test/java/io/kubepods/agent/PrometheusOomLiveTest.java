@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kubepods.agent.Exposition.Sample;
+import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.dashboards.Dashboard;
 import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.metrics.MetricSettings;
@@ -95,7 +96,7 @@ class PrometheusOomLiveTest {
         writePods();
         for (int second = 1; second <= STEP_SECONDS; second++) {
             now += SECOND;
-            agent.tick(config);
+            agent.tick();
             if (second % SCRAPE_SECONDS == 0) {
                 scrape();
             }

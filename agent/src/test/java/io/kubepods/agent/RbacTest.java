@@ -3,6 +3,7 @@ package io.kubepods.agent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.kube.ChartRules;
 import io.kubepods.agent.kube.TestApiServer;

@@ -2,6 +2,7 @@ package io.kubepods.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.agent.cli.Options;
 import io.kubepods.agent.exposition.Family;
 import io.kubepods.agent.metrics.AllFamilies;
 import io.kubepods.audit.Finding;

@@ -1,6 +1,7 @@
 package io.kubepods.agent;
 
 import io.kubepods.agent.Exposition.Sample;
+import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.exposition.MetricSource;
 import io.kubepods.agent.logging.Logging;
@@ -73,7 +74,7 @@ final class SimulatedDay implements AutoCloseable {
         }
         node.writePods(FileTime.from(Instant.now()));
         start();
-        agent.tick(config); // kills before the first tick would have no cause
+        agent.tick(); // kills before the first tick would have no cause
     }
 
     private void start() throws IOException {
@@ -154,7 +155,7 @@ final class SimulatedDay implements AutoCloseable {
     }
 
     private void look() throws Exception {
-        agent.tick(config);
+        agent.tick();
         if (happenings.second() % SECONDS_OF_A_SCRAPE == 0) {
             scrape();
         }
@@ -173,7 +174,7 @@ final class SimulatedDay implements AutoCloseable {
         node.restart(pod, pod.containers.get(1));
         node.writePods(FileTime.from(Instant.now()));
         namesAreOld = false;
-        NoDescriptors.during(0, () -> agent.tick(config));
+        NoDescriptors.during(0, () -> agent.tick());
     }
 
     private void restart() throws IOException {
@@ -194,7 +195,7 @@ final class SimulatedDay implements AutoCloseable {
             answers.add(scrapers.submit(() -> ServedCounters.read(source, format)));
         }
         for (int i = 0; i < 5; i++) {
-            agent.tick(config);
+            agent.tick();
         }
         for (Future<List<Sample>> answer : answers) {
             check(!answer.get().isEmpty(), "an answer is empty");
@@ -236,7 +237,7 @@ final class SimulatedDay implements AutoCloseable {
         }
         for (int i = 0; i < 8; i++) {
             now += SECOND;
-            agent.tick(config);
+            agent.tick();
         }
         List<Sample> samples = scrape();
         double allKills = ServedCounters.sum(samples, "kubepods_slice_oom_kills_total", "slice", "kubepods");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.logging.Logging;
 import io.kubepods.agent.metrics.CadvisorMetrics;
@@ -167,7 +168,7 @@ class SmallHeapTest {
                 NodeMetrics metrics = new NodeMetrics(running.sampler);
                 CadvisorMetrics cadvisor = new CadvisorMetrics(running.sampler);
                 for (String what = told.readLine(); what != null; what = told.readLine()) {
-                    running.tick(config);
+                    running.tick();
                     if (what.equals("serve")) {
                         Format.TEXT.write(metrics, compressed());
                         Format.OPEN_METRICS.write(metrics, compressed());
@@ -195,7 +196,7 @@ class SmallHeapTest {
                 NodeMetrics metrics = new NodeMetrics(running.sampler);
                 CadvisorMetrics cadvisor = new CadvisorMetrics(running.sampler);
                 for (int scrape = 0; scrape < 6; scrape++) {
-                    running.tick(config);
+                    running.tick();
                     Format.TEXT.write(metrics, compressed());
                     Format.OPEN_METRICS.write(metrics, compressed());
                     Format.TEXT.write(cadvisor, compressed());

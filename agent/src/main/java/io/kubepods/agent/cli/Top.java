@@ -1,4 +1,4 @@
-package io.kubepods.agent;
+package io.kubepods.agent.cli;
 
 import io.kubepods.agent.view.NodeJson;
 import io.kubepods.agent.view.TopText;
@@ -15,15 +15,15 @@ final class Top {
     private Top() {}
 
     /** Reads the node's files itself. Values over the last minute are complete after a minute. */
-    static void byItself(Config config, boolean once, PrintStream out) throws Exception {
-        try (Node node = new Node(config);
-                NodeSampler sampler = node.sampler) {
+    static void byItself(Launcher launcher, Config config, boolean once, PrintStream out) throws Exception {
+        try (LocalNode node = launcher.open(config);
+                NodeSampler sampler = node.sampler()) {
             node.deleteDemoAtExit();
             node.awaitNames();
-            node.tick(config);
+            node.tick();
             Explain.settle(sampler);
             Callable<JsonNode> view = () -> {
-                node.tick(config);
+                node.tick();
                 return NodeJson.json(sampler);
             };
             show(view, once, out);

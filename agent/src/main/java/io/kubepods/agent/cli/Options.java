@@ -1,4 +1,4 @@
-package io.kubepods.agent;
+package io.kubepods.agent.cli;
 
 import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.kube.ApiServer;
@@ -27,7 +27,7 @@ import org.slf4j.event.Level;
 import picocli.CommandLine.Option;
 
 /** The command line flags as given. {@link Environment} reads them from environment variables. */
-final class Options {
+public final class Options {
     private static final Logger log = LoggerFactory.getLogger(Options.class);
     private static final String CGROUPFS = "/sys/fs/cgroup";
     private static final String PROCFS = "/proc";
@@ -223,7 +223,7 @@ final class Options {
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("--web.listen-address: " + e.getMessage(), e);
         }
-        boolean isTaken = Agent.OTHER_PATHS.contains(telemetryPath) || telemetryPath.startsWith("/api/");
+        boolean isTaken = Config.Web.isTaken(telemetryPath);
         refuse(
                 !PATH.matcher(telemetryPath).matches() || isTaken,
                 "--web.telemetry-path must be a path that is not used for something else, such as /metrics, but is "

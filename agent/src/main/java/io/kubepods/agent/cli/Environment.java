@@ -1,4 +1,4 @@
-package io.kubepods.agent;
+package io.kubepods.agent.cli;
 
 import java.util.HashMap;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-package io.kubepods.agent;
+package io.kubepods.agent.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -73,9 +73,9 @@ final class Explain {
     }
 
     /** Reads the node's files itself, twice if something differs from the spec. */
-    static JsonNode byItself(Config config, String pod) throws IOException, InterruptedException {
-        try (Node node = new Node(config);
-                NodeSampler sampler = node.sampler) {
+    static JsonNode byItself(Launcher launcher, Config config, String pod) throws IOException, InterruptedException {
+        try (LocalNode node = launcher.open(config);
+                NodeSampler sampler = node.sampler()) {
             node.awaitNames();
             settle(sampler);
             return sampler.sample(model -> ExplainApi.explain(model, sampler.ooms(), pod));

@@ -1,16 +1,18 @@
-package io.kubepods.agent;
+package io.kubepods.agent.cli;
 
 import io.kubepods.agent.demo.DemoNode;
 import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.kube.ApiServer;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.pods.PodWatcher.KubeletAccess;
+import io.kubepods.agent.view.Routes;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** All settings, validated. {@link Options} describes them. Null if a setting is not used. */
-record Config(
+public record Config(
         Path cgroupfs,
         Path procfs,
         Path kmsg,
@@ -23,19 +25,33 @@ record Config(
         MetricSettings metrics) {
 
     /** The name of this node in the API; "" if it is not known. */
-    String nodeName() {
+    public String nodeName() {
         return demo ? DemoNode.NAME : kube != null ? kube.nodeName() : podsFile != null ? podsFile.nodeName() : "";
     }
 
-    record Web(
+    public record Web(
             ListenAddress listenAddress,
             String telemetryPath,
             @Nullable Path configFile,
-            boolean kubernetesAuth) {}
+            boolean kubernetesAuth) {
+        /** The same path as in the kubelet. */
+        public static final String CADVISOR_PATH = "/metrics/cadvisor";
+
+        public static final String LIVENESS_PATH = "/healthz";
+        public static final String READINESS_PATH = "/readyz";
+
+        /** True if the agent serves something else than its own metrics at this path, or may do so in a later version. */
+        public static boolean isTaken(String path) {
+            return Set.of(CADVISOR_PATH, LIVENESS_PATH, READINESS_PATH).contains(path)
+                    || Routes.PAGES.contains(path)
+                    || path.startsWith("/api/");
+        }
+    }
 
     /** @param nodeName name of this node in the API; "" if unknown */
-    record PodsList(Path path, String nodeName) {}
+    public record PodsList(Path path, String nodeName) {}
 
     /** @param syncTimeout how long readiness waits for the first list of pods */
-    record Kube(ApiServer server, String nodeName, KubeletAccess kubelet, Duration syncTimeout, boolean events) {}
+    public record Kube(
+            ApiServer server, String nodeName, KubeletAccess kubelet, Duration syncTimeout, boolean events) {}
 }

@@ -1,10 +1,11 @@
-package io.kubepods.agent;
+package io.kubepods.agent.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.agent.Main;
 import io.kubepods.agent.kube.KubeconfigFile;
 import io.kubepods.agent.metrics.MetricGroup;
 import java.io.ByteArrayOutputStream;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that bad input gives one sentence on stderr and exit code 1. */
-class MainTest {
+class CommandsTest {
     private static final String KUBEADM = "../core/src/test/resources/nodes/kubeadm";
 
     @TempDir
@@ -37,8 +38,12 @@ class MainTest {
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
 
     private int run(Map<String, String> environment, String... arguments) {
-        return Main.run(
-                arguments, environment, new PrintStream(out, true, UTF_8), new PrintStream(errors, true, UTF_8));
+        return Commands.run(
+                new Main(),
+                arguments,
+                environment,
+                new PrintStream(out, true, UTF_8),
+                new PrintStream(errors, true, UTF_8));
     }
 
     private void complains(String sentence, Map<String, String> environment, String... arguments) {
@@ -213,7 +218,9 @@ class MainTest {
     private String errorsOf(Map<String, String> formerFlags, Map<String, String> environment, String... arguments) {
         errors.reset();
         PrintStream to = new PrintStream(errors, true, UTF_8);
-        assertEquals(1, Main.run(arguments, environment, formerFlags, new PrintStream(out, true, UTF_8), to));
+        assertEquals(
+                1,
+                Commands.run(new Main(), arguments, environment, formerFlags, new PrintStream(out, true, UTF_8), to));
         return errors.toString(UTF_8);
     }
 
@@ -382,7 +389,13 @@ class MainTest {
                 true,
                 UTF_8);
         assertEquals(
-                1, Main.run(new String[] {"snapshot", node()}, Map.of(), full, new PrintStream(errors, true, UTF_8)));
+                1,
+                Commands.run(
+                        new Main(),
+                        new String[] {"snapshot", node()},
+                        Map.of(),
+                        full,
+                        new PrintStream(errors, true, UTF_8)));
         assertEquals(
                 "kubepods-exporter: Cannot write to standard output; the metrics are incomplete.\n",
                 errors.toString(UTF_8));

@@ -1,0 +1,25 @@
+package io.kubepods.agent;
+
+import io.kubepods.agent.http.Response;
+import java.time.Duration;
+
+/** Answers the kubelet's liveness and readiness probes. */
+record Probes(TickLoop loop, Node node) {
+    /** If no tick began for this long, the agent hangs. */
+    private static final Duration MAX_TICK_AGE = Duration.ofMinutes(2);
+
+    Response healthz() {
+        return loop.isAlive(MAX_TICK_AGE)
+                ? Response.text(200, "ok")
+                : Response.text(503, "The node's files have not been read for two minutes. See the agent's log.");
+    }
+
+    Response readyz() {
+        if (!loop.hasTicked()) {
+            return Response.text(503, "The node's files have not been read yet.");
+        }
+        return node.isDoneWaitingForNames()
+                ? Response.text(200, "ok")
+                : Response.text(503, "Waiting for pod names from the API server.");
+    }
+}

@@ -1,0 +1,70 @@
+package io.kubepods.agent;
+
+import io.kubepods.agent.access.WebSecurity;
+import io.kubepods.agent.exposition.Families;
+import io.kubepods.agent.exposition.Family;
+import io.kubepods.agent.kube.ApiException.Reason;
+import io.kubepods.agent.pods.PodEvents;
+import io.kubepods.agent.pods.PodWatcher;
+import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.sampler.NodeSampler.Status;
+import java.util.List;
+
+/** The agent's metrics about its parts outside the sampler. */
+final class StatusFamilies {
+    private StatusFamilies() {}
+
+    static List<Family<Status>> of(Node node, TickLoop loop, WebSecurity security) {
+        Families<Status> all = new Families<>("kubepods_agent_");
+        all.add("tick_lag_seconds", status -> loop.lagSeconds())
+                .help("Delay between the planned and the actual start of the last tick.");
+        all.add("tick_failures_total", status -> loop.failures())
+                .help("Ticks that failed because of a bug in the agent.");
+        all.add("ticks_skipped_total", status -> loop.skipped())
+                .help("Ticks skipped because earlier ones took too long.");
+        PodsFile pods = node.pods;
+        if (pods != null) {
+            all.add("pods_file_errors_total", status -> pods.errors())
+                    .help("Changes of the pods file that could not be read. The agent keeps the pods from before.");
+        }
+        PodWatcher watcher = node.watcher;
+        if (watcher != null) {
+            all.add("pod_watch_up", status -> watcher.isUp() ? 1 : 0)
+                    .help("1 while the watch on the API server is connected.");
+            all.add("pod_watch_last_event_timestamp_seconds", status -> {
+                        long millis = watcher.lastEventMillis();
+                        return millis == 0 ? Double.NaN : millis / 1e3;
+                    })
+                    .help("Time of the last list, event or bookmark from the API server. Bookmarks arrive about once a"
+                            + " minute.");
+            all.add("pod_watch_errors_total", "reason")
+                    .help("Problems with the API server. The agent keeps the known names and tries again.");
+            for (Reason reason : Reason.values()) {
+                all.with(reason.label(), status -> watcher.errors(reason));
+            }
+        }
+        StateFile state = node.state;
+        if (state != null) {
+            all.add("state_file_errors_total", status -> state.errors())
+                    .help("Failed writes of the state file, and ticks in which a write hung. The agent keeps trying.");
+        }
+        PodEvents events = node.events;
+        if (events != null) {
+            all.add("events_failed_total", status -> events.failed())
+                    .help("Events on pods that the API server did not accept.");
+        }
+        all.add("kmsg_up", status -> node.kernelLog.isOpen() ? 1 : 0)
+                .help("1 while the kernel log is readable. It names the victims of OOM kills and the limit that was"
+                        + " hit.");
+        all.amount("kmsg_records_lost_total", status -> node.sampler.lostLogRecords())
+                .help("Kernel log records that were overwritten before the agent read them.");
+        all.add("web_config_errors_total", status -> security.configErrors())
+                .help("Changes of the web config file, or of files it names, that were rejected. The previous"
+                        + " configuration stays active.");
+        all.add("web_config_rejected", status -> security.isConfigRejected() ? 1 : 0)
+                .help("1 while the latest version of the web config file, or of a file it names, is rejected.");
+        all.add("web_auth_failures_total", status -> security.authFailures())
+                .help("Failed requests to the API server to authorize a client.");
+        return all.toList();
+    }
+}

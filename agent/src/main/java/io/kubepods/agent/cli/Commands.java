@@ -1,0 +1,313 @@
+package io.kubepods.agent.cli;
+
+import static io.kubepods.agent.cli.Options.refuse;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_DESCRIPTION;
+
+import io.kubepods.agent.logging.Logging;
+import io.kubepods.agent.view.AdviceText;
+import io.kubepods.agent.view.NearestNames;
+import io.kubepods.cgroup.CgroupRoot;
+import io.kubepods.kernel.PosixFiles;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.UnmatchedArgumentException;
+import tools.jackson.databind.JsonNode;
+
+/** The command line. Invalid input gives one message on stderr and exit code 1. */
+@Command(
+        name = "kubepods-exporter",
+        sortOptions = false,
+        mixinStandardHelpOptions = true,
+        synopsisHeading = "Usage: ",
+        customSynopsis = "kubepods-exporter [serve|snapshot|explain POD|top|advise] [FLAGS]",
+        header = "Exports how the kernel enforces the requests and limits of Kubernetes pods.",
+        description = "%nReads the cgroup v2 files of this node's pods and serves Prometheus metrics.%n",
+        optionListHeading = "Flags:%n",
+        commandListHeading = "%nCommands:%n",
+        footer = {
+            "",
+            "Each flag can also be set by an environment variable:",
+            "--web.listen-address is KUBEPODS_WEB_LISTEN_ADDRESS.",
+            "",
+            "Examples:",
+            "  kubepods-exporter --demo                    a simulated node, runs anywhere",
+            "  kubepods-exporter --kube.config=$HOME/.kube/config --kube.node-name=worker-1",
+            "                                              this node, names from the API server",
+            "  kubepods-exporter --pods.file=pods.json     this node, names from a file",
+            "  kubepods-exporter snapshot | grep oom_kill  read once, print, exit",
+            "  kubepods-exporter explain shop/order-api    a pod's spec compared with the kernel",
+            "  kubepods-exporter top                       the containers with the worst problems",
+            "  kubepods-exporter advise                    requests and limits that should change"
+        })
+public final class Commands implements Callable<Integer> {
+    /**
+     * Renamed or removed flags, and the rest of a sentence that begins with the flag:
+     * {@code "--state.dir", "is called --state.file now"}. None yet.
+     */
+    private static final Map<String, String> FORMER_FLAGS = Map.of();
+
+    /** The kubelet mounts it into every pod, unless automountServiceAccountToken is false. */
+    private static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
+
+    @Mixin
+    private Options options;
+
+    @Spec
+    private CommandSpec spec;
+
+    private final Launcher launcher;
+    private final Environment environment;
+    private final PrintStream out;
+
+    private Commands(Launcher launcher, Environment environment, PrintStream out) {
+        this.launcher = launcher;
+        this.environment = environment;
+        this.out = out;
+    }
+
+    public static int run(
+            Launcher launcher, String[] arguments, Map<String, String> variables, PrintStream out, PrintStream errors) {
+        return run(launcher, arguments, variables, FORMER_FLAGS, out, errors);
+    }
+
+    static int run(
+            Launcher launcher,
+            String[] arguments,
+            Map<String, String> variables,
+            Map<String, String> formerFlags,
+            PrintStream out,
+            PrintStream errors) {
+        Environment environment = new Environment(variables, formerFlags);
+        CommandLine command = new CommandLine(new Commands(launcher, environment, out));
+        command.getCommandSpec().version("kubepods-exporter " + Version.NUMBER);
+        inherit(command.getCommandSpec());
+        command.setOut(new PrintWriter(out, true, UTF_8));
+        command.setDefaultValueProvider(environment);
+        command.setCaseInsensitiveEnumValuesAllowed(true);
+        command.registerConverter(Level.class, Commands::logLevel);
+        command.setParameterExceptionHandler((e, given) -> complain(errors, parameterProblem(e, formerFlags)));
+        command.setExecutionExceptionHandler((e, given, result) -> {
+            if (e instanceof IOException || e instanceof IllegalArgumentException) {
+                return complain(errors, e.getMessage());
+            }
+            throw e;
+        });
+        command.setUsageHelpAutoWidth(true);
+        for (CommandLine each : command.getSubcommands().values()) {
+            each.getCommandSpec().usageMessage().sortOptions(false);
+            each.getHelpSectionMap().put(SECTION_KEY_DESCRIPTION, Commands::description);
+        }
+        return command.execute(Stream.of(arguments).map(Commands::clean).toArray(String[]::new));
+    }
+
+    /** Lets flags follow the name of a command, as in {@code top --demo}. */
+    private static void inherit(CommandSpec main) {
+        for (OptionSpec flag : List.copyOf(main.options())) {
+            ScopeType scope = Environment.isSetting(flag) ? ScopeType.INHERIT : ScopeType.LOCAL;
+            main.remove(flag);
+            main.addOption(flag.toBuilder().scopeType(scope).build());
+        }
+    }
+
+    /** Breaks lines only at spaces. Picocli also breaks the names of flags, after a dot. */
+    private static String description(Help help) {
+        UsageMessageSpec usage = help.commandSpec().usageMessage();
+        return usage.description()[0].replaceAll("(.{1," + usage.width() + "})( |$)", "$1\n");
+    }
+
+    /** {@code --flag="value "} is {@code --flag=value}. */
+    private static String clean(String argument) {
+        int value = argument.startsWith("--") ? argument.indexOf('=') + 1 : 0;
+        return argument.substring(0, value) + Environment.clean(argument.substring(value));
+    }
+
+    /** Accepts {@code warning} too, as other programs call it. */
+    private static Level logLevel(String name) {
+        return switch (name.toLowerCase(Locale.ROOT)) {
+            case "debug" -> Level.DEBUG;
+            case "info" -> Level.INFO;
+            case "warn", "warning" -> Level.WARN;
+            case "error" -> Level.ERROR;
+            default -> throw new TypeConversionException("expected debug, info, warn or error, but was '" + name + "'");
+        };
+    }
+
+    private static int complain(PrintStream errors, @Nullable String sentence) {
+        errors.println("kubepods-exporter: " + sentence);
+        return 1;
+    }
+
+    private static String parameterProblem(ParameterException e, Map<String, String> formerFlags) {
+        String hint = "";
+        if (e instanceof UnmatchedArgumentException unknown) {
+            for (String argument : unknown.getUnmatched()) {
+                String flag = argument.replaceFirst("=.*", "");
+                if (formerFlags.containsKey(flag)) {
+                    return flag + " " + formerFlags.get(flag) + ".";
+                }
+            }
+            CommandLine command = unknown.getCommandLine();
+            List<String> names =
+                    new ArrayList<>(command.getCommandSpec().optionsMap().keySet());
+            names.addAll(command.getSubcommands().keySet());
+            List<String> similar = NearestNames.of(unknown.getUnmatched().get(0).replaceFirst("=.*", ""), names);
+            hint = similar.isEmpty() ? "" : " Did you mean " + similar.get(0) + "?";
+        }
+        String message = String.valueOf(e.getMessage()).replaceAll("\\s*\\R\\s*", " ");
+        return message + (message.endsWith(".") ? "" : ".") + hint + " See --help.";
+    }
+
+    /** The default command. */
+    @Override
+    public Integer call() throws Exception {
+        return serve();
+    }
+
+    @Command(
+            name = "serve",
+            mixinStandardHelpOptions = true,
+            customSynopsis = "kubepods-exporter serve [FLAGS]",
+            description = "Read the node's files and serve metrics. The default command.")
+    int serve() throws Exception {
+        Config config = config(options.logLevel);
+        Logging.neverBlock();
+        try {
+            launcher.serve(config);
+        } finally {
+            Logging.flush();
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "snapshot",
+            mixinStandardHelpOptions = true,
+            customSynopsis = "kubepods-exporter snapshot [FLAGS]",
+            description = "Read the node's files once, print the metrics, and exit.")
+    int snapshot() throws Exception {
+        Snapshot.print(launcher, config(options.logLevel), out);
+        if (out.checkError() && !(out == System.out && isPipe())) {
+            throw new IOException("Cannot write to standard output; the metrics are incomplete.");
+        }
+        return 0;
+    }
+
+    /** Writing to a pipe fails only if its reader has ended, such as {@code head}. */
+    private static boolean isPipe() throws IOException {
+        return Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString().startsWith("pipe:");
+    }
+
+    @Command(
+            name = "explain",
+            mixinStandardHelpOptions = true,
+            customSynopsis = "kubepods-exporter explain POD [-o text|json] [FLAGS]",
+            description =
+                    "Compare a pod's spec with what the kernel enforces, and show when it would be evicted or killed"
+                            + " if memory runs short. Asks the agent on --web.listen-address. Reads the files itself"
+                            + " with --pods.file, --web.config.file or --web.kubernetes-auth.")
+    int explain(
+            @Parameters(paramLabel = "POD", description = "NAMESPACE/NAME, NAMESPACE/NAME/CONTAINER, or NAME.")
+                    String pod,
+            @Option(
+                            names = {"-o", "--output"},
+                            paramLabel = "FORMAT",
+                            defaultValue = "text",
+                            description = "Print text or json. Default: ${DEFAULT-VALUE}")
+                    Explain.Output output)
+            throws Exception {
+        Logging.configure(Level.WARN, options.logFormat);
+        JsonNode found = options.readsFiles()
+                ? Explain.byItself(launcher, config(Level.WARN), pod)
+                : Explain.ask(
+                        options.listenAddress,
+                        "/api/v1/explain?pod=" + URLEncoder.encode(pod, UTF_8),
+                        Explain.READ_FILES_INSTEAD);
+        Explain.print(found, output, out);
+        return 0;
+    }
+
+    @Command(
+            name = "top",
+            mixinStandardHelpOptions = true,
+            customSynopsis = "kubepods-exporter top [--once] [FLAGS]",
+            description = "Show the containers with the worst problems, updated every second. Asks the agent on"
+                    + " --web.listen-address. Reads the files itself with --pods.file or --demo, or if the"
+                    + " agent requires authentication.")
+    int top(@Option(names = "--once", description = "Print once, and exit.") boolean once) throws Exception {
+        Logging.configure(Level.WARN, options.logFormat);
+        if (options.readsFiles()) {
+            Top.byItself(launcher, config(Level.WARN), once, out);
+        } else {
+            Top.show(() -> Explain.ask(options.listenAddress, "/api/v1/node", Explain.READ_FILES_INSTEAD), once, out);
+        }
+        return 0;
+    }
+
+    private static final String SEE_PAGE =
+            "The agent's page and /api/v1/advice show it too, also if the agent requires authentication.";
+
+    @Command(
+            name = "advise",
+            mixinStandardHelpOptions = true,
+            customSynopsis = "kubepods-exporter advise [FLAGS]",
+            description = "Show containers that need more than their requests and limits, and those that request too"
+                    + " much. Asks the agent on --web.listen-address, because it has observed them.")
+    int advise() throws Exception {
+        Logging.configure(Level.WARN, options.logFormat);
+        if (options.readsFiles()) {
+            throw new IOException("Only a running agent knows what containers need. " + SEE_PAGE);
+        }
+        out.print(AdviceText.of(Explain.ask(options.listenAddress, "/api/v1/advice", SEE_PAGE)));
+        return 0;
+    }
+
+    private Config config(Level logLevel) throws IOException {
+        Logging.configure(logLevel, options.logFormat);
+        environment.check(spec);
+        for (OptionSpec flag : spec.options()) {
+            refuse(
+                    flag.getValue() instanceof Path path && path.toString().isEmpty(),
+                    flag.longestName() + " must not be empty.");
+        }
+        Config config = options.check(environment, SERVICE_ACCOUNT);
+        String noLibc = PosixFiles.problem().orElse("");
+        refuse(!noLibc.isEmpty(), noLibc);
+        if (!config.demo()) {
+            String problem = CgroupRoot.problem(config.cgroupfs()).orElse("");
+            String hint = config.kube() == null ? " To try the agent without a node, start it with --demo." : "";
+            refuse(!problem.isEmpty(), problem + hint);
+            String advice = " Set --path.procfs to the mount of the node's /proc.";
+            refuse(!Files.isDirectory(config.procfs()), "Directory " + config.procfs() + " does not exist." + advice);
+            refuse(
+                    !Files.exists(config.procfs().resolve("meminfo")),
+                    config.procfs() + " is not a proc file system: it has no file meminfo." + advice);
+        }
+        return config;
+    }
+}

@@ -1,0 +1,26 @@
+package io.kubepods.agent.cli;
+
+import io.kubepods.agent.exposition.Format;
+import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.sampler.NodeSampler;
+import java.io.IOException;
+import java.io.OutputStream;
+
+/** The {@code snapshot} command. */
+public final class Snapshot {
+    private Snapshot() {}
+
+    /** Reads the node once and prints its metrics in the text format. */
+    public static void print(Launcher launcher, Config config, OutputStream out)
+            throws IOException, InterruptedException {
+        try (LocalNode node = launcher.open(config);
+                NodeSampler sampler = node.sampler()) {
+            node.awaitNames();
+            Format.TEXT.write(
+                    config.metrics()
+                            .enabled(new NodeMetrics(sampler, config.metrics().podLabels())),
+                    out);
+            out.flush();
+        }
+    }
+}
