@@ -46,7 +46,7 @@ restart_all() {
           mount --bind "$JAVA_HOME" "$mount"
         fi
         ;;&
-      jvm) set -- "$mount/bin/java" -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "${CLASSES-${JAR%/*}/test-classes}" io.kubepods.agent.KernelLabJvm $state/jvm.ready ;;
+      jvm) set -- "$mount/bin/java" -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "${CLASSES-${JAR%/*}/test-classes}" io.kubepods.agent.lab.kernel.KernelLabJvm $state/jvm.ready ;;
       reader) set -- perl "$guest/advice.pl" reader $state/reader.ready "$mount/lib/modules" ;;
       *) set -- perl "$guest/advice.pl" "$name" "$state/$name.ready" $state/tmpfs ;;
     esac

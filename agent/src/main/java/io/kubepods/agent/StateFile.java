@@ -27,7 +27,7 @@ import tools.jackson.databind.node.StringNode;
  *
  * <p>Written by one thread at a time.
  */
-final class StateFile {
+public final class StateFile {
     private static final Logger log = LoggerFactory.getLogger(StateFile.class);
     private static final int VERSION = 1;
 
@@ -41,7 +41,7 @@ final class StateFile {
         this.bootId = bootId;
     }
 
-    static StateFile open(Path file, Path procfs) throws IOException {
+    public static StateFile open(Path file, Path procfs) throws IOException {
         Path directory = file.toAbsolutePath().getParent();
         if (directory == null || !Files.isDirectory(directory)) {
             throw new IOException(
@@ -83,7 +83,7 @@ final class StateFile {
      * Returns the state that the previous agent saved. Empty if there is none, or it is from an earlier boot. An
      * invalid file is renamed.
      */
-    Optional<OomState> read() {
+    public Optional<OomState> read() {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -127,7 +127,7 @@ final class StateFile {
     }
 
     /** @return false if the file could not be written; the caller tries again in the next tick */
-    boolean write(OomState state, long now) {
+    public boolean write(OomState state, long now) {
         Path written = file.resolveSibling(file.getFileName() + ".new");
         try {
             Files.write(written, Json.write(Map.of("version", VERSION, "ooms", state)));

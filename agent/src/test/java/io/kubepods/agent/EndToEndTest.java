@@ -1,13 +1,13 @@
 package io.kubepods.agent;
 
+import static io.kubepods.agent.support.Fixtures.config;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.cli.Snapshot;
-import io.kubepods.agent.http.ListenAddress;
-import io.kubepods.agent.metrics.MetricSettings;
+import io.kubepods.agent.support.Fixtures;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -17,11 +17,9 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Compares the agent's output for each fixture node with a golden file. After an intended change, {@code ./mvnw verify
  * -Dgolden.update=true} rewrites the files. Review the difference.
  */
-public class EndToEndTest {
+class EndToEndTest {
     private static final Path NODES = Path.of("../core/src/test/resources/nodes");
 
     /** Removes what differs from run to run: metrics of the JVM, durations and versions. */
@@ -44,14 +42,12 @@ public class EndToEndTest {
             Pattern.compile("(container_last_seen\\{.*}|container_start_time_seconds\\{container=\"\",.*}) .*");
 
     static List<Path> nodes() throws IOException {
-        try (Stream<Path> nodes = Files.list(NODES)) {
-            return nodes.sorted().toList();
-        }
+        return Fixtures.nodes();
     }
 
     @Test
     void thereAreNodesOfManyLayouts() throws IOException {
-        assertTrue(nodes().size() >= 10, () -> "fixture nodes in " + NODES.toAbsolutePath());
+        assertTrue(nodes().size() >= 10);
     }
 
     @ParameterizedTest
@@ -175,26 +171,6 @@ public class EndToEndTest {
                     .contains(get(agent, "/readyz")));
             assertEquals(404, response(agent, "/nothing").statusCode());
         }
-    }
-
-    /** The configuration for a fixture node. */
-    static Path podsFile(Path node) {
-        Path yaml = node.resolve("pods.yaml");
-        return Files.exists(yaml) ? yaml : node.resolve("pods.json");
-    }
-
-    public static Config config(Path node) {
-        return new Config(
-                node.resolve("sys/fs/cgroup"),
-                node.resolve("proc"),
-                node.resolve("kmsg"),
-                new Config.PodsList(podsFile(node), ""),
-                null,
-                new Config.Web(ListenAddress.parse("127.0.0.1:0"), "/metrics", null, false),
-                Duration.ofSeconds(1),
-                null,
-                false,
-                MetricSettings.DEFAULT);
     }
 
     private static String get(Agent agent, String path) throws IOException, InterruptedException {

@@ -8,6 +8,8 @@ import io.kubepods.agent.cli.Commands;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.metrics.MetricSettings;
+import io.kubepods.agent.support.Fixtures;
+import io.kubepods.agent.support.NodeOnDisk;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -297,7 +299,7 @@ class ExplainTest {
         Path file = Files.writeString(
                 directory.resolve("web.yml"),
                 "basic_auth_users:\n  a: $2y$04$abcdefghijklmnopqrstuu2r9OfJnfCsdneAXAGHnS4UpFFP8WIrW\n");
-        Config config = EndToEndTest.config(Path.of("../core/src/test/resources/nodes/worked-examples"));
+        Config config = Fixtures.config(Path.of("../core/src/test/resources/nodes/worked-examples"));
         try (Agent agent = Agent.start(new Config(
                 config.cgroupfs(),
                 config.procfs(),

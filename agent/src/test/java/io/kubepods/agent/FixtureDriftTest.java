@@ -3,6 +3,7 @@ package io.kubepods.agent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.agent.support.Fixtures;
 import io.kubepods.audit.Audit;
 import io.kubepods.audit.Audit.Verdict;
 import io.kubepods.audit.EnforcedFile;
@@ -38,7 +39,7 @@ class FixtureDriftTest {
             List.of("shop/resized memory.max 183500800, expected 1610612736"));
 
     static List<Path> nodes() throws IOException {
-        return EndToEndTest.nodes();
+        return Fixtures.nodes();
     }
 
     @ParameterizedTest

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.agent.Exposition.Sample;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.exposition.MetricSource;
@@ -14,6 +13,11 @@ import io.kubepods.agent.http.Request;
 import io.kubepods.agent.metrics.CadvisorMetrics;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.support.Exposition;
+import io.kubepods.agent.support.Exposition.Sample;
+import io.kubepods.agent.support.Fixtures;
+import io.kubepods.agent.support.OpenMetrics;
+import io.kubepods.agent.support.ProtobufExposition;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -53,7 +57,7 @@ class FormatTest {
     @ValueSource(strings = {"kubeadm", "worked-examples", "odd", "crio-crun", "empty"})
     void theSameSamplesInEachFormat(String node) throws Exception {
         AtomicLong now = new AtomicLong(1);
-        try (Node opened = new Node(EndToEndTest.config(NODES.resolve(node)), now::get)) {
+        try (Node opened = new Node(Fixtures.config(NODES.resolve(node)), now::get)) {
             opened.awaitNames();
             opened.sampler.sample(model -> model);
             now.addAndGet(2_000_000_000L); // differences from the spec are exported if they last
@@ -81,7 +85,7 @@ class FormatTest {
     /** The Accept header of a Prometheus with native histograms. */
     @Test
     void withoutRoomForProtobufTheNextFormatIsServed() throws Exception {
-        try (Node node = new Node(EndToEndTest.config(NODES.resolve("kubeadm")))) {
+        try (Node node = new Node(Fixtures.config(NODES.resolve("kubeadm")))) {
             Request request =
                     new Request("/metrics", Map.of(), PROTOBUF + ";q=0.6," + OPEN_METRICS + ";q=0.5,*/*;q=0.1");
             NodeMetrics metrics = new NodeMetrics(node.sampler);
@@ -102,7 +106,7 @@ class FormatTest {
     @ParameterizedTest
     @ValueSource(strings = {"kubeadm", "worked-examples", "odd", "crio-crun", "empty"})
     void theLinesAreTheLibrarys(String node) throws Exception {
-        try (Node opened = new Node(EndToEndTest.config(NODES.resolve(node)), () -> 1)) {
+        try (Node opened = new Node(Fixtures.config(NODES.resolve(node)), () -> 1)) {
             opened.awaitNames();
             CadvisorMetrics cadvisor = new CadvisorMetrics(opened.sampler, InstantSource.fixed(Instant.EPOCH));
             for (MetricSource metrics : List.of(new NodeMetrics(opened.sampler), cadvisor)) {
@@ -143,7 +147,7 @@ class FormatTest {
     @ParameterizedTest
     @ValueSource(strings = {"/metrics", "/metrics/cadvisor"})
     void servesTextToClientsThatAcceptNoFormat(String path) throws Exception {
-        try (Agent agent = Agent.start(EndToEndTest.config(NODES.resolve("empty")))) {
+        try (Agent agent = Agent.start(Fixtures.config(NODES.resolve("empty")))) {
             HttpResponse<byte[]> response = send(agent, path, "application/json", "identity");
 
             assertEquals(200, response.statusCode());
@@ -154,7 +158,7 @@ class FormatTest {
     @ParameterizedTest
     @ValueSource(strings = {TEXT, OPEN_METRICS, PROTOBUF})
     void compressesEachFormat(String format) throws Exception {
-        try (Agent agent = Agent.start(EndToEndTest.config(NODES.resolve("kubeadm")))) {
+        try (Agent agent = Agent.start(Fixtures.config(NODES.resolve("kubeadm")))) {
             String path = "/metrics/cadvisor?name%5B%5D=container_memory_rss&name%5B%5D=container_memory_cache";
             HttpResponse<byte[]> response = send(agent, path, format, "gzip");
             byte[] body = new GZIPInputStream(new ByteArrayInputStream(response.body())).readAllBytes();
@@ -209,7 +213,7 @@ class FormatTest {
     @Test
     void refusesProtobufThatIsCutOffOrAltered() throws Exception {
         byte[] body;
-        try (Agent agent = Agent.start(EndToEndTest.config(NODES.resolve("kubeadm")))) {
+        try (Agent agent = Agent.start(Fixtures.config(NODES.resolve("kubeadm")))) {
             body = get(
                     agent,
                     "/metrics/cadvisor?name[]=container_memory_rss&name[]=container_cpu_usage_seconds_total",

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.kubepods.agent.Exposition.Sample;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.kube.CapturedLog;
@@ -14,6 +13,9 @@ import io.kubepods.agent.kube.TestApiServer;
 import io.kubepods.agent.kube.Wait;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.pods.PodWatcher;
+import io.kubepods.agent.support.Exposition;
+import io.kubepods.agent.support.Exposition.Sample;
+import io.kubepods.agent.support.NodeOnDisk;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -10,6 +10,8 @@ import io.kubepods.agent.kube.KubeconfigFile;
 import io.kubepods.agent.kube.TestApiServer;
 import io.kubepods.agent.kube.Wait;
 import io.kubepods.agent.metrics.AllFamilies;
+import io.kubepods.agent.support.NodeOnDisk;
+import io.kubepods.agent.support.RunningJar;
 import io.kubepods.oom.OomState;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;

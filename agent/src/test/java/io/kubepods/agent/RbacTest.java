@@ -10,6 +10,7 @@ import io.kubepods.agent.kube.TestApiServer;
 import io.kubepods.agent.kube.Wait;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.pods.PodWatcher.KubeletAccess;
+import io.kubepods.agent.support.NodeOnDisk;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.support.BenchmarkNode;
+import io.kubepods.agent.support.Fixtures;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -38,7 +40,7 @@ class ScrapeAllocationTest {
     @EnumSource(names = {"TEXT", "OPEN_METRICS"})
     void aSteadyScrapeMakesHardlyAnythingForASeries(Format format) throws Exception {
         try (BenchmarkNode files = new BenchmarkNode(directory.resolve("node"), PODS);
-                Node node = new Node(EndToEndTest.config(files.directory()), () -> now)) {
+                Node node = new Node(Fixtures.config(files.directory()), () -> now)) {
             NodeMetrics metrics = new NodeMetrics(node.sampler);
             ByteArrayOutputStream text = new ByteArrayOutputStream();
             format.write(metrics, text);

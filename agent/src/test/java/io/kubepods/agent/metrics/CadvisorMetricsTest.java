@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.agent.Exposition;
-import io.kubepods.agent.Exposition.Sample;
-import io.kubepods.agent.NodeOnDisk;
 import io.kubepods.agent.exposition.Format;
+import io.kubepods.agent.support.Exposition;
+import io.kubepods.agent.support.Exposition.Sample;
+import io.kubepods.agent.support.NodeOnDisk;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSource;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.agent.Contract;
-import io.kubepods.agent.JsonFields;
-import io.kubepods.agent.NodeOnDisk;
+import io.kubepods.agent.contract.Contract;
+import io.kubepods.agent.contract.JsonFields;
 import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.agent.support.NodeOnDisk;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.kubepods.agent.view;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.agent.NodeOnDisk;
 import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.agent.support.NodeOnDisk;
 import io.kubepods.cgroup.Value;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.Quantities;

@@ -3,9 +3,9 @@ package io.kubepods.agent.view;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.agent.NodeOnDisk;
 import io.kubepods.agent.http.Response;
 import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.agent.support.NodeOnDisk;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.sampler.NodeSampler;
 import java.io.ByteArrayOutputStream;

@@ -1,0 +1,97 @@
+package io.kubepods.agent.contract;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+
+/** The chart values, rules and dashboards that users rely on. */
+@Tag("any-jdk")
+class DeployContractTest {
+    private static final Path CHART = Path.of("../deploy/chart");
+    private static final Path RULES = Path.of("../deploy/rules/kubepods-exporter.rules.yaml");
+    private static final Path DASHBOARDS = Path.of("../dashboards");
+
+    @Test
+    void chartValues() throws IOException {
+        Contract values = new Contract(
+                "chart-values.txt", "The chart no longer has: %s.", "Values files of released versions rely on it.");
+        readDefaults("", new YAMLMapper().readTree(Files.readString(CHART.resolve("values.yaml"))), values);
+        JsonNode schema = new ObjectMapper().readTree(Files.readString(CHART.resolve("values.schema.json")));
+        readTypes("", schema, schema.path("definitions"), values);
+        values.check();
+    }
+
+    /** Without the defaults of resources, which may change with the agent's usage. */
+    private static void readDefaults(String path, JsonNode value, Contract to) {
+        if (value.isObject() && !value.isEmpty()) {
+            for (Map.Entry<String, JsonNode> field : value.properties()) {
+                readDefaults(path.isEmpty() ? field.getKey() : path + "." + field.getKey(), field.getValue(), to);
+            }
+        } else if (!path.startsWith("resources.")) {
+            to.offer(path + ", default " + value);
+        }
+    }
+
+    /** Reads the types or allowed values from a JSON schema. */
+    private static void readTypes(String path, JsonNode schema, JsonNode definitions, Contract to) {
+        if (schema.has("$ref")) {
+            String name = schema.path("$ref").asString().replace("#/definitions/", "");
+            readTypes(path, definitions.path(name), definitions, to);
+        }
+        if (schema.has("type") && !path.isEmpty()) {
+            to.offer(path + " (" + schema.path("type").asString() + ")");
+        }
+        schema.path("enum").forEach(value -> to.offer(path + " = " + value));
+        schema.path("anyOf").forEach(choice -> readTypes(path, choice, definitions, to));
+        for (Map.Entry<String, JsonNode> field : schema.path("properties").properties()) {
+            String name = path.isEmpty() ? field.getKey() : path + "." + field.getKey();
+            readTypes(name, field.getValue(), definitions, to);
+        }
+    }
+
+    @Test
+    void rules() throws IOException {
+        Contract rules = new Contract(
+                "rules.txt",
+                "The rules for Prometheus no longer have the %s.",
+                "Silences, routes and queries name it.");
+        for (JsonNode group : new YAMLMapper().readTree(Files.readString(RULES)).path("groups")) {
+            for (JsonNode rule : group.path("rules")) {
+                Stream.of("alert", "record")
+                        .filter(rule::has)
+                        .forEach(
+                                kind -> rules.offer(kind + " " + rule.path(kind).asString()));
+            }
+        }
+        rules.check();
+    }
+
+    @Test
+    void dashboards() throws IOException {
+        Contract dashboards =
+                new Contract("dashboards.txt", "The dashboards no longer have %s.", "Links and bookmarks point there.");
+        List<Path> files;
+        try (Stream<Path> all = Files.list(DASHBOARDS)) {
+            files = all.filter(file -> file.toString().endsWith(".json")).toList();
+        }
+        for (Path file : files) {
+            JsonNode dashboard = new ObjectMapper().readTree(Files.readString(file));
+            String link = "/d/" + dashboard.path("uid").asString();
+            dashboards.offer(link);
+            dashboard
+                    .path("templating")
+                    .path("list")
+                    .forEach(variable -> dashboards.offer(
+                            link + "?var-" + variable.path("name").asString()));
+        }
+        dashboards.check();
+    }
+}

@@ -1,0 +1,102 @@
+package io.kubepods.agent.contract;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kubepods.agent.cli.Options;
+import io.kubepods.agent.exposition.Family;
+import io.kubepods.agent.metrics.AllFamilies;
+import io.kubepods.agent.support.Level;
+import io.kubepods.audit.Finding;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Checks that tables in the documentation match the code. {@code -Dreadme.update=true} rewrites them. */
+class ReadmeTest {
+    private static final Path METRICS = Path.of("METRICS.md");
+
+    @Test
+    void theTableOfMetricsIsTheCodes() throws IOException {
+        String rows = AllFamilies.ofTheNode().map(ReadmeTest::row).collect(Collectors.joining());
+        check(METRICS, "metrics", "| name | type | label | what |\n| --- | --- | --- | --- |\n" + rows);
+    }
+
+    private static String row(Family<?> family) {
+        String label = family.labels().isEmpty()
+                ? family.texts().stream().map(text -> "`" + text.label() + "`").collect(Collectors.joining(", "))
+                : "`" + family.labels().get(0) + "`="
+                        + family.points().stream()
+                                .map(point -> point.labelValues().get(0))
+                                .collect(Collectors.joining(", "));
+        return "| `" + family.name() + "` | " + family.type().name().toLowerCase(Locale.ROOT) + " | " + label + " | "
+                + family.help() + " |\n";
+    }
+
+    @Test
+    void theTableOfFlagsIsTheCodes() throws IOException {
+        String rows = new CommandLine(new Options())
+                .getCommandSpec().options().stream().map(ReadmeTest::row).collect(Collectors.joining());
+        check(Path.of("README.md"), "flags", "| flag | default | what |\n| --- | --- | --- |\n" + rows);
+    }
+
+    private static String row(OptionSpec option) {
+        String value = option.defaultValue();
+        String what = option.description()[0].replaceFirst(" Default: .*", "");
+        return "| `" + option.longestName() + "` | " + (value == null ? "" : "`" + value + "`") + " | " + what + " |\n";
+    }
+
+    @Test
+    void theTableOfLevelsIsTheOneTheLabHoldsThemTo() throws IOException {
+        check(Path.of("../deploy/README.md"), "levels", Level.table());
+    }
+
+    @Test
+    void everyFindingHasItsSection() throws IOException {
+        List<String> sections = Files.readAllLines(Path.of("../core/README.md")).stream()
+                .dropWhile(line -> !line.equals("## Findings"))
+                .skip(1)
+                .takeWhile(line -> !line.startsWith("## "))
+                .filter(line -> line.startsWith("### "))
+                .toList();
+        assertEquals(
+                Stream.of(Finding.values())
+                        .map(finding -> "### `" + finding.label() + "`")
+                        .toList(),
+                sections);
+    }
+
+    @Test
+    void theTableOfCadvisorsFamiliesHasThoseThatAreServed() throws IOException {
+        List<String> served =
+                AllFamilies.ofCadvisor().map(Family::name).sorted().toList();
+        List<String> told = Files.readAllLines(METRICS).stream()
+                .dropWhile(line -> !line.equals("| family | notes |"))
+                .skip(2)
+                .takeWhile(line -> line.startsWith("|"))
+                .flatMap(line ->
+                        Stream.of(line.substring(0, line.indexOf('|', 1)).split("[|`, ]+", -1)))
+                .filter(word -> !word.isEmpty())
+                .sorted()
+                .toList();
+        assertEquals(served, told);
+    }
+
+    private static void check(Path page, String section, String expected) throws IOException {
+        String text = Files.readString(page);
+        String begin = "<!-- " + section + ": checked by ReadmeTest -->\n";
+        int from = text.indexOf(begin) + begin.length();
+        int to = text.indexOf("<!-- end of " + section + " -->");
+        if (Boolean.getBoolean("readme.update")) {
+            Files.writeString(page, text.substring(0, from) + expected + text.substring(to));
+            return;
+        }
+        assertEquals(expected, text.substring(from, to));
+    }
+}

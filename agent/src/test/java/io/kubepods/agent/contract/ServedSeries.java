@@ -1,0 +1,100 @@
+package io.kubepods.agent.contract;
+
+import io.kubepods.agent.Agent;
+import io.kubepods.agent.exposition.Family;
+import io.kubepods.agent.kube.Wait;
+import io.kubepods.agent.metrics.AllFamilies;
+import io.kubepods.agent.support.Exposition;
+import io.kubepods.agent.support.Exposition.Sample;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/** The names and labels of all series that the agent can serve, to check rules, dashboards and documentation. */
+final class ServedSeries {
+    private final Map<String, Set<String>> labels = new HashMap<>();
+
+    private ServedSeries() {}
+
+    /** @param directory must be empty */
+    static ServedSeries of(Path directory) throws Exception {
+        ServedSeries served = new ServedSeries();
+        AllFamilies.ofTheNode().forEach(served::add);
+        served.addTheAgentsOwn(directory);
+        return served;
+    }
+
+    Set<String> labels(String name) {
+        return labels.getOrDefault(name, Set.of());
+    }
+
+    boolean has(String name) {
+        return labels.containsKey(name);
+    }
+
+    /** Adds the series of recording rules, with the labels by which they are grouped. */
+    void addRecorded(List<JsonNode> rules) {
+        for (JsonNode rule : rules) {
+            if (rule.has("record")) {
+                PromQl query = PromQl.of(rule.path("expr").asString());
+                labels.put(rule.path("record").asString(), query.grouping());
+            }
+        }
+    }
+
+    private void add(Family<?> family) {
+        Set<String> own = new HashSet<>(subject(family.name()));
+        own.addAll(family.labels());
+        family.texts().forEach(text -> own.add(text.label()));
+        if (family.type() == Family.Type.HISTOGRAM) {
+            labels.put(family.name() + "_count", own);
+            labels.put(family.name() + "_sum", own);
+            Set<String> bucket = new HashSet<>(own);
+            bucket.add("le");
+            labels.put(family.name() + "_bucket", bucket);
+        }
+        labels.put(family.name(), own);
+    }
+
+    private static Set<String> subject(String family) {
+        return family.startsWith("kubepods_container_")
+                ? Set.of("namespace", "pod", "container")
+                : family.startsWith("kubepods_pod_")
+                        ? Set.of("namespace", "pod")
+                        : family.startsWith("kubepods_slice_") ? Set.of("slice") : Set.of();
+    }
+
+    private void addTheAgentsOwn(Path directory) throws Exception {
+        try (FullAgent full = new FullAgent(directory)) {
+            Agent agent = full.agent;
+            System.gc(); // the JVM's metric of pauses appears after the first pause
+            for (String late :
+                    List.of("kubepods_agent_pod_watch_last_event_timestamp_seconds", "jvm_gc_pause_seconds_sum")) {
+                Wait.until(late, () -> !Exposition.of(samples(agent), late).isEmpty());
+            }
+            Set<String> families = Set.copyOf(labels.keySet());
+            for (Sample sample : samples(agent)) {
+                if (!families.contains(sample.name())) {
+                    labels.computeIfAbsent(sample.name(), name -> new HashSet<>())
+                            .addAll(sample.labels().keySet());
+                }
+            }
+        }
+    }
+
+    private static List<Sample> samples(Agent agent) throws IOException, InterruptedException {
+        URI uri = URI.create("http://127.0.0.1:" + agent.address().getPort() + "/metrics");
+        return Exposition.parse(HttpClient.newHttpClient()
+                .send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
+                .body());
+    }
+}

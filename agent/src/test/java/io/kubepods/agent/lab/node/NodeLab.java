@@ -1,0 +1,44 @@
+package io.kubepods.agent.lab.node;
+
+import io.kubepods.agent.lab.Lab;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** One run of {@code src/test/lab/NAME/guest.sh} on a real Kubernetes node. Its results are kept in {@code target/NAME-lab/out}. */
+final class NodeLab {
+    /** Below JUnit's timeout, so that a test that hangs shows its last step. */
+    private static final String TIMEOUT_SECONDS = "1700";
+
+    /** The script's input. */
+    final Path share;
+
+    private final Path out;
+
+    NodeLab(String name) throws IOException {
+        share = Path.of("target", name + "-lab").toAbsolutePath();
+        Lab.clear(share);
+        out = Files.createDirectory(share.resolve("out"));
+        try (Stream<Path> files = Files.list(Lab.DIRECTORY.resolve(name))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, share.resolve(file.getFileName()));
+            }
+        }
+    }
+
+    /** {@code src/test/lab/run} describes modes and settings. */
+    void run(String mode, Map<String, String> settings) throws IOException, InterruptedException {
+        String there = "/host" + share;
+        ProcessBuilder command = new ProcessBuilder(
+                Lab.RUN, mode, "bash", there + "/guest.sh", there, "/host" + System.getProperty("java.home"));
+        command.environment().putIfAbsent("TIMEOUT", TIMEOUT_SECONDS);
+        command.environment().putAll(settings);
+        Lab.run(command, out.resolve("console"), out.resolve("steps"), out.resolve("agent.log"));
+    }
+
+    String text(String file) throws IOException {
+        return Files.readString(out.resolve(file));
+    }
+}

@@ -1,0 +1,155 @@
+package io.kubepods.agent.lab.prometheus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kubepods.agent.dashboards.Dashboard;
+import io.kubepods.agent.dashboards.Panel;
+import io.kubepods.agent.dashboards.Query;
+import io.kubepods.agent.dashboards.Variable;
+import io.kubepods.agent.support.RunningJar;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/**
+ * Runs every query of every dashboard on a real Prometheus that scrapes the demo, without a cluster label and without relabelling: {@code
+ * ./mvnw -Pprometheus verify}. Needs a Prometheus, see {@link RunningPrometheus}.
+ */
+class PrometheusDashboardsLiveTest {
+    /** Long enough for every rate, and for OOM kills in the demo. */
+    private static final List<String> ENOUGH = List.of(
+            "sum(kubepods_container_oom_incidents_total) >= bool 1",
+            "count(jvm_gc_pause_seconds_sum) >= bool 1",
+            "count(workload_container:kubepods_memory_recommended_limit_bytes:max) >= bool 10");
+
+    /** Queries without a result, with the reason, by dashboard, panel and query name. */
+    private static final Map<String, String> EMPTY = Map.of(
+            "kubepods-agent/Without names/", "the demo has no API server",
+            "kubepods-agent/Errors with the API server/{{reason}}", "the demo has no API server",
+            "kubepods-agent/Time since the last API event/{{instance}}", "the demo has no API server",
+            "kubepods-agent/Errors on the node/{{file}} {{errno}}", "no read fails",
+            "kubepods-agent/Errors on the node/{{file}} malformed", "no file is malformed",
+            "kubepods-agent/Errors on the node/state file", "the demo keeps no state",
+            "kubepods-requests/Drift/Found", "all files are as the spec says");
+
+    private static final Pattern LEGEND_LABEL = Pattern.compile("\\{\\{(\\w+)}}");
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void everyQueryOfEveryDashboardHasData() throws Exception {
+        Files.copy(Path.of("../deploy/rules/kubepods-exporter.rules.yaml"), directory.resolve("rules.yml"));
+        try (RunningJar demo = RunningJar.startWith("-Dkubepods.advice.seconds=15", "--demo");
+                RunningPrometheus prometheus =
+                        new RunningPrometheus(directory, RunningPrometheus.EACH_SECOND + """
+                                - {job_name: kubepods, static_configs: [{targets: ["127.0.0.1:%d"]}]}
+                            rule_files: [rules.yml]
+                            """.formatted(demo.port()))) {
+            prometheus.awaitScrapes(30);
+            for (String enough : ENOUGH) {
+                prometheus.await("1", enough);
+            }
+            // The time of the last successful scrape. After a scrape that timed out there are no series.
+            String time = prometheus.query("max_over_time(timestamp(up == 1)[1m:1s])");
+            List<String> problems = new ArrayList<>();
+            Set<String> empty = new TreeSet<>();
+            for (Dashboard dashboard : Dashboard.all()) {
+                Map<String, String> variables = variables(dashboard, prometheus);
+                for (Panel panel : dashboard.panels()) {
+                    for (Query query : panel.queries()) {
+                        String where = dashboard.uid() + "/" + panel.title() + "/" + query.name();
+                        String expression = filledIn(dashboard.expand(query.expression()), variables);
+                        JsonNode answer = answer(prometheus, "query?time=" + time + "&query=", expression);
+                        Set<String> labels = labels(answer);
+                        if (!answer.at("/status").asString().equals("success")) {
+                            problems.add(where + ": " + answer.at("/error").asString() + " in " + expression);
+                        } else if (!hasNumber(answer)) {
+                            empty.add(where);
+                        } else if (!panel.kind().isTable() && !labels.containsAll(legendLabels(query.name()))) {
+                            problems.add(where + ": series have only " + labels);
+                        }
+                    }
+                }
+                for (Dashboard.Mark mark : dashboard.marks()) {
+                    String expression = filledIn(dashboard.expand(mark.expression()), variables);
+                    JsonNode answer = answer(prometheus, "query?time=" + time + "&query=", expression);
+                    if (!hasNumber(answer) || !labels(answer).containsAll(legendLabels(mark.text()))) {
+                        problems.add(mark.name() + ": " + answer);
+                    }
+                }
+            }
+            assertEquals(List.of(), problems);
+            assertEquals(new TreeSet<>(EMPTY.keySet()), empty);
+            assertEquals(List.of(), prometheus.complaints());
+        }
+    }
+
+    /** Replaces the variables like Grafana: "All" by {@code .*}, others here by all possible values. */
+    private static Map<String, String> variables(Dashboard dashboard, RunningPrometheus prometheus)
+            throws IOException, InterruptedException {
+        Map<String, String> variables = new LinkedHashMap<>();
+        variables.put("__rate_interval", "10s");
+        variables.put("__interval", "5s");
+        variables.put("__range", "1m");
+        for (Variable variable : dashboard.variables()) {
+            String matched = filledIn(variable.query().replaceFirst("label_values\\((.*), \\w+\\)", "$1"), variables);
+            List<String> values = new ArrayList<>();
+            answer(prometheus, "label/" + variable.label() + "/values?match%5B%5D=", matched)
+                    .get("data")
+                    .forEach(value -> values.add(value.asString()));
+            assertEquals(variable.name().equals("cluster"), values.isEmpty(), () -> "choices of " + variable);
+            variables.put(variable.name(), variable.all() ? ".*" : String.join("|", values));
+        }
+        return variables;
+    }
+
+    private static String filledIn(String expression, Map<String, String> variables) {
+        String filled = expression;
+        for (Map.Entry<String, String> variable : variables.entrySet()) {
+            filled = filled.replace("$" + variable.getKey(), variable.getValue());
+        }
+        return filled;
+    }
+
+    private static JsonNode answer(RunningPrometheus prometheus, String path, String expression)
+            throws IOException, InterruptedException {
+        return new ObjectMapper().readTree(prometheus.get("/api/v1/" + path + URLEncoder.encode(expression, UTF_8)));
+    }
+
+    private static boolean hasNumber(JsonNode answer) {
+        for (JsonNode series : answer.at("/data/result")) {
+            if (!series.at("/value/1").asString().equals("NaN")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Set<String> labels(JsonNode answer) {
+        Set<String> labels = new HashSet<>();
+        answer.at("/data/result")
+                .forEach(series -> labels.addAll(series.get("metric").propertyNames()));
+        return labels;
+    }
+
+    private static Set<String> legendLabels(String legend) {
+        Set<String> labels = new HashSet<>();
+        LEGEND_LABEL.matcher(legend).results().forEach(match -> labels.add(match.group(1)));
+        return labels;
+    }
+}

@@ -1,0 +1,131 @@
+package io.kubepods.agent.stress;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kubepods.agent.kube.Wait;
+import io.kubepods.agent.support.Exposition;
+import io.kubepods.agent.support.NodeOnDisk;
+import io.kubepods.agent.support.RunningJar;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The agent counts, serves and stops while a file blocks. A FIFO without another end stands for a hung mount. */
+class SlowFilesJarIT {
+    private static final String UID = "00000000-0000-4000-8000-000000000001";
+    private static final String ID = "a".repeat(64);
+
+    private final Path directory;
+    private final NodeOnDisk node;
+    private int kills;
+
+    SlowFilesJarIT(@TempDir Path directory) throws IOException {
+        this.directory = directory;
+        node = new NodeOnDisk(directory);
+        node.add(UID, ID);
+        node.oomKills(UID, ID, 0);
+        proc("meminfo", "MemTotal: 65536 kB\n");
+        proc("sys/kernel/random/boot_id", "boot\n");
+    }
+
+    @Test
+    void stateFile() throws Exception {
+        Path state = directory.resolve("state.json");
+        block(directory.resolve("state.json.new"));
+        try (RunningJar agent = start("--state.file=" + state)) {
+            Wait.until("an error", () -> sum(agent, "kubepods_agent_state_file_errors_total") > 0);
+            assertCountsAndStops(agent);
+        }
+    }
+
+    /** {@link RunningJar} stops reading the log after the start. Each OOM is a line. */
+    @Test
+    void log() throws Exception {
+        try (RunningJar agent = start()) {
+            awaitKills(agent, 5_000);
+            assertCountsAndStops(agent);
+        }
+    }
+
+    @Test
+    void webConfigFile() throws Exception {
+        Path config = Files.writeString(directory.resolve("web.yaml"), "");
+        try (RunningJar agent = start("--web.config.file=" + config)) {
+            block(config);
+            for (int i = 0; i < 12; i++) { // more than a second of ticks, after which the agent looks at the file
+                awaitKills(agent, 1);
+            }
+            assertCountsAndStops(agent);
+        }
+    }
+
+    @Test
+    void programOfAContainer() throws Exception {
+        node.write(UID, ID, "cgroup.procs", "70\n");
+        node.write(UID, ID, "memory.current", "4096000\n");
+        node.write(UID, ID, "memory.stat", "anon 4096000\nfile 0\nshmem 0\ninactive_file 0\nactive_file 0\n");
+        proc("70/status", "Name:\tserver\nPPid:\t1\nNSpid:\t70\t1\n");
+        proc("70/stat", "70 (server) S" + " 1".repeat(30) + "\n");
+        proc("70/oom_score", "700\n");
+        proc("70/oom_score_adj", "900\n");
+        block(node.procfs().resolve("70/exe"));
+        Path pods = Files.writeString(directory.resolve("pods.yaml"), """
+                kind: Pod
+                metadata: {namespace: shop, name: cart, uid: %s}
+                spec: {containers: [{name: api, resources: {requests: {memory: 1Gi}}}]}
+                status: {containerStatuses: [{name: api, containerID: "containerd://%s"}]}
+                """.formatted(UID, ID));
+        try (RunningJar agent = start("--pods.file=" + pods)) {
+            assertEquals(900, sum(agent, "kubepods_container_oom_score_adj"));
+            Wait.until("advice", () -> agent.get("/api/v1/advice").contains("requests.memory"));
+            assertCountsAndStops(agent);
+        }
+    }
+
+    private RunningJar start(String... flags) throws Exception {
+        Stream<String> common = Stream.of(
+                "--path.cgroupfs=" + node.cgroupfs(),
+                "--path.procfs=" + node.procfs(),
+                "--path.kmsg=/dev/null",
+                "--sample.interval=100ms");
+        RunningJar agent = RunningJar.startWith(
+                "-Dkubepods.advice.seconds=1",
+                Stream.concat(common, Stream.of(flags)).toArray(String[]::new));
+        agent.get("/metrics"); // earlier kills would have no incident
+        return agent;
+    }
+
+    private void assertCountsAndStops(RunningJar agent) throws Exception {
+        awaitKills(agent, 1);
+        assertEquals("ok\n", agent.get("/readyz"));
+        assertEquals(0, agent.stop());
+    }
+
+    private void awaitKills(RunningJar agent, int more) throws Exception {
+        kills += more;
+        node.oomKills(UID, ID, kills);
+        Wait.until(kills + " OOMs", () -> sum(agent, "kubepods_container_oom_incidents_total") == kills);
+    }
+
+    private static double sum(RunningJar agent, String metric) throws IOException {
+        return Exposition.parse(agent.get("/metrics?name%5B%5D=" + metric)).stream()
+                .mapToDouble(Exposition.Sample::value)
+                .sum();
+    }
+
+    private void proc(String file, String text) throws IOException {
+        Path path = node.procfs().resolve(file);
+        Files.createDirectories(path.getParent());
+        Files.writeString(path, text);
+    }
+
+    private void block(Path file) throws IOException, InterruptedException {
+        Path fifo = directory.resolve("fifo");
+        assertEquals(0, new ProcessBuilder("mkfifo", fifo.toString()).start().waitFor());
+        Files.move(fifo, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+}

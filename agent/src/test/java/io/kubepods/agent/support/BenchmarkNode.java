@@ -1,0 +1,274 @@
+package io.kubepods.agent.support;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A node with many pods as plain files, copied from the fixture node {@code kubeadm}. Each pod has a sandbox and three containers that use
+ * CPU. The first container has a quota and is sometimes throttled. The pods' network files are this machine's, because the kernel needs much
+ * longer for them than for plain files.
+ */
+public final class BenchmarkNode implements AutoCloseable {
+    private static final Path FIXTURE = Path.of("../core/src/test/resources/nodes/kubeadm");
+    private static final Path SLICE = Path.of("sys/fs/cgroup/kubepods.slice/kubepods-burstable.slice");
+    private static final String POD = "kubepods-burstable-podafaabe05_b542_4045_b364_ef3247016bb1.slice";
+    private static final String SANDBOX = scope("036b864681a82af0aca4c03d8408fc9bad1b65a3f56a0f26822d32a9713a4b99");
+    private static final String LIMITED = scope("498fc093e5cd639981c25694d46fdacc358e1146a85ef6c13b1e8d7220997fee");
+    private static final String UNLIMITED = scope("29844f651987ce6e63a81813f7cc045b6f64addfdc940b691c4e9f1205ce178a");
+    private static final List<String> TEMPLATES = List.of(SANDBOX, LIMITED, UNLIMITED, UNLIMITED);
+    private static final int FIRST_PID = 10_000;
+
+    private final Path directory;
+    private final int pods;
+    /** Cgroups above the pods, and in each pod. */
+    private final List<CountingFile> shared = new ArrayList<>();
+
+    private final List<List<CountingFile>> containers = new ArrayList<>();
+    /** How often the containers of each pod were replaced. */
+    private final int[] generations;
+
+    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+    private final ScheduledFuture<?> passing;
+    /** High enough that no number gets another digit during a test. */
+    private long seconds = 1_000_000;
+
+    /** @param directory is created; use a file system in memory, which is as fast as the kernel's files */
+    public BenchmarkNode(Path directory, int pods) throws IOException {
+        this.directory = directory;
+        this.pods = pods;
+        generations = new int[pods];
+        copyFiles(FIXTURE.resolve("proc/1"), directory.resolve("proc/1"));
+        copyFiles(FIXTURE.resolve("proc/1/net"), directory.resolve("proc/1/net"));
+        for (String file : List.of("proc/meminfo", "proc/partitions", "proc/vmstat")) {
+            Files.copy(FIXTURE.resolve(file), directory.resolve(file));
+        }
+        for (String at : List.of("", "kubepods.slice", "kubepods.slice/kubepods-burstable.slice")) {
+            copyFiles(FIXTURE.resolve("sys/fs/cgroup").resolve(at), cgroupfs().resolve(at));
+            shared.addAll(counting(cgroupfs().resolve(at), 0));
+        }
+        for (int pod = 0; pod < pods; pod++) {
+            addPod(pod);
+        }
+        writePods();
+        passing = clock.scheduleAtFixedRate(this::second, 1, 1, TimeUnit.SECONDS);
+    }
+
+    private static String scope(String id) {
+        return "cri-containerd-" + id + ".scope";
+    }
+
+    private static String uid(int pod) {
+        return "00000000-0000-0000-0000-%012d".formatted(pod);
+    }
+
+    private String id(int pod, int number) {
+        return "%048d%08d%08d".formatted(number == 0 ? 0 : generations[pod], pod, number);
+    }
+
+    private static Path slice(int pod) {
+        return SLICE.resolve("kubepods-burstable-pod" + uid(pod).replace('-', '_') + ".slice");
+    }
+
+    private Path scope(int pod, int number) {
+        return slice(pod).resolve(scope(id(pod, number)));
+    }
+
+    private void addPod(int pod) throws IOException {
+        copyFiles(FIXTURE.resolve(SLICE).resolve(POD), directory.resolve(slice(pod)));
+        endPressure(directory.resolve(slice(pod)));
+        shared.addAll(counting(directory.resolve(slice(pod)), 0));
+        for (int number = 0; number < TEMPLATES.size(); number++) {
+            containers.add(addContainer(pod, number));
+        }
+    }
+
+    /** Nothing waits for memory and disks, so their averages have fallen to 0. */
+    private static void endPressure(Path cgroup) throws IOException {
+        for (String file : List.of("memory.pressure", "io.pressure")) {
+            Path pressure = cgroup.resolve(file);
+            Files.writeString(pressure, Files.readString(pressure).replaceAll("(avg\\d+)=[0-9.]+", "$1=0.00"));
+        }
+    }
+
+    /** Files with CPU usage and throttled periods. */
+    private List<CountingFile> counting(Path cgroup, int throttledOfTen) throws IOException {
+        CountingFile stat = new CountingFile(cgroup.resolve("cpu.stat"), seconds, now -> """
+            usage_usec %d
+            user_usec %d
+            system_usec %d
+            nice_usec 0
+            nr_periods %d
+            nr_throttled %d
+            throttled_usec %d
+            nr_bursts 0
+            burst_usec 0
+            """.formatted(
+                        now * 100_000,
+                        now * 60_000,
+                        now * 40_000,
+                        throttledOfTen == 0 ? 0 : now * 10,
+                        throttledOfTen == 0 ? 0 : now * throttledOfTen,
+                        throttledOfTen == 0 ? 0 : now * throttledOfTen * 50_000));
+        CountingFile pressure = new CountingFile(
+                cgroup.resolve("cpu.pressure"), seconds, now -> """
+                    some avg10=3.10 avg60=3.04 avg300=2.91 total=%d
+                    full avg10=0.00 avg60=0.00 avg300=0.00 total=%d
+                    """.formatted(now * 31_000, now * 1_000));
+        if (throttledOfTen == 0) {
+            return List.of(stat, pressure);
+        }
+        CountingFile local = new CountingFile(
+                cgroup.resolve("cpu.stat.local"),
+                seconds,
+                now -> "throttled_usec %d\n".formatted(now * throttledOfTen * 50_000));
+        return List.of(stat, pressure, local);
+    }
+
+    /** Returns the files that change. Those of a sandbox never do. */
+    private List<CountingFile> addContainer(int pod, int number) throws IOException {
+        Path scope = scope(pod, number);
+        copyFiles(FIXTURE.resolve(SLICE).resolve(POD).resolve(TEMPLATES.get(number)), directory.resolve(scope));
+        endPressure(directory.resolve(scope));
+        int pid = FIRST_PID + pod * TEMPLATES.size() + number;
+        Files.writeString(directory.resolve(scope).resolve("cgroup.procs"), pid + "\n");
+        Files.writeString(directory.resolve(scope).resolve("pids.current"), "1\n");
+        addProcess(pid, "/" + Path.of("sys/fs/cgroup").relativize(scope), number == 0 ? "pause" : "server");
+        if (number == 0) {
+            Files.createSymbolicLink(directory.resolve("proc/" + pid + "/net"), Path.of("/proc/self/net"));
+        }
+        return number == 0 ? List.of() : counting(directory.resolve(scope), number == 1 ? 1 + pod % 7 : 0);
+    }
+
+    /** Replaces a pod's containers. */
+    public synchronized void makeAnew(int pod) throws IOException {
+        for (int number = 1; number < TEMPLATES.size(); number++) {
+            delete(directory.resolve(scope(pod, number)));
+            delete(directory.resolve("proc/" + (FIRST_PID + pod * TEMPLATES.size() + number)));
+        }
+        generations[pod]++;
+        for (int number = 1; number < TEMPLATES.size(); number++) {
+            containers.set(pod * TEMPLATES.size() + number, addContainer(pod, number));
+        }
+    }
+
+    /** Writes the pods file for the current containers. */
+    public void writePods() throws IOException {
+        Path written = Files.writeString(directory.resolve("pods.new"), podList());
+        Files.move(written, directory.resolve("pods.json"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private void addProcess(int pid, String cgroup, String command) throws IOException {
+        Path process = directory.resolve("proc/" + pid);
+        copyFiles(FIXTURE.resolve("proc/2299"), process);
+        Files.writeString(process.resolve("cgroup"), "0::" + cgroup + "\n");
+        Files.writeString(process.resolve("comm"), command + "\n");
+        for (String file : List.of("status", "stat")) {
+            String text = Files.readString(process.resolve(file));
+            Files.writeString(
+                    process.resolve(file),
+                    text.replace("2299", Integer.toString(pid)).replace("pause", command));
+        }
+    }
+
+    private static void copyFiles(Path from, Path to) throws IOException {
+        Files.createDirectories(to);
+        try (Stream<Path> files = Files.list(from)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.copy(file, to.resolve(file.getFileName()));
+            }
+        }
+    }
+
+    private synchronized void second() {
+        seconds++;
+        shared.forEach(file -> file.second(seconds));
+        containers.forEach(files -> files.forEach(file -> file.second(seconds)));
+    }
+
+    public Path cgroupfs() {
+        return directory.resolve("sys/fs/cgroup");
+    }
+
+    /** The root directory of the node. */
+    public Path directory() {
+        return directory;
+    }
+
+    /** Flags for an agent that serves this node. */
+    public String[] flags() {
+        return new String[] {
+            "--path.cgroupfs=" + cgroupfs(),
+            "--path.procfs=" + directory.resolve("proc"),
+            "--path.kmsg=" + directory.resolve("none"),
+            "--pods.file=" + directory.resolve("pods.json")
+        };
+    }
+
+    private String podList() {
+        return IntStream.range(0, pods)
+                .mapToObj(pod -> """
+                    {"apiVersion": "v1", "kind": "Pod",
+                     "metadata": {"namespace": "shop", "name": "order-api-7f9c6b84f-%1$d", "uid": "%2$s"},
+                     "spec": {"containers": [%3$s]}, "status": {"qosClass": "Burstable", "containerStatuses": [%4$s]}}
+                    """.formatted(pod, uid(pod), each(this::spec, pod), each(this::status, pod)))
+                .collect(Collectors.joining(",", "{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": [", "]}"));
+    }
+
+    @FunctionalInterface
+    private interface OfContainer {
+        String text(int pod, int number);
+    }
+
+    private static String each(OfContainer text, int pod) {
+        return IntStream.range(1, TEMPLATES.size())
+                .mapToObj(number -> text.text(pod, number))
+                .collect(Collectors.joining(","));
+    }
+
+    private String spec(int pod, int number) {
+        String limits = number == 1 ? ", \"limits\": {\"cpu\": \"400m\", \"memory\": \"512Mi\"}" : "";
+        return """
+            {"name": "c%d", "image": "registry.example/c:1",
+             "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}%s}}\
+            """.formatted(number, limits);
+    }
+
+    private String status(int pod, int number) {
+        return """
+            {"name": "c%d", "image": "registry.example/c:1", "imageID": "registry.example/c@sha256:0",
+             "containerID": "containerd://%s", "restartCount": 0}\
+            """.formatted(number, id(pod, number));
+    }
+
+    @Override
+    public void close() throws IOException {
+        boolean hasGoneOn = !passing.isDone();
+        clock.shutdownNow();
+        if (!hasGoneOn) {
+            throw new IllegalStateException("time has not passed in the node");
+        }
+        delete(directory);
+    }
+
+    private static void delete(Path directory) throws IOException {
+        List<Path> all;
+        try (Stream<Path> walked = Files.walk(directory)) {
+            all = walked.sorted(Comparator.reverseOrder()).toList();
+        }
+        for (Path path : all) {
+            Files.delete(path);
+        }
+    }
+}
