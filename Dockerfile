@@ -16,8 +16,8 @@ COPY --from=build /src/agent/target/kubepods-exporter.jar ./
 RUN library=com/sun/jna/linux-$(uname -m | tr _ -)/libjnidispatch.so && \
     jar --extract --file kubepods-exporter.jar "$library" && mv "$library" . && rm -r com
 COPY deploy/java.options ./
-COPY deploy/train /tmp/
-RUN /tmp/train
+COPY deploy/train deploy/StaticApiServer.java /tmp/
+RUN grep -v AOTCache java.options >/tmp/options && /tmp/train app.aot /opt/jre/bin/java @/tmp/options
 
 # glibc, certificates, users, and no shell.
 FROM gcr.io/distroless/base-nossl-debian12:nonroot

@@ -138,95 +138,19 @@
       </dependency>
       <dependency>
         <groupId>io.fabric8</groupId>
-        <artifactId>kubernetes-client-api</artifactId>
+        <artifactId>kubernetes-client</artifactId>
         <version>${fabric8.version}</version>
-        <!-- API groups that nothing here speaks: 4,000 classes. -->
         <exclusions>
+          <!-- Requests go through the JDK's HTTP client. -->
           <exclusion>
             <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-admissionregistration</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-apiextensions</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-apps</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-autoscaling</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-batch</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-certificates</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-coordination</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-discovery</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-events</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-extensions</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-flowcontrol</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-gatewayapi</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-metrics</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-networking</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-node</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-policy</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-rbac</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-resource</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-scheduling</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-model-storageclass</artifactId>
+            <artifactId>kubernetes-httpclient-vertx-5</artifactId>
           </exclusion>
         </exclusions>
       </dependency>
       <dependency>
         <groupId>io.fabric8</groupId>
-        <artifactId>kubernetes-model-rbac</artifactId>
+        <artifactId>kubernetes-httpclient-jdk</artifactId>
         <version>${fabric8.version}</version>
       </dependency>
       <dependency>

@@ -74,12 +74,11 @@
 
     <dependency>
       <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-client-api</artifactId>
+      <artifactId>kubernetes-client</artifactId>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-rbac</artifactId>
-      <scope>test</scope>
+      <artifactId>kubernetes-httpclient-jdk</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -131,24 +130,6 @@
                     <exclude>META-INF/jandex.idx</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                   </excludes>
-                </filter>
-                <filter>
-                  <!-- What events on pods need: a twentieth of its classes. -->
-                  <artifact>io.fabric8:*</artifact>
-                  <includes>
-                    <include>META-INF/maven/**</include>
-                    <include>io/fabric8/kubernetes/api/builder/**</include>
-                    <include>io/fabric8/kubernetes/api/model/Event*</include>
-                    <include>io/fabric8/kubernetes/api/model/HasMetadata*</include>
-                    <include>io/fabric8/kubernetes/api/model/KubernetesResource*</include>
-                    <include>io/fabric8/kubernetes/api/model/ManagedFieldsEntry*</include>
-                    <include>io/fabric8/kubernetes/api/model/MicroTime*</include>
-                    <include>io/fabric8/kubernetes/api/model/Namespaced*</include>
-                    <include>io/fabric8/kubernetes/api/model/Object*</include>
-                    <include>io/fabric8/kubernetes/api/model/OwnerReference*</include>
-                    <include>io/fabric8/kubernetes/internal/KubernetesDeserializer*</include>
-                    <include>io/fabric8/kubernetes/model/**</include>
-                  </includes>
                 </filter>
                 <filter>
                   <!-- Keeps linux-x86-64 and linux-aarch64, the two the image is built for. -->

@@ -22,7 +22,8 @@ create() { api "$1" -H 'Content-Type: application/yaml' --data-binary "$2"; }
 token() { create "$1/serviceaccounts/$2/token" '{kind: TokenRequest, apiVersion: authentication.k8s.io/v1}' | jq -je .status.token; }
 
 run_pod() { # NAME RESTART_POLICY LIMITS SCRIPT
-  await create lab/pods "{apiVersion: v1, kind: Pod, metadata: {name: $1}, spec: {restartPolicy: $2, volumes: [{name: tmp, emptyDir: {}}], containers: [
+  await create lab/pods "{apiVersion: v1, kind: Pod, metadata: {name: $1, annotations: {note: café}},
+    spec: {restartPolicy: $2, volumes: [{name: tmp, emptyDir: {}}], containers: [
     {name: main, image: 'lab/box:1', command: [sh, -c, '$4'], resources: {limits: {$3}}, volumeMounts: [{name: tmp, mountPath: /tmp}]}]}}" >/dev/null
 }
 pod_has() { api "lab/pods/$1" | jq -e "$2" >/dev/null; }

@@ -118,7 +118,10 @@ echo '| --- | --- | --- | --- | --- |'
 measure 'C, files kept open' - $state/rhythm kept <$state/files
 measure 'C, files opened for each read' - $state/rhythm opened <$state/files
 read -ra jvm <<<"$JVM"
-warm_up=240 measure agent 10990 "$JAVA_HOME/bin/java" "${jvm[@]}" -jar "$JAR" --web.listen-address=127.0.0.1:10990 --pods.file=$state/pods.json
+exec {server}< <(exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 "$guest/../../../../../deploy/StaticApiServer.java" $state/pods.json $state/kubeconfig)
+read -ru "$server" _ || exit
+warm_up=240 measure agent 10990 "$JAVA_HOME/bin/java" "${jvm[@]}" -jar "$JAR" --web.listen-address=127.0.0.1:10990 \
+  --kube.config=$state/kubeconfig --kube.node-name=node --state.file=$state/state.json
 if [[ ${CADVISOR-} ]]; then
   cadvisor=("$CADVISOR" --listen_ip=127.0.0.1 --containerd="$state/none" --docker="unix://$state/none" --podman="unix://$state/none")
   measure 'cAdvisor, as in the kubelet' 8080 "${cadvisor[@]}" --housekeeping_interval=10s --max_housekeeping_interval=15s \

@@ -37,9 +37,8 @@ public final class Agent implements AutoCloseable {
             loop = new TickLoop(config.sampleInterval(), this::tick, node::samplePeriods);
             Set<MetricGroup> disabled = config.metrics().disabled();
             node.sampler.skip(disabled.contains(MetricGroup.DISK), disabled.contains(MetricGroup.NETWORK));
-            Config.Kube kube = config.kube();
             security = new WebSecurity(
-                    kube != null && config.web().kubernetesAuth() ? kube.server() : null,
+                    config.web().kubernetesAuth() ? node.api : null,
                     config.web().configFile(),
                     new FileThread("web config file"));
             agentMetrics = new AgentMetrics(node.sampler, Version.NUMBER, StatusFamilies.of(node, loop, security));
@@ -95,7 +94,6 @@ public final class Agent implements AutoCloseable {
         server.close();
         loop.close();
         agentMetrics.close();
-        security.close();
         node.close();
     }
 }

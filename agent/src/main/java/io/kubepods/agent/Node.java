@@ -3,6 +3,7 @@ package io.kubepods.agent;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.cli.LocalNode;
 import io.kubepods.agent.demo.DemoNode;
+import io.kubepods.agent.kube.ApiClient;
 import io.kubepods.agent.pods.PodEvents;
 import io.kubepods.agent.pods.PodWatcher;
 import io.kubepods.agent.pods.PodsFile;
@@ -43,6 +44,7 @@ public final class Node implements LocalNode {
     private static final Duration MAX_LIST_JITTER = Duration.ofSeconds(2);
 
     final NodeSampler sampler;
+    final @Nullable ApiClient api;
     final @Nullable PodsFile pods;
     final @Nullable PodWatcher watcher;
     final @Nullable PodEvents events;
@@ -87,10 +89,11 @@ public final class Node implements LocalNode {
         state = stateFile == null ? null : StateFile.open(stateFile, procfs);
         Duration syncTimeout = kube == null ? Duration.ZERO : kube.syncTimeout();
         Duration jitter = Collections.min(List.of(syncTimeout.dividedBy(10), MAX_LIST_JITTER));
-        watcher = kube == null
+        api = kube == null ? null : new ApiClient(kube.server(), clock);
+        watcher = kube == null || api == null
                 ? null
-                : new PodWatcher(kube.server(), kube.nodeName(), labels, kube.kubelet(), jitter, clock);
-        events = kube == null || !kube.events() ? null : new PodEvents(kube.server(), kube.nodeName(), clock);
+                : new PodWatcher(api, kube.nodeName(), labels, kube.kubelet(), jitter, clock);
+        events = kube == null || api == null || !kube.events() ? null : new PodEvents(api, kube.nodeName(), clock);
         syncUntil = clock.getAsLong() + syncTimeout.toNanos();
         PodSource names = pods != null ? pods : watcher != null ? watcher : PodSource.NONE;
         PosixFiles files = new PosixFiles();
@@ -191,9 +194,6 @@ public final class Node implements LocalNode {
         sampler.tick();
         if (saver != null) {
             saver.saveChanges(clock.getAsLong());
-        }
-        if (events != null) {
-            events.refresh();
         }
         sampler.takeNewOoms().forEach(this::report);
     }

@@ -1,7 +1,5 @@
 package io.kubepods.agent;
 
-import io.kubepods.agent.json.Json;
-import io.kubepods.agent.json.JsonRecords;
 import io.kubepods.cgroup.Value;
 import io.kubepods.kernel.OncePerHour;
 import io.kubepods.oom.OomState;
@@ -90,7 +88,7 @@ public final class StateFile {
         String problem;
         try {
             // Checks the version first, because other versions may have different fields.
-            JsonNode written = Json.read(Files.readAllBytes(file));
+            JsonNode written = StateJson.MAPPER.readTree(Files.readAllBytes(file));
             int version = written.path("version").asInt(VERSION);
             if (version == VERSION) {
                 for (JsonNode incident : written.path("ooms").path("incidents")) {
@@ -99,7 +97,7 @@ public final class StateFile {
                         fields.putIfAbsent("limitSource", StringNode.valueOf(""));
                     }
                 }
-                OomState ooms = JsonRecords.read(written.path("ooms"), OomState.class);
+                OomState ooms = StateJson.MAPPER.treeToValue(written.required("ooms"), OomState.class);
                 if (ooms.bootId().equals(bootId)) {
                     return Optional.of(ooms);
                 }
@@ -130,7 +128,7 @@ public final class StateFile {
     public boolean write(OomState state, long now) {
         Path written = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.write(written, Json.write(Map.of("version", VERSION, "ooms", state)));
+            Files.write(written, StateJson.MAPPER.writeValueAsBytes(Map.of("version", VERSION, "ooms", state)));
             Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             return true;
         } catch (IOException e) {

@@ -236,6 +236,16 @@ class StateFileTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"logPosition", "namespace", "time", "cause", "unattributed", "command"})
+    void aMissingOrNullFieldIsDamage(String field) throws IOException {
+        for (String replacement : List.of("\"other\":", "\"" + field + "\":null,\"other\":")) {
+            file.write(STATE, 0);
+            Files.writeString(path, Files.readString(path).replace("\"" + field + "\":", replacement));
+            assertEquals(Optional.empty(), file.read(), replacement);
+        }
+    }
+
     @Test
     void aStateThatIsCutAnywhereIsSetAside() throws IOException {
         file.write(STATE, 0);

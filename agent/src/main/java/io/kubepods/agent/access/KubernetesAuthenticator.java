@@ -1,31 +1,33 @@
 package io.kubepods.agent.access;
 
+import io.fabric8.kubernetes.api.model.authentication.TokenReview;
+import io.fabric8.kubernetes.api.model.authentication.TokenReviewBuilder;
+import io.fabric8.kubernetes.api.model.authentication.TokenReviewStatus;
+import io.fabric8.kubernetes.api.model.authentication.UserInfo;
+import io.fabric8.kubernetes.api.model.authentication.UserInfoBuilder;
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReview;
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kubepods.agent.http.Authenticator;
 import io.kubepods.agent.http.Response;
 import io.kubepods.agent.kube.ApiClient;
-import io.kubepods.agent.kube.ApiClient.ApiRequest;
-import io.kubepods.agent.kube.KubernetesJson;
-import io.kubepods.agent.kube.ResponseBody;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Authorizes requests through the Kubernetes API, by the bearer token, such as that of a scraper's service account. An
  * approval is cached for two minutes, a refusal for ten seconds. If the API server is down, tokens accepted within the
  * last hour stay valid, because the metrics must not depend on it.
  */
-final class KubernetesAuthenticator implements Authenticator, AutoCloseable {
+final class KubernetesAuthenticator implements Authenticator {
     private static final Logger log = LoggerFactory.getLogger(KubernetesAuthenticator.class);
     private static final long GRANTED_NANOS = TimeUnit.MINUTES.toNanos(2);
     private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -40,15 +42,11 @@ final class KubernetesAuthenticator implements Authenticator, AutoCloseable {
     private static final Set<String> SCRAPED = Set.of("/metrics", "/metrics/cadvisor");
 
     /** A user without roles of its own, in the groups to which Kubernetes and OpenShift give paths of the API server. */
-    private static final Map<String, Object> STRANGER = Map.of(
-            "user",
-            "kubepods-exporter:stranger",
-            "groups",
-            List.of(
-                    "system:authenticated",
-                    "system:authenticated:oauth",
-                    "system:serviceaccounts",
-                    "system:monitoring"));
+    private static final UserInfo STRANGER = new UserInfoBuilder()
+            .withUsername("kubepods-exporter:stranger")
+            .withGroups(
+                    "system:authenticated", "system:authenticated:oauth", "system:serviceaccounts", "system:monitoring")
+            .build();
 
     private static final Decision NO_TOKEN =
             new Decision(Response.text(401, "Unauthorized: a bearer token is required that the API server accepts.")
@@ -120,16 +118,20 @@ final class KubernetesAuthenticator implements Authenticator, AutoCloseable {
      * authenticator that is down.
      */
     private Decision review(String token, String path) throws IOException {
-        JsonNode authentication =
-                create("authentication.k8s.io", "TokenReview", "tokenreviews", Map.of("token", token));
-        if (!authentication.path("authenticated").asBoolean(false)) {
+        TokenReview review = new TokenReviewBuilder()
+                .withNewSpec()
+                .withToken(token)
+                .endSpec()
+                .build();
+        TokenReviewStatus status = create(
+                        "authentication.k8s.io",
+                        "tokenreviews",
+                        api -> api.tokenReviews().create(review))
+                .getStatus();
+        if (status == null || !Boolean.TRUE.equals(status.getAuthenticated()) || status.getUser() == null) {
             return NO_TOKEN;
         }
-        Map<String, Object> user = new HashMap<>();
-        authentication
-                .path("user")
-                .forEachEntry((key, value) -> user.put(key.equals("username") ? "user" : key, value));
-        return isAllowed(user, path)
+        return isAllowed(status.getUser(), path)
                 ? Decision.GRANTED
                 : new Decision(Response.text(
                         403,
@@ -141,7 +143,7 @@ final class KubernetesAuthenticator implements Authenticator, AutoCloseable {
      * RBAC does not know which server a path belongs to, and every user may get some paths of the API server: system:discovery has /api/* and
      * /version (plugin/pkg/auth/authorizer/rbac/bootstrappolicy, Kubernetes 1.34). A permission that everyone has does not count.
      */
-    private boolean isAllowed(Map<String, Object> user, String path) throws IOException {
+    private boolean isAllowed(UserInfo user, String path) throws IOException {
         if (SCRAPED.contains(path)) {
             return mayGet(user, path) || mayGet(user, PREFIX + path);
         }
@@ -149,34 +151,31 @@ final class KubernetesAuthenticator implements Authenticator, AutoCloseable {
                 || (!path.startsWith("/api/") && mayGet(user, path) && !mayGet(STRANGER, path));
     }
 
-    private boolean mayGet(Map<String, Object> user, String path) throws IOException {
-        Map<String, Object> spec = new HashMap<>(user);
-        spec.put("nonResourceAttributes", Map.of("path", path, "verb", "get"));
-        return create("authorization.k8s.io", "SubjectAccessReview", "subjectaccessreviews", spec)
-                .path("allowed")
-                .asBoolean(false);
+    private boolean mayGet(UserInfo user, String path) throws IOException {
+        SubjectAccessReview review = new SubjectAccessReviewBuilder()
+                .withNewSpec()
+                .withUser(user.getUsername())
+                .withUid(user.getUid())
+                .withGroups(user.getGroups())
+                .withExtra(user.getExtra())
+                .withNewNonResourceAttributes(path, "get")
+                .endSpec()
+                .build();
+        SubjectAccessReview answer = create(
+                "authorization.k8s.io",
+                "subjectaccessreviews",
+                api -> api.authorization().v1().subjectAccessReview().create(review));
+        return answer.getStatus() != null
+                && Boolean.TRUE.equals(answer.getStatus().getAllowed());
     }
 
-    /** Returns the status of the created review. */
-    private JsonNode create(String group, String kind, String resource, Map<String, Object> spec) throws IOException {
-        String rule = "{apiGroups: [" + group + "], resources: [" + resource + "], verbs: [create]}";
-        ApiRequest request = new ApiRequest("/apis/" + group + "/v1/" + resource, rule, TIMEOUT, TIMEOUT);
-        Map<String, Object> review = Map.of("apiVersion", group + "/v1", "kind", kind, "spec", spec);
-        try (ResponseBody body = client.post(request, review)) {
-            return KubernetesJson.read(body).path("status");
+    private <T> T create(String group, String resource, Function<KubernetesClient, T> call) throws IOException {
+        try {
+            return client.call(
+                    "{apiGroups: [" + group + "], resources: [" + resource + "], verbs: [create]}", TIMEOUT, call);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the agent is stopping");
         }
-    }
-
-    /** Call about once a second. */
-    void refresh() {
-        client.enforceDeadline();
-    }
-
-    @Override
-    public void close() {
-        client.close();
     }
 }

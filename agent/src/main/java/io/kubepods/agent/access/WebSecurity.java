@@ -3,7 +3,6 @@ package io.kubepods.agent.access;
 import io.kubepods.agent.http.Authenticator;
 import io.kubepods.agent.http.ServerSecurity;
 import io.kubepods.agent.kube.ApiClient;
-import io.kubepods.agent.kube.ApiServer;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Used only by the server's loop, except the metrics.
  */
-public final class WebSecurity implements ServerSecurity, AutoCloseable {
+public final class WebSecurity implements ServerSecurity {
     private static final Logger log = LoggerFactory.getLogger(WebSecurity.class);
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -44,11 +43,9 @@ public final class WebSecurity implements ServerSecurity, AutoCloseable {
      *
      * @param fileThread looks for changes of the files, one task at a time
      */
-    public WebSecurity(@Nullable ApiServer apiServer, @Nullable Path file, Executor fileThread) throws IOException {
+    public WebSecurity(@Nullable ApiClient api, @Nullable Path file, Executor fileThread) throws IOException {
         this(
-                apiServer == null
-                        ? null
-                        : new KubernetesAuthenticator(new ApiClient(apiServer, System::nanoTime), System::nanoTime),
+                api == null ? null : new KubernetesAuthenticator(api, System::nanoTime),
                 file,
                 fileThread,
                 System::nanoTime);
@@ -96,9 +93,6 @@ public final class WebSecurity implements ServerSecurity, AutoCloseable {
 
     @Override
     public void refresh() {
-        if (kubernetes != null) {
-            kubernetes.refresh();
-        }
         if (file == null || nanos.getAsLong() - checkedAt < CHECK_NANOS) {
             return;
         }
@@ -142,12 +136,5 @@ public final class WebSecurity implements ServerSecurity, AutoCloseable {
     @Override
     public @Nullable Authenticator authenticator() {
         return config.users() == null ? kubernetes : config.users();
-    }
-
-    @Override
-    public void close() {
-        if (kubernetes != null) {
-            kubernetes.close();
-        }
     }
 }

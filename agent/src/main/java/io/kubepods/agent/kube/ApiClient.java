@@ -1,38 +1,44 @@
 package io.kubepods.agent.kube;
 
-import io.kubepods.agent.json.Json;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.RequestConfig;
+import io.fabric8.kubernetes.client.RequestConfigBuilder;
+import io.fabric8.kubernetes.client.ResourceNotFoundException;
+import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.kubepods.agent.kube.ApiException.Reason;
 import io.kubepods.agent.kube.Credentials.Login;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Sends requests to the API server, one at a time. Each request has a timeout for the start of the response, and another
- * for its body, which {@link #enforceDeadline} checks.
+ * Sends all requests to the API server through one {@link KubernetesClient}, with the current credentials. Each failure becomes an {@link
+ * ApiException}.
  *
- * <p>{@link #get}, {@link #post} and the responses are for one thread. The other methods may be called by any.
+ * <p>{@link #get} streams one response at a time, for one thread. The other methods may be called by any.
  */
 public final class ApiClient implements RequestSender, AutoCloseable {
     private static final Duration ERROR_BODY_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_ERROR_BODY = 10_000;
+    private static final Pattern HEADER_VALUE = Pattern.compile("[\\t\\x20-\\x7e\\x80-\\xff]*");
     private static final Pattern SECONDS = Pattern.compile("\\d{1,4}");
 
     /** Since this version, the JDK's request timeout includes the body of the response. */
@@ -41,7 +47,8 @@ public final class ApiClient implements RequestSender, AutoCloseable {
     private final ApiServer server;
     private final LongSupplier nanos;
     private ClientTls tls;
-    private HttpClient client;
+    private KubernetesClient client;
+    private volatile Login latest = Login.NONE;
     private final AtomicReference<@Nullable ResponseBody> response;
     private volatile boolean closed;
 
@@ -56,7 +63,7 @@ public final class ApiClient implements RequestSender, AutoCloseable {
         this.response = response;
         try {
             tls = server.tls(Login.NONE);
-            client = server.connect(tls);
+            client = connect(tls);
         } catch (ApiException e) {
             throw new IOException("Cannot use the API server at " + server.url() + ": " + e.getMessage() + ".", e);
         }
@@ -68,7 +75,6 @@ public final class ApiClient implements RequestSender, AutoCloseable {
      *
      * @param verify true if the cluster's certificate authority must have signed the kubelet's certificate
      */
-    @Override
     public ApiClient ofKubelet(String host, int port, boolean verify) throws IOException {
         return new ApiClient(server.kubelet(host, port, verify), nanos, response);
     }
@@ -90,55 +96,52 @@ public final class ApiClient implements RequestSender, AutoCloseable {
         }
     }
 
-    @Override
-    public ResponseBody get(ApiRequest request) throws ApiException, InterruptedException {
-        return send(request, builder(request).GET());
-    }
-
-    /** Creates an object, and waits for the start of the response. */
-    public ResponseBody post(ApiRequest request, Object object) throws ApiException, InterruptedException {
-        return send(
-                request,
-                builder(request)
-                        .header("Content-Type", "application/json")
-                        .POST(BodyPublishers.ofByteArray(Json.write(object))));
-    }
-
-    private HttpRequest.Builder builder(ApiRequest request) throws ApiException {
-        // The JDK closes the connection of a request without a response only after its own timeout.
-        Duration timeout = Runtime.version().feature() < TIMEOUT_INCLUDES_BODY
-                ? request.timeout()
-                : request.timeout().plus(request.maxBodyTime());
-        HttpRequest.Builder builder;
-        try {
-            builder = HttpRequest.newBuilder(server.uri(request.path())).timeout(timeout);
-        } catch (UnknownHostException e) {
-            throw new ApiException(Reason.CONNECTION, ErrorMessages.of(e), e);
-        }
-        builder.header("User-Agent", "kubepods-exporter");
-        if (!server.user().headers().isEmpty()) {
-            builder.headers(server.user().headers().toArray(String[]::new));
-        }
-        return builder;
-    }
-
-    private ResponseBody send(ApiRequest request, HttpRequest.Builder builder)
+    /**
+     * Makes one typed call.
+     *
+     * @param rule the ClusterRole's rule that allows it, for the message of a 403
+     * @param timeout for the start of the response, and again for its body
+     */
+    public <T> T call(String rule, Duration timeout, Function<KubernetesClient, @Nullable T> call)
             throws ApiException, InterruptedException {
         Login login = server.user().credentials().get();
-        if (!login.authorization().isEmpty()) {
-            try {
-                builder.header("Authorization", login.authorization());
-            } catch (IllegalArgumentException e) { // its message contains the token
-                throw new ApiException(Reason.TOKEN, "the token has a line end or another invalid character", null);
+        KubernetesClient current = clientFor(login);
+        RequestConfig settings = new RequestConfigBuilder(
+                        current.getConfiguration().getRequestConfig())
+                .withRequestTimeout((int) timeout.toMillis())
+                .build();
+        try {
+            T result = call.apply(current.newClient(settings).adapt(KubernetesClient.class));
+            if (result == null) {
+                throw new ApiException(Reason.MALFORMED, "the response is empty", null);
             }
+            return result;
+        } catch (KubernetesClientException | ResourceNotFoundException | UncheckedIOException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            Throwable cause =
+                    e instanceof ResourceNotFoundException ? e.getCause() : e; // require() wraps every failure
+            for (; cause instanceof KubernetesClientException wrapper; cause = cause.getCause()) {
+                if (wrapper.getStatus() != null) {
+                    throw refused(
+                            login,
+                            wrapper.getCode(),
+                            Objects.toString(wrapper.getStatus().getMessage(), ""),
+                            rule,
+                            "");
+                }
+            }
+            throw failed(cause == null ? e : cause, timeout);
         }
-        useCertificates(login);
-        HttpResponse<InputStream> head = await(request, builder);
-        int status = head.statusCode();
-        boolean isSuccess = status / 100 == 2;
-        if (status == 401) {
-            server.user().credentials().reject(login);
-        }
+    }
+
+    /** Streams the response. fabric8's lists and watches keep whole pods, and its watch over HTTP breaks on text that is not ASCII. */
+    @Override
+    public ResponseBody get(ApiRequest request) throws ApiException, InterruptedException {
+        Login login = server.user().credentials().get();
+        HttpResponse<InputStream> head = await(clientFor(login), request);
+        boolean isSuccess = head.isSuccessful();
         ResponseBody body =
                 new ResponseBody(head.body(), isSuccess ? request.bodyTimeout() : ERROR_BODY_TIMEOUT, nanos);
         response.set(body);
@@ -149,47 +152,82 @@ public final class ApiClient implements RequestSender, AutoCloseable {
             return body;
         }
         try (body) {
-            String retryAfter = head.headers().firstValue("Retry-After").orElse("");
-            String message = errorMessage(body);
-            throw new ApiException(
-                    status,
-                    status == 403
-                            ? message + " (the agent's ClusterRole needs the rule " + request.rule() + ")"
-                            : message,
-                    Duration.ofSeconds(SECONDS.matcher(retryAfter).matches() ? Long.parseLong(retryAfter) : 0));
+            throw refused(
+                    login,
+                    head.code(),
+                    errorMessage(body),
+                    request.rule(),
+                    String.join(",", head.headers("Retry-After")));
         }
     }
 
-    /** Connects again after a certificate or key was renewed. The JDK closes the old connection when its client is collected. */
-    private void useCertificates(Login login) throws ApiException {
+    private HttpResponse<InputStream> await(KubernetesClient current, ApiRequest request)
+            throws ApiException, InterruptedException {
+        HttpClient http = current.getHttpClient()
+                .newBuilder()
+                .addOrReplaceInterceptor(TypedCallLimits.NAME, null)
+                .build();
+        // The JDK closes the connection of a request without a response only after its own timeout.
+        Duration timeout = Runtime.version().feature() < TIMEOUT_INCLUDES_BODY
+                ? request.timeout()
+                : request.timeout().plus(request.maxBodyTime());
+        HttpRequest get = http.newHttpRequestBuilder()
+                .uri(server.url() + request.path())
+                .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .build();
+        try {
+            var coming = http.sendAsync(get, InputStream.class);
+            try {
+                return coming.get(request.timeout().toMillis() * 2, TimeUnit.MILLISECONDS);
+            } finally {
+                coming.cancel(true);
+            }
+        } catch (ExecutionException | TimeoutException | UncheckedIOException e) {
+            throw failed(e, request.timeout());
+        }
+    }
+
+    /** Replaces the client after a certificate or key was renewed. The JDK closes the old one's connections when it is collected. */
+    private synchronized KubernetesClient clientFor(Login login) throws ApiException {
+        if (!HEADER_VALUE.matcher(login.authorization()).matches()) { // the JDK's message would contain the token
+            throw new ApiException(Reason.TOKEN, "the token has a line end or another invalid character", null);
+        }
         ClientTls current = server.tls(login);
         if (!current.equals(tls)) {
-            client = server.connect(current);
+            client = connect(current);
             tls = current;
         }
+        latest = login;
+        return client;
     }
 
-    private HttpResponse<InputStream> await(ApiRequest request, HttpRequest.Builder builder)
-            throws ApiException, InterruptedException {
-        var coming = client.sendAsync(builder.build(), BodyHandlers.ofInputStream());
-        try {
-            return coming.get(request.timeout().toMillis() * 2, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            InetSocketAddress proxy = server.proxy();
-            String through =
-                    proxy == null ? "" : " (through the proxy " + proxy.getHostString() + ":" + proxy.getPort() + ")";
-            throw new ApiException(Reason.CONNECTION, describe(e, request) + through, e);
-        } finally {
-            coming.cancel(true);
+    private KubernetesClient connect(ClientTls with) throws ApiException {
+        return new ClientFactory(server, server.context(with), () -> latest.authorization()).create();
+    }
+
+    private ApiException refused(Login login, int status, String message, String rule, String retryAfter) {
+        if (status == 401) {
+            server.user().credentials().reject(login);
         }
+        return new ApiException(
+                status,
+                status == 403 ? message + " (the agent's ClusterRole needs the rule " + rule + ")" : message,
+                Duration.ofSeconds(SECONDS.matcher(retryAfter).matches() ? Long.parseLong(retryAfter) : 0));
     }
 
-    private String describe(Exception e, ApiRequest request) {
+    private ApiException failed(Throwable e, Duration timeout) {
+        InetSocketAddress proxy = server.proxy();
+        String through =
+                proxy == null ? "" : " (through the proxy " + proxy.getHostString() + ":" + proxy.getPort() + ")";
+        return new ApiException(Reason.CONNECTION, describe(e, timeout) + through, e);
+    }
+
+    private String describe(Throwable e, Duration timeout) {
         boolean isHandshake = false;
         for (Throwable at = e; at != null; at = at.getCause()) {
             isHandshake |= at instanceof SSLHandshakeException;
             if (at instanceof TimeoutException || at.getClass() == HttpTimeoutException.class) {
-                return "no response within " + request.timeout().toSeconds() + " s";
+                return "no response within " + timeout.toSeconds() + " s";
             }
         }
         String message = ErrorMessages.of(e);
@@ -202,13 +240,13 @@ public final class ApiClient implements RequestSender, AutoCloseable {
     /** The message of the Status object in an error response; "" if the body is incomplete or something else. */
     private static String errorMessage(ResponseBody body) {
         try {
-            return KubernetesJson.text(Json.read(body.readNBytes(MAX_ERROR_BODY)), "message");
+            return KubernetesJson.text(JsonMapper.shared().readTree(body.readNBytes(MAX_ERROR_BODY)), "message");
         } catch (IOException | JacksonException e) {
             return ""; // the status is known, and matters more
         }
     }
 
-    /** Closes the current response if its deadline has passed. */
+    /** Closes the streamed response if its deadline has passed. */
     public void enforceDeadline() {
         ResponseBody current = response.get();
         if (current != null) {
@@ -216,7 +254,7 @@ public final class ApiClient implements RequestSender, AutoCloseable {
         }
     }
 
-    /** Closes the current response, and all later ones. */
+    /** Closes the streamed response, and all later ones. Typed calls end by their timeout. */
     @Override
     public void close() {
         closed = true;

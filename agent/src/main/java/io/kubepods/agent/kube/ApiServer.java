@@ -5,16 +5,14 @@ import io.kubepods.agent.kube.Credentials.Login;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.net.UnknownHostException;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SNIHostName;
-import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,13 +99,13 @@ public record ApiServer(
      * The address of a request. The JDK sends and checks the name in the address, so another server name needs an address
      * without a name.
      */
-    URI uri(String path) throws UnknownHostException {
+    URI address(URI request) throws UnknownHostException {
         if (trust.serverName() == null) {
-            return URI.create(url + path);
+            return request;
         }
-        String host = URI.create(url).getHost();
+        String host = request.getHost();
         String ip = InetAddress.getByName(host).getHostAddress();
-        return URI.create(url.replace("//" + host, "//" + inAddress(ip)) + path);
+        return URI.create(request.toString().replace("//" + host, "//" + inAddress(ip)));
     }
 
     /** True if requests are sent in another user's name ({@code as}), which a kubelet ignores. */
@@ -136,27 +134,14 @@ public record ApiServer(
                 authorities == null ? null : authorities.read(), trust.verify(), login.certificate(), login.key());
     }
 
-    /** Only a request's own timeout applies. The JDK's connect timeout would include the TLS handshake, which takes long on a starved node. */
-    HttpClient connect(ClientTls tls) throws ApiException {
-        HttpClient.Builder builder = HttpClient.newBuilder()
-                // Nothing sends HTTP/2 pings here, so a dead HTTP/2 connection would be used again and again.
-                .version(HttpClient.Version.HTTP_1_1);
+    SSLContext context(ClientTls tls) throws ApiException {
         try {
-            builder.sslContext(tls.context());
+            return tls.context();
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new ApiException(
                     Reason.TOKEN,
                     "a certificate or key of the " + user.source() + " cannot be used: " + ErrorMessages.of(e),
                     e);
         }
-        if (trust.serverName() != null) {
-            SSLParameters parameters = new SSLParameters();
-            parameters.setServerNames(List.of(trust.serverName()));
-            builder.sslParameters(parameters);
-        }
-        if (proxy != null) {
-            builder.proxy(ProxySelector.of(proxy));
-        }
-        return builder.build();
     }
 }

@@ -6,7 +6,6 @@ import static io.kubepods.agent.kube.KubernetesJson.texts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.kubepods.agent.json.Json;
 import io.kubepods.agent.kube.ApiException.Reason;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -25,6 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Gets a token or a client certificate from the program of a kubeconfig's {@code exec} section, as client-go does
@@ -58,9 +58,9 @@ final class ExecPlugin implements Credentials {
         this.program = program;
         Map<String, Object> spec =
                 cluster == null ? Map.of("interactive", false) : Map.of("interactive", false, "cluster", cluster);
-        info = new String(
-                Json.write(Map.of("apiVersion", text(config, "apiVersion"), "kind", "ExecCredential", "spec", spec)),
-                UTF_8);
+        info = JsonMapper.shared()
+                .writeValueAsString(
+                        Map.of("apiVersion", text(config, "apiVersion"), "kind", "ExecCredential", "spec", spec));
     }
 
     @Override
@@ -131,9 +131,12 @@ final class ExecPlugin implements Credentials {
     }
 
     private Login read(String output) throws ApiException {
+        if (output.isBlank()) {
+            throw failed("did not print an ExecCredential: it is empty", null);
+        }
         JsonNode credential;
         try {
-            credential = Json.read(output);
+            credential = JsonMapper.shared().readTree(output);
         } catch (JacksonException e) {
             throw failed("did not print an ExecCredential: " + ErrorMessages.of(e), e);
         }

@@ -5,7 +5,6 @@ import static io.kubepods.agent.kube.KubernetesJson.text;
 import static io.kubepods.agent.kube.KubernetesJson.texts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kubepods.agent.json.Json;
 import io.kubepods.agent.kube.ApiServer.Trust;
 import io.kubepods.agent.kube.ApiServer.User;
 import io.kubepods.agent.kube.Credentials.Login;
@@ -28,6 +27,7 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -62,7 +62,7 @@ final class Kubeconfig {
             if (yaml == null) {
                 throw new IOException("it is empty");
             }
-            return Json.read(Json.write(yaml));
+            return JsonMapper.shared().valueToTree(yaml);
         } catch (MarkedYamlEngineException e) {
             int line = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
             throw invalid("line " + line + ": " + e.getProblem(), e);

@@ -2,7 +2,6 @@ package io.kubepods.agent.kube;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kubepods.agent.json.Json;
 import io.kubepods.agent.kube.ApiException.Reason;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -16,7 +15,10 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -24,6 +26,10 @@ import tools.jackson.databind.node.ObjectNode;
 public final class KubernetesJson {
     private static final Logger log = LoggerFactory.getLogger(KubernetesJson.class);
     private static final int SHOWN = 60;
+
+    /** Reads one value from the middle of a document. */
+    private static final ObjectReader VALUES =
+            JsonMapper.shared().reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private KubernetesJson() {}
 
@@ -50,7 +56,7 @@ public final class KubernetesJson {
                             + " (is this the API server, or a proxy or login page?)",
                     null);
         }
-        try (JsonParser parser = Json.parser(in)) {
+        try (JsonParser parser = VALUES.createParser(in)) {
             parser.nextToken();
             ObjectNode object = readObject(parser, items);
             if (parser.nextToken() != null) {
@@ -72,16 +78,16 @@ public final class KubernetesJson {
 
     /** Like {@link #read(InputStream, BiConsumer)}, after the start of the object. The result has an empty list of items if there was one. */
     public static ObjectNode readObject(JsonParser parser, BiConsumer<JsonNode, String> items) {
-        ObjectNode object = Json.object();
+        ObjectNode object = VALUES.createObjectNode();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             String field = parser.currentName();
             if (parser.nextToken() == JsonToken.START_ARRAY && field.equals("items")) {
                 object.putArray(field);
                 while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    items.accept(Json.read(parser), text(object, "kind"));
+                    items.accept(VALUES.readTree(parser), text(object, "kind"));
                 }
             } else {
-                object.set(field, Json.read(parser));
+                object.set(field, VALUES.readTree(parser));
             }
         }
         return object;

@@ -1,12 +1,10 @@
 package io.kubepods.agent.logging;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
-import io.kubepods.agent.json.Json;
 import java.util.Locale;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -35,12 +33,12 @@ final class LogLayout extends LayoutBase<ILoggingEvent> {
             return "time=" + time + " level=" + level + " source=" + source + " msg=" + quoted(message)
                     + (error.isEmpty() ? "" : " err=" + quoted(error)) + "\n";
         }
-        ObjectNode line = Json.object();
+        ObjectNode line = JsonMapper.shared().createObjectNode();
         line.put("time", time).put("level", level).put("source", source).put("msg", message);
         if (!error.isEmpty()) {
             line.put("err", error);
         }
-        return new String(Json.write(line), UTF_8) + "\n";
+        return JsonMapper.shared().writeValueAsString(line) + "\n";
     }
 
     private static String quoted(String text) {

@@ -3,12 +3,13 @@ package io.kubepods.agent.pods;
 import static io.kubepods.agent.kube.KubernetesJson.find;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
+import io.fabric8.kubernetes.api.model.Node;
+import io.kubepods.agent.kube.ApiClient;
 import io.kubepods.agent.kube.ApiClient.ApiRequest;
 import io.kubepods.agent.kube.ApiException;
 import io.kubepods.agent.kube.ApiException.Reason;
 import io.kubepods.agent.kube.ErrorMessages;
 import io.kubepods.agent.kube.KubernetesJson;
-import io.kubepods.agent.kube.RequestSender;
 import io.kubepods.agent.kube.ResponseBody;
 import io.kubepods.agent.pods.PodWatcher.KubeletAccess;
 import io.kubepods.kubelet.KubeletConfig;
@@ -20,6 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads this node's capacity from its Node object before each watch, which is every few minutes, and then the kubelet's
@@ -38,7 +40,7 @@ final class NodeStatusReader {
     private static final Pattern VERSION = Pattern.compile("v?1\\.(\\d{1,4})");
     private static final int KUBELET_PORT = 10_250;
 
-    private final RequestSender client;
+    private final ApiClient client;
     private final String name;
     private final PodStore store;
     private final WatchErrors errors;
@@ -49,7 +51,7 @@ final class NodeStatusReader {
 
     private long nextAttempt;
 
-    NodeStatusReader(RequestSender client, String name, PodStore store, WatchErrors errors, KubeletAccess kubelet) {
+    NodeStatusReader(ApiClient client, String name, PodStore store, WatchErrors errors, KubeletAccess kubelet) {
         this.client = client;
         this.name = name;
         this.store = store;
@@ -81,12 +83,10 @@ final class NodeStatusReader {
     }
 
     private void read() throws IOException, InterruptedException {
-        try (ResponseBody body = client.get(
-                new ApiRequest("/api/v1/nodes/" + name + "?resourceVersion=0", RULE, TIMEOUT, BODY_TIMEOUT))) {
-            JsonNode status = KubernetesJson.read(body).path("status");
-            if (status.isObject()) {
-                store.setNode(status(status, config(status)));
-            }
+        Node node = client.call(RULE, TIMEOUT, api -> api.nodes().withName(name).require());
+        if (node.getStatus() != null) {
+            JsonNode status = JsonMapper.shared().valueToTree(node.getStatus()); // read like a node in a pods file
+            store.setNode(status(status, config(status)));
         }
     }
 

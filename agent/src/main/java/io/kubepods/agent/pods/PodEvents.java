@@ -4,11 +4,8 @@ import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.kubepods.agent.kube.ApiClient;
-import io.kubepods.agent.kube.ApiClient.ApiRequest;
 import io.kubepods.agent.kube.ApiException;
-import io.kubepods.agent.kube.ApiServer;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -20,7 +17,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Creates Kubernetes Events on pods, for {@code kubectl describe pod}. Failed events are counted and dropped, because
@@ -60,11 +56,6 @@ public final class PodEvents implements AutoCloseable {
     private boolean errorLogged;
     private long lastSuffix;
 
-    /** A separate class, because the library's mapper takes 5 MiB of memory, which agents without events do not need. */
-    private static final class Mapper {
-        static final JsonMapper JSON = new JsonMapper();
-    }
-
     /**
      * An event on a pod.
      *
@@ -75,8 +66,8 @@ public final class PodEvents implements AutoCloseable {
     public record PodEvent(
             Instant time, String namespace, String pod, String podUid, String kind, String reason, String message) {}
 
-    public PodEvents(ApiServer server, String nodeName, LongSupplier nanos) throws IOException {
-        client = new ApiClient(server, nanos);
+    public PodEvents(ApiClient client, String nodeName, LongSupplier nanos) {
+        this.client = client;
         this.nodeName = nodeName;
         this.nanos = nanos;
         rateLimiter = new EventRateLimiter(nanos.getAsLong());
@@ -106,17 +97,17 @@ public final class PodEvents implements AutoCloseable {
         writer.execute(() -> write(kubernetesEvent(event, event.message() + more)));
     }
 
-    /** Closes a response if its deadline has passed. Call about once a second. */
-    public void refresh() {
-        client.enforceDeadline();
-    }
-
     private void write(Event event) {
         ObjectReference pod = event.getInvolvedObject();
-        String path = "/api/v1/namespaces/" + pod.getNamespace() + "/events";
         try {
-            client.post(new ApiRequest(path, RULE, TIMEOUT, TIMEOUT), Mapper.JSON.valueToTree(event))
-                    .close();
+            client.call(
+                    RULE,
+                    TIMEOUT,
+                    api -> api.v1()
+                            .events()
+                            .inNamespace(pod.getNamespace())
+                            .resource(event)
+                            .create());
             written.incrementAndGet();
         } catch (ApiException e) {
             failed.incrementAndGet();
@@ -177,7 +168,6 @@ public final class PodEvents implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         closed = true;
-        client.close();
         writer.shutdownNow();
     }
 }

@@ -5,7 +5,6 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import io.kubepods.agent.kube.ApiClient;
 import io.kubepods.agent.kube.ApiException;
 import io.kubepods.agent.kube.ApiException.Reason;
-import io.kubepods.agent.kube.ApiServer;
 import io.kubepods.agent.kube.ErrorMessages;
 import java.io.IOException;
 import java.time.Duration;
@@ -80,16 +79,15 @@ public final class PodWatcher extends PodStore implements AutoCloseable {
      * @param jitter the first list waits for a random part of this time, because a rollout starts many agents at once
      */
     public PodWatcher(
-            ApiServer server,
+            ApiClient client,
             String nodeName,
             Set<String> labels,
             KubeletAccess kubelet,
             Duration jitter,
-            LongSupplier nanos)
-            throws IOException {
+            LongSupplier nanos) {
         super(nanos);
         this.jitter = jitter;
-        client = new ApiClient(server, nanos);
+        this.client = client;
         errors = new WatchErrors(nanos);
         pods = new ListWatch(client, nodeName, labels, this, errors);
         node = new NodeStatusReader(client, nodeName, this, errors, kubelet);

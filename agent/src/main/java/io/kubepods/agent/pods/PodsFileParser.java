@@ -2,7 +2,6 @@ package io.kubepods.agent.pods;
 
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
-import io.kubepods.agent.json.Json;
 import io.kubepods.agent.kube.ErrorMessages;
 import io.kubepods.agent.kube.KubernetesJson;
 import io.kubepods.agent.kube.TextFile;
@@ -29,6 +28,7 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.util.JsonParserDelegate;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.dataformat.yaml.YAMLFactory;
 import tools.jackson.dataformat.yaml.YAMLParser;
 
@@ -110,7 +110,7 @@ final class PodsFileParser {
                 (int) text.substring(0, begin).chars().filter(c -> c == '\n').count();
         boolean isJson = JSON.matcher(text.substring(begin)).lookingAt();
         LimitedReader limited = new LimitedReader(in);
-        try (JsonParser parser = isJson ? Json.parser(limited) : yaml(limited)) {
+        try (JsonParser parser = isJson ? JsonMapper.shared().createParser(limited) : yaml(limited)) {
             String defaultKind = "";
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 limited.startObject();

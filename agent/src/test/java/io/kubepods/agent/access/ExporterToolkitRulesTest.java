@@ -135,14 +135,11 @@ class ExporterToolkitRulesTest {
     }
 
     private void check(String yaml, String client, String answer) throws Exception {
-        try (WebSecurity security = open(yaml);
-                HttpServer server = HttpServer.start(
-                        ListenAddress.parse("127.0.0.1:0"),
-                        Map.of("/", request -> Response.text(200, "ok")),
-                        security)) {
-            String got = get(server.address().getPort(), client.split(" ", -1));
-            assertEquals(answer, answer.contains(" ") ? got : got.split(" ", 2)[0]);
-        }
+        WebSecurity security = open(yaml);
+        HttpServer server = HttpServer.start(
+                ListenAddress.parse("127.0.0.1:0"), Map.of("/", request -> Response.text(200, "ok")), security);
+        String got = get(server.address().getPort(), client.split(" ", -1));
+        assertEquals(answer, answer.contains(" ") ? got : got.split(" ", 2)[0]);
     }
 
     private static String get(int port, String... client) throws Exception {

@@ -23,8 +23,7 @@ class CostBenchmark {
     void run() throws Exception {
         Path classes = Files.createTempFile("classes", ".aot");
         try {
-            // The class cache also has machine code for this machine's CPU, which QEMU's may not support.
-            String jvm = NodeBenchmark.jvm() + new NodeBenchmark().classesIn(classes) + " -XX:-AOTAdapterCaching";
+            String jvm = NodeBenchmark.jvm() + NodeBenchmark.classesIn(classes);
             for (String pods : System.getProperty("benchmark.pods", "110").split(",", -1)) {
                 System.out.printf("%n%s pods:%n%n", pods);
                 measure(pods, jvm);

@@ -2,11 +2,11 @@ package io.kubepods.agent.benchmark;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.support.BenchmarkNode;
 import io.kubepods.agent.support.RunningJar;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,11 +23,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Measures the packaged jar on nodes with many pods, with a tick each second and a scrape every 15 seconds, and prints a table. CPU times are
  * medians of three minutes, after the JVM has compiled the code that runs often, with {@link AwakeCpus} unless {@code -Dbenchmark.awake=false}.
- * The JVM has the image's options, a class cache like the image's since JDK 25, and the options of {@code -Dbenchmark.jvm=…}.
+ * The JVM has the image's options, a class cache like the image's since JDK 25, and the options of {@code -Dbenchmark.jvm=…}. As in the chart, the agent
+ * gets its pods from an API server with TLS, and has a state file.
+ *
+ * <p>{@code -Dbenchmark.other="-XX:AOTCache=old.aot -jar old.jar"} measures another version at the same time, in a second row.
  */
 class NodeBenchmark {
     private static final Path OPTIONS = Path.of("../deploy/java.options");
@@ -41,6 +45,13 @@ class NodeBenchmark {
     private static final double NANOS = 1e9;
     private static final String ALL = "all";
     private static final int FIRST_WITH_CACHE = 25;
+
+    private static final String JAVA = System.getProperty("java.home") + "/bin/java";
+    private static final String JAR = System.getProperty("kubepods.jar", "target/kubepods-exporter.jar");
+    private static final String OTHER = System.getProperty("benchmark.other", "");
+
+    @TempDir
+    private Path temporary;
 
     private final HttpClient client = HttpClient.newHttpClient();
 
@@ -57,72 +68,102 @@ class NodeBenchmark {
         try (AwakeCpus awake = staysAwake ? new AwakeCpus() : null) {
             String jvm = (jvm() + classesIn(classes) + " " + System.getProperty("benchmark.jvm", "")).strip();
             for (String pods : System.getProperty("benchmark.pods", "110,250").split(",", -1)) {
-                System.out.println(row(Integer.parseInt(pods), jvm));
+                measure(Integer.parseInt(pods), jvm);
             }
         } finally {
             Files.deleteIfExists(classes);
         }
     }
 
-    /** The class cache is created by a run of the demo, as in deploy/train. Needs JDK 25. */
-    String classesIn(Path cache) throws Exception {
+    /** Returns the option for a class cache like the image's; "" before JDK 25. */
+    static String classesIn(Path cache) throws Exception {
         if (Runtime.version().feature() < FIRST_WITH_CACHE) {
             return "";
         }
-        try (RunningJar demo = RunningJar.startWith(jvm() + " -XX:AOTCacheOutput=" + cache, "--demo")) {
-            scrape(demo);
-            demo.stop(); // written at the end of the process
-        }
-        assertTrue(Files.size(cache) > 0);
+        ProcessBuilder train =
+                new ProcessBuilder(words("../deploy/train " + cache + " " + JAVA + " " + jvm() + " -jar " + JAR));
+        train.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        assertEquals(0, train.redirectError(Redirect.INHERIT).start().waitFor());
         return " -XX:AOTCache=" + cache;
     }
 
-    private String row(int pods, String jvm) throws Exception {
-        Path directory = Files.createTempDirectory(Path.of("/dev/shm"), "kubepods-benchmark");
-        try (BenchmarkNode node = new BenchmarkNode(directory.resolve("node"), pods)) {
-            long begin = System.nanoTime();
-            try (RunningJar jar = RunningJar.startWith(jvm, node.flags())) {
-                Scrape first = scrape(jar);
-                while (first.series() < 20L * pods) {
-                    first = scrape(jar);
+    private static List<String> words(String command) {
+        return List.of(command.strip().split(" +", -1));
+    }
+
+    /** @param windows CPU seconds by kind of thread, for each minute */
+    private record Run(RunningJar jar, double firstSeconds, List<Map<String, Double>> windows) {}
+
+    private void measure(int pods, String jvm) throws Exception {
+        Path directory = temporary.resolve("node-" + pods);
+        List<Run> runs = new ArrayList<>();
+        try (BenchmarkNode node = new BenchmarkNode(directory, pods)) {
+            Path bootId = Files.createDirectories(directory.resolve("proc/sys/kernel/random"))
+                    .resolve("boot_id");
+            Files.writeString(bootId, "benchmark\n");
+            Process server = new ProcessBuilder(
+                            JAVA, "../deploy/StaticApiServer.java", directory + "/pods.json", directory + "/kubeconfig")
+                    .redirectErrorStream(true)
+                    .start();
+            try {
+                assertEquals("ready", server.inputReader().readLine());
+                String flags = String.join(" ", node.flags())
+                                .replaceFirst("--pods.file=\\S+", "--kube.config=" + directory + "/kubeconfig")
+                        + " --kube.node-name=node --state.file=" + directory + "/state";
+                runs.add(start(jvm + " -jar " + JAR + " " + flags));
+                if (!OTHER.isEmpty()) {
+                    runs.add(start(jvm() + " " + OTHER + " " + flags + "-other"));
                 }
-                double firstSeconds = (System.nanoTime() - begin) / NANOS;
-                everySecond(jar, WARM_UP);
-                List<Map<String, Double>> windows = new ArrayList<>();
-                for (int i = 0; i < WINDOWS; i++) {
-                    Map<String, Double> before = cpuByThread(jar.pid());
-                    go(jar, SECONDS);
-                    Map<String, Double> used = cpuByThread(jar.pid());
-                    before.forEach((thread, seconds) -> used.merge(thread, -seconds, Double::sum));
-                    windows.add(used);
-                }
-                windows.sort(Comparator.comparing(used -> used.get(ALL)));
-                Map<String, Long> status =
-                        status(jar.pid()); // before the scrapes of each second, which need more memory
-                String row = text(pods, windows.get(WINDOWS / 2), firstSeconds, everySecond(jar, SCRAPES), status);
-                jar.stop(); // the JVM writes its recording now
-                return row;
+                printRows(pods, runs);
+            } finally {
+                runs.forEach(run -> run.jar.stop());
+                server.destroy();
             }
-        } finally {
-            Files.delete(directory);
         }
     }
 
-    private List<Scrape> everySecond(RunningJar jar, int count) throws Exception {
+    private Run start(String arguments) throws Exception {
+        long begin = System.nanoTime();
+        RunningJar jar = RunningJar.of(words(JAVA + " " + arguments));
+        while (!jar.get("/metrics?name%5B%5D=kubepods_pod_info").contains("namespace=\"shop\"")) {
+            Thread.sleep(50);
+        }
+        scrape(jar);
+        return new Run(jar, (System.nanoTime() - begin) / NANOS, new ArrayList<>());
+    }
+
+    private void printRows(int pods, List<Run> runs) throws Exception {
+        scrapeEvery(1, WARM_UP, runs);
+        for (int i = 0; i < WINDOWS; i++) {
+            for (Run run : runs) {
+                run.windows.add(cpuByThread(run.jar.pid()));
+            }
+            scrapeEvery(SCRAPE_SECONDS, SECONDS / SCRAPE_SECONDS, runs);
+            for (Run run : runs) {
+                Map<String, Double> now = cpuByThread(run.jar.pid());
+                run.windows.get(i).replaceAll((thread, before) -> now.getOrDefault(thread, before) - before);
+            }
+        }
+        List<Map<String, Long>> memory = new ArrayList<>();
+        for (Run run : runs) {
+            memory.add(status(run.jar.pid())); // before the scrapes of each second, which need more
+        }
+        for (Run run : runs) {
+            run.windows.sort(Comparator.comparing(used -> used.get(ALL)));
+            List<Scrape> scrapes = scrapeEvery(1, SCRAPES, List.of(run));
+            System.out.println(text(pods, run.windows.get(WINDOWS / 2), run.firstSeconds, scrapes, memory.remove(0)));
+        }
+    }
+
+    /** Spreads the agents over the interval, so that one does not warm the CPU's caches for the other. */
+    private List<Scrape> scrapeEvery(int seconds, int times, List<Run> runs) throws Exception {
         List<Scrape> scrapes = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            Thread.sleep(1_000);
-            scrapes.add(scrape(jar));
+        long begin = System.nanoTime();
+        for (int i = 1; i <= times * runs.size(); i++) {
+            Thread.sleep(Math.max(0, (begin - System.nanoTime()) / 1_000_000 + 1_000L * i * seconds / runs.size()));
+            scrapes.add(scrape(runs.get(i % runs.size()).jar));
         }
         return scrapes;
-    }
-
-    private void go(RunningJar jar, int seconds) throws Exception {
-        long begin = System.nanoTime();
-        for (int i = 1; i <= seconds / SCRAPE_SECONDS; i++) {
-            Thread.sleep(Math.max(0, (begin - System.nanoTime()) / 1_000_000 + 1_000L * i * SCRAPE_SECONDS));
-            scrape(jar);
-        }
     }
 
     private Scrape scrape(RunningJar jar) throws Exception {
@@ -147,7 +188,7 @@ class NodeBenchmark {
         boolean isImages = Runtime.version().feature() >= FIRST_WITH_CACHE;
         try (Stream<String> lines = Files.lines(OPTIONS)) {
             return lines.filter(line -> line.matches("-(X|Dio\\.netty).*") || (isImages && line.startsWith("--")))
-                    .filter(line -> !line.contains("AOT"))
+                    .filter(line -> !line.contains("AOTCache"))
                     .toList();
         }
     }
@@ -203,7 +244,7 @@ class NodeBenchmark {
         Scrape last = scrapes.get(scrapes.size() - 1);
         return String.format(
                 Locale.ROOT,
-                "| %,d | %.2f | %.2f | %.2f | %.2f | %.2f | %.2f | %.1f | %d MiB | %d MiB | %d | %.2f s | %.0f ms |"
+                "| %,d | %.2f | %.2f | %.2f | %.2f | %.2f | %.2f | %.1f | %.1f MiB | %.1f MiB | %d | %.2f s | %.0f ms |"
                         + " %.0f ms | %,d in %d kB |",
                 pods,
                 used.getOrDefault(ALL, 0.0),
@@ -213,8 +254,8 @@ class NodeBenchmark {
                 used.getOrDefault("JIT", 0.0),
                 used.getOrDefault("other", 0.0),
                 used.getOrDefault(ALL, 0.0) / SECONDS * 1_000,
-                status.getOrDefault("RssAnon:", 0L) / 1_024,
-                status.getOrDefault("RssFile:", 0L) / 1_024,
+                status.getOrDefault("RssAnon:", 0L) / 1_024.0,
+                status.getOrDefault("RssFile:", 0L) / 1_024.0,
                 status.getOrDefault("Threads:", 0L),
                 first,
                 millis.get(millis.size() / 2),

@@ -289,7 +289,7 @@ enum FuzzTarget {
         void run(byte[] input) throws IOException {
             Path file = Files.write(directory().resolve("web.yaml"), input);
             try {
-                new WebSecurity(null, file, Runnable::run).close();
+                new WebSecurity(null, file, Runnable::run).refresh();
             } catch (IOException e) {
                 isOneLine(String.valueOf(e.getMessage()));
             }

@@ -1,10 +1,14 @@
 package io.kubepods.agent.kube;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.agent.json.Json;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.http.StandardHttpClientBuilder;
+import io.kubepods.agent.kube.TestApiServer.RequestKind;
+import io.kubepods.agent.kube.TestApiServer.StubResponse;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,11 +17,13 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Failed requests: their messages and their connections. */
 class ApiClientTest {
@@ -90,7 +96,7 @@ class ApiClientTest {
 
     @Test
     void showsErrorsInOneLine() {
-        JsonNode status = Json.read("{\"message\": \"a\\n\\\"b\\\" \\u00e9\\\\\"}");
+        JsonNode status = JsonMapper.shared().readTree("{\"message\": \"a\\n\\\"b\\\" \\u00e9\\\\\"}");
         assertEquals(
                 "500 a \"b\" é\\",
                 new ApiException(500, KubernetesJson.text(status, "message"), Duration.ZERO).getMessage());
@@ -101,8 +107,36 @@ class ApiClientTest {
     @Test
     void connectingMayTakeAsLongAsTheRequest() throws Exception {
         ApiServer server = ApiServer.of(kubeconfig("https://127.0.0.1:6443"));
-        assertEquals(
-                Optional.empty(),
-                server.connect(server.tls(Credentials.Login.NONE)).connectTimeout());
+        var settings = new ClientFactory(server, SSLContext.getDefault(), () -> "").newBuilder(Config.empty());
+        assertNull(((StandardHttpClientBuilder<?, ?, ?>) settings).getConnectTimeout());
+    }
+
+    @Test
+    void typedCallsEndWithOneClearLine() throws Exception {
+        try (TestApiServer server = new TestApiServer(Files.createDirectory(directory.resolve("account")))) {
+            ApiClient client = new ApiClient(server.inCluster(), System::nanoTime);
+            Map.of(
+                            new StubResponse(
+                                            404, "{\"kind\":\"Status\",\"code\":404,\"message\":\"not found\"}", false),
+                                    "404 not found",
+                            new StubResponse(502, "<html>", false), "502 Bad Gateway",
+                            new StubResponse(200, "", false), "the response is empty",
+                            new StubResponse(500, " ".repeat(3 << 20), false), "the response has more than 2 MiB")
+                    .forEach((response, message) -> {
+                        server.respondWith(RequestKind.NODE, response);
+                        assertEquals(
+                                message,
+                                assertThrows(
+                                                ApiException.class,
+                                                () -> client.call(
+                                                        "",
+                                                        Duration.ofMinutes(1),
+                                                        api -> api.nodes()
+                                                                .withName("n")
+                                                                .require()))
+                                        .getMessage());
+                    });
+            assertEquals(4, server.requests().size(), "fabric8 does not repeat them");
+        }
     }
 }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.ListMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.kubepods.agent.kube.KubernetesJson;
 import io.kubepods.agent.kube.RequestSender;
 import io.kubepods.agent.kube.ResponseBody;
 import io.kubepods.kubelet.PodSource;
@@ -57,14 +58,16 @@ public final class ApiResponses {
     public static PodSource read(byte[] answers) throws InterruptedException {
         String[] parts = new String(answers, UTF_8).split("\n", 3);
         RequestSender server = ask -> {
-            int part = ask.path().contains("/nodes/") ? 1 : ask.path().contains("watch=true") ? 2 : 0;
+            int part = ask.path().contains("watch=true") ? 2 : 0;
             byte[] body = part < parts.length ? parts[part].getBytes(UTF_8) : new byte[0];
             return new ResponseBody(new ByteArrayInputStream(body), Duration.ofDays(1), () -> 0);
         };
         PodStore store = new PodStore(() -> 0);
         ListWatch pods = new ListWatch(server, "oak-2", Set.of(), store, ERRORS);
         attempt(pods::list);
-        new NodeStatusReader(server, "oak-2", store, ERRORS, PodWatcher.KubeletAccess.NONE).refresh();
+        byte[] node = (parts.length > 1 ? parts[1] : "").getBytes(UTF_8);
+        attempt(() -> store.setNode(NodeStatusReader.status(
+                KubernetesJson.read(new ByteArrayInputStream(node)).path("status"), null)));
         attempt(() -> pods.watch(lasting -> {}));
         return store;
     }

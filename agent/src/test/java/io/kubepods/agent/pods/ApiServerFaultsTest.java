@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.kubepods.agent.kube.ApiClient;
 import io.kubepods.agent.kube.ApiException.Reason;
 import io.kubepods.agent.kube.CapturedLog;
 import io.kubepods.agent.kube.TestApiServer;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,7 +46,12 @@ class ApiServerFaultsTest {
     ApiServerFaultsTest(@TempDir Path directory) throws Exception {
         server = new TestApiServer(directory);
         watcher = new PodWatcher(
-                server.inCluster(), "worker-1", Set.of(), PodWatcher.KubeletAccess.NONE, Duration.ZERO, now::get);
+                new ApiClient(server.inCluster(), now::get),
+                "worker-1",
+                Set.of(),
+                PodWatcher.KubeletAccess.NONE,
+                Duration.ZERO,
+                now::get);
         watcher.pause = pauses;
     }
 
@@ -337,5 +344,17 @@ class ApiServerFaultsTest {
         Wait.until("the node is asked for", () -> server.requestCount(RequestKind.NODE) == 1 && watcher.isSynced());
         server.respondWith(RequestKind.NODE, null);
         assertTrue(names.get());
+    }
+
+    /** The text is long enough for some characters to be split between two buffers. */
+    @Test
+    void watchesTextThatIsNotAscii() throws Exception {
+        start();
+        var pod = pod("a");
+        pod.getMetadata().setAnnotations(Map.of("note", "café".repeat(40_000)));
+        server.put(pod);
+        awaitName("a");
+        assertEquals(1, server.requestCount(RequestKind.LIST));
+        assertEquals(0, watcher.errors(Reason.MALFORMED));
     }
 }

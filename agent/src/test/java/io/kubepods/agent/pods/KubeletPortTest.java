@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import io.kubepods.agent.json.Json;
 import io.kubepods.agent.support.Seed;
 import io.kubepods.audit.Accepted;
 import io.kubepods.audit.EnforcedFile;
@@ -34,6 +33,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Compares what we expect of 1,000 random pods with a port of the kubelet's functions. */
 @Tag("any-jdk")
@@ -180,7 +180,8 @@ class KubeletPortTest {
             config.put("memoryReservationPolicy", "TieredReservation");
         }
         return new NodeFacts(
-                KubeletConfigReader.read(Json.read(Json.write(config)), 36),
+                KubeletConfigReader.read(
+                        JsonMapper.shared().readTree(JsonMapper.shared().writeValueAsBytes(config)), 36),
                 36,
                 KubeletPort.MEMORY,
                 KubeletPort.SWAP,
@@ -203,7 +204,7 @@ class KubeletPortTest {
         KubeletPort.podRequests(pod, false, false)
                 .forEach((name, amount) -> allocated.put(name, new Quantity(amount.toPlainString())));
         pod.getStatus().setAllocatedResources(allocated);
-        return PodReader.read(Json.read(text(pod)), Set.of())
+        return PodReader.read(JsonMapper.shared().readTree(text(pod)), Set.of())
                 .orElseThrow()
                 .info()
                 .spec();

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.kubepods.agent.exposition.Scrape;
+import io.kubepods.agent.kube.ApiClient;
 import io.kubepods.agent.kube.TestApiServer;
 import io.kubepods.agent.kube.Wait;
 import io.kubepods.agent.metrics.NodeMetrics;
@@ -111,7 +112,12 @@ class PodChurnTest {
     PodChurnTest(@TempDir Path directory) throws IOException {
         server = new TestApiServer(Files.createDirectory(directory.resolve("serviceaccount")));
         watcher = new PodWatcher(
-                server.inCluster(), "worker-1", Set.of(), PodWatcher.KubeletAccess.NONE, Duration.ZERO, now::get);
+                new ApiClient(server.inCluster(), now::get),
+                "worker-1",
+                Set.of(),
+                PodWatcher.KubeletAccess.NONE,
+                Duration.ZERO,
+                now::get);
         watcher.pause = new RecordedPauses(10_000);
         node = new NodeOnDisk(directory.resolve("node"));
         PosixFiles files = new PosixFiles();

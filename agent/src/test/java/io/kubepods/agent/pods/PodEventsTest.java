@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.kubepods.agent.kube.ApiClient;
 import io.kubepods.agent.kube.CapturedLog;
 import io.kubepods.agent.kube.TestApiServer;
 import io.kubepods.agent.kube.Wait;
@@ -28,7 +29,7 @@ class PodEventsTest {
 
     PodEventsTest(@TempDir Path directory) throws IOException {
         server = new TestApiServer(directory);
-        events = new PodEvents(server.inCluster(), "worker-1", nanos::get);
+        events = new PodEvents(new ApiClient(server.inCluster(), nanos::get), "worker-1", nanos::get);
     }
 
     @AfterEach

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.kubepods.agent.kube.ApiClient;
 import io.kubepods.agent.kube.ApiException.Reason;
 import io.kubepods.agent.kube.CapturedLog;
 import io.kubepods.agent.kube.TestApiServer;
@@ -42,7 +43,12 @@ class PodWatcherTest {
     PodWatcherTest(@TempDir Path directory) throws Exception {
         server = new TestApiServer(directory);
         watcher = new PodWatcher(
-                server.inCluster(), "worker-1", Set.of(), PodWatcher.KubeletAccess.NONE, Duration.ZERO, now::get);
+                new ApiClient(server.inCluster(), now::get),
+                "worker-1",
+                Set.of(),
+                PodWatcher.KubeletAccess.NONE,
+                Duration.ZERO,
+                now::get);
         watcher.pause = pauses;
     }
 
@@ -382,7 +388,8 @@ class PodWatcherTest {
 
     private void watchWithKubelet(PodWatcher.KubeletAccess access) throws Exception {
         watcher.close();
-        watcher = new PodWatcher(server.inCluster(), "worker-1", Set.of(), access, Duration.ZERO, now::get);
+        watcher = new PodWatcher(
+                new ApiClient(server.inCluster(), now::get), "worker-1", Set.of(), access, Duration.ZERO, now::get);
         watcher.pause = pauses;
         server.actAsKubelet();
         start();

@@ -43,10 +43,16 @@ public final class RunningJar implements AutoCloseable {
     /** @param jvm JVM options, separated by spaces */
     public static RunningJar startWith(String jvm, String... arguments) throws IOException {
         List<String> command = command(arguments);
-        command.add("--web.listen-address=127.0.0.1:0");
         if (!jvm.isEmpty()) {
             command.addAll(1, List.of(jvm.split(" +", -1)));
         }
+        return of(command);
+    }
+
+    /** @param java a whole command, without the address to listen on */
+    public static RunningJar of(List<String> java) throws IOException {
+        List<String> command = new ArrayList<>(java);
+        command.add("--web.listen-address=127.0.0.1:0");
         return new RunningJar(new ProcessBuilder(command)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start());

@@ -1,0 +1,101 @@
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.Executors;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+
+/**
+ * An API server with TLS whose pods never change, for the training of the class cache and for benchmarks.
+ *
+ * <p>{@code java StaticApiServer.java PODS_JSON KUBECONFIG} writes the kubeconfig file, prints a line, and serves on localhost until it is
+ * stopped.
+ */
+final class StaticApiServer {
+    private static final String PASSWORD = "not-secret";
+    private static final String NODE = """
+            {"apiVersion": "v1", "kind": "Node",
+             "metadata": {"name": "node", "labels": {"kubernetes.io/os": "linux"}, "managedFields": [{"fieldsV1": {"f:status": {}}}]},
+             "status": {"capacity": {"cpu": "64", "memory": "256Gi"}, "allocatable": {"cpu": "63500m", "memory": "250Gi"},
+               "addresses": [{"type": "InternalIP", "address": "127.0.0.1"}], "conditions": [{"type": "Ready", "status": "True"}],
+               "images": [{"names": ["pause"], "sizeBytes": 1}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
+            """;
+    private static final String BOOKMARK = """
+            {"type": "BOOKMARK", "object": {"kind": "Pod", "metadata": {"resourceVersion": "1"}}}
+            """;
+    private static final String KUBECONFIG = """
+            current-context: static
+            contexts: [{name: static, context: {cluster: static, user: static}}]
+            users: [{name: static, user: {token: any}}]
+            clusters: [{name: static, cluster: {server: "https://127.0.0.1:%d", certificate-authority-data: %s}}]
+            """;
+
+    public static void main(String[] arguments) throws Exception {
+        String file = Files.readString(Path.of(arguments[0]));
+        // These fields replace those of kubectl's List, because they come last.
+        String pods = file.substring(0, file.lastIndexOf('}'))
+                + ", \"kind\": \"PodList\", \"metadata\": {\"resourceVersion\": \"1\"}}";
+
+        KeyStore keys = createKeys(Path.of(arguments[1] + ".p12"));
+        KeyManagerFactory managers = KeyManagerFactory.getInstance("PKIX");
+        managers.init(keys, PASSWORD.toCharArray());
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(managers.getKeyManagers(), null, null);
+
+        HttpsServer server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        server.setExecutor(Executors.newCachedThreadPool());
+        server.createContext("/api/v1/nodes/", exchange -> answer(exchange, NODE));
+        server.createContext("/api/v1/pods", exchange -> answer(exchange, pods));
+        server.start();
+
+        byte[] certificate = keys.getCertificate("server").getEncoded();
+        String pem = "-----BEGIN CERTIFICATE-----\n" + base64(certificate) + "\n-----END CERTIFICATE-----\n";
+        int port = server.getAddress().getPort();
+        Files.writeString(Path.of(arguments[1]), KUBECONFIG.formatted(port, base64(pem.getBytes(UTF_8))));
+        System.out.println("ready");
+    }
+
+    /** A watch has a bookmark each minute and ends after five, like a real one. */
+    private static void answer(HttpExchange exchange, String body) throws IOException {
+        try (exchange) {
+            exchange.sendResponseHeaders(200, 0);
+            if (!exchange.getRequestURI().toString().contains("watch=true")) {
+                exchange.getResponseBody().write(body.getBytes(UTF_8));
+                return;
+            }
+            for (int minute = 0; minute < 5; minute++) {
+                exchange.getResponseBody().write(BOOKMARK.getBytes(UTF_8));
+                exchange.getResponseBody().flush();
+                Thread.sleep(60_000);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static KeyStore createKeys(Path file) throws Exception {
+        List<String> keytool = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/keytool"));
+        keytool.addAll(List.of("-genkeypair", "-alias", "server", "-keyalg", "RSA", "-keysize", "2048"));
+        keytool.addAll(List.of("-dname", "CN=static", "-ext", "SAN=IP:127.0.0.1"));
+        keytool.addAll(List.of("-storepass", PASSWORD, "-keystore", file.toString()));
+        new ProcessBuilder(keytool).start().waitFor();
+        KeyStore keys = KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
+        Files.delete(file);
+        return keys;
+    }
+
+    private static String base64(byte[] bytes) {
+        return Base64.getEncoder().encodeToString(bytes);
+    }
+}
