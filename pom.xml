@@ -18,7 +18,9 @@
   </licenses>
 
   <modules>
+    <module>core/testing</module>
     <module>core</module>
+    <module>dashboards</module>
     <module>agent</module>
   </modules>
 
@@ -50,6 +52,11 @@
     <compiler.checks>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.kubepods -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,org.openjdk.jmh.annotations.Param,picocli.CommandLine.Mixin,picocli.CommandLine.Spec -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</compiler.checks>
     <!-- Arguments of the JVM that runs the tests; the profile jdk22 sets it. -->
     <test.jvm.args></test.jvm.args>
+    <!-- As in the image. Most tests also end before the optimizing compiler pays off. -->
+    <unit.tests.jit>-XX:TieredStopAtLevel=1</unit.tests.jit>
+    <!-- Prints only the logs of failed tests: see QuietTests. -->
+    <unit.tests.quiet>true</unit.tests.quiet>
+    <excludedGroups>stress</excludedGroups>
     <!-- The profiles kernel-lab and prometheus set these three. -->
     <unit.tests.skip>false</unit.tests.skip>
     <unit.tests>**/*Test.java</unit.tests>
@@ -87,6 +94,16 @@
       <dependency>
         <groupId>io.kubepods</groupId>
         <artifactId>kubepods-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kubepods</groupId>
+        <artifactId>kubepods-testing</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kubepods</groupId>
+        <artifactId>kubepods-dashboards</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -257,7 +274,10 @@
           <version>3.6.1</version>
           <configuration>
             <!-- The image's collector. It also takes less CPU time than the default. -->
-            <argLine>-XX:+UseSerialGC ${test.jvm.args}</argLine>
+            <argLine>-XX:+UseSerialGC ${unit.tests.jit} ${test.jvm.args}</argLine>
+            <systemPropertyVariables>
+              <unit.tests.quiet>${unit.tests.quiet}</unit.tests.quiet>
+            </systemPropertyVariables>
             <!-- Processes, not threads: some tests measure their JVM's heap or count its open files. -->
             <forkCount>${unit.tests.forks}</forkCount>
             <skip>${unit.tests.skip}</skip>
@@ -361,11 +381,24 @@
         <compiler.checks>-Xdiags:compact</compiler.checks>
       </properties>
     </profile>
+    <!-- ./mvnw -Pstress verify: also the long tests, which have the tag stress. A test that -Dtest names always runs. -->
+    <profile>
+      <id>stress</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
     <!-- ./mvnw -Pfuzz test: what meets bytes from outside. -->
     <profile>
       <id>fuzz</id>
       <properties>
         <unit.tests>**/FuzzRun.java</unit.tests>
+        <unit.tests.quiet>false</unit.tests.quiet>
       </properties>
     </profile>
 
@@ -375,6 +408,8 @@
       <properties>
         <unit.tests>%regex[.*/(Tick|Parser|Kmsg)Benchmark.*]</unit.tests>
         <unit.tests.forks>1</unit.tests.forks>
+        <unit.tests.jit/>
+        <unit.tests.quiet>false</unit.tests.quiet>
         <packaged.tests>**/NodeBenchmark.java</packaged.tests>
       </properties>
     </profile>

@@ -86,6 +86,16 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.kubepods</groupId>
+      <artifactId>kubepods-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.kubepods</groupId>
+      <artifactId>kubepods-dashboards</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
       <scope>test</scope>

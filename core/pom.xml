@@ -28,6 +28,11 @@
     </dependency>
 
     <dependency>
+      <groupId>io.kubepods</groupId>
+      <artifactId>kubepods-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -45,15 +50,6 @@
   </dependencies>
 
   <build>
-    <testResources>
-      <testResource>
-        <directory>src/test/resources</directory>
-        <!-- Fixture trees are thousands of files, read where they are. -->
-        <excludes>
-          <exclude>nodes/**</exclude>
-        </excludes>
-      </testResource>
-    </testResources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

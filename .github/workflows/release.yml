@@ -28,7 +28,7 @@ jobs:
           echo "REGISTRY=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}" >>"$GITHUB_ENV" # names of images have no capital letters
 
       - name: Build and test
-        run: ./mvnw --batch-mode --no-transfer-progress verify
+        run: ./mvnw --batch-mode --no-transfer-progress -Pstress verify
       - name: Check the chart
         run: deploy/check
       - name: Look for known vulnerabilities in the bill of materials

@@ -21,7 +21,7 @@ jobs:
         with: {persist-credentials: false}
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: 17, cache: maven}
-      - run: ./mvnw --batch-mode --no-transfer-progress verify
+      - run: ./mvnw --batch-mode --no-transfer-progress -Pstress verify
 
   all:
     runs-on: ubuntu-24.04

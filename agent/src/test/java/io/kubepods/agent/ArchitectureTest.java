@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
     private static final JavaClasses OURS = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
+            .withImportOption(location -> !location.contains("/core/testing/"))
+            .withImportOption(location -> !location.contains("/dashboards/"))
             .importPackages("io.kubepods");
 
     @Test

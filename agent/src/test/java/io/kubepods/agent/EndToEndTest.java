@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.GoldenFile;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.cli.Snapshot;
 import io.kubepods.agent.support.Fixtures;
@@ -30,7 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * -Dgolden.update=true} rewrites the files. Review the difference.
  */
 class EndToEndTest {
-    private static final Path NODES = Path.of("../core/src/test/resources/nodes");
 
     /** Removes what differs from run to run: metrics of the JVM, durations and versions. */
     private static final Pattern STEADY =
@@ -57,11 +57,7 @@ class EndToEndTest {
         try (Agent agent = Agent.start(config(node))) {
             served = steady(get(agent, "/metrics"));
         }
-        Path golden = node.resolve("metrics.prom");
-        if (Boolean.getBoolean("golden.update")) {
-            Files.writeString(golden, served);
-        }
-        assertEquals(Files.readString(golden), served);
+        GoldenFile.check(Fixtures.golden(node, "metrics.prom"), served);
     }
 
     @ParameterizedTest
@@ -69,7 +65,7 @@ class EndToEndTest {
     void snapshotPrintsTheSameSeries(Path node) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Snapshot.print(new Main(), config(node), out);
-        List<String> golden = Files.readAllLines(node.resolve("metrics.prom")).stream()
+        List<String> golden = Files.readAllLines(Fixtures.golden(node, "metrics.prom")).stream()
                 .filter(line -> !line.contains("kubepods_agent_"))
                 .toList();
         assertEquals(golden, out.toString(UTF_8).lines().toList());
@@ -79,21 +75,17 @@ class EndToEndTest {
     @ParameterizedTest
     @ValueSource(strings = {"crio-crun", "kubeadm", "kernel-5.10", "worked-examples"})
     void servesCadvisorsFamilies(String name) throws Exception {
-        Path node = NODES.resolve(name);
+        Path node = Fixtures.node(name);
         String served;
         try (Agent agent = Agent.start(config(node))) {
             served = TIMES.matcher(get(agent, "/metrics/cadvisor")).replaceAll("$1 0");
         }
-        Path golden = node.resolve("cadvisor.prom");
-        if (Boolean.getBoolean("golden.update")) {
-            Files.writeString(golden, served);
-        }
-        assertEquals(Files.readString(golden), served);
+        GoldenFile.check(Fixtures.golden(node, "cadvisor.prom"), served);
     }
 
     @Test
     void ofAllFamiliesThoseThatAreAskedFor() throws Exception {
-        try (Agent agent = Agent.start(config(NODES.resolve("kubeadm")))) {
+        try (Agent agent = Agent.start(config(Fixtures.node("kubeadm")))) {
             String two = get(
                     agent,
                     "/metrics?name%5B%5D=kubepods_container_cpu_usage_seconds_total&name[]=kubepods_node_info"
@@ -124,7 +116,7 @@ class EndToEndTest {
     @Test
     void countsWhatNoKernelWrites() throws Exception {
         String served;
-        try (Agent agent = Agent.start(config(NODES.resolve("odd")))) {
+        try (Agent agent = Agent.start(config(Fixtures.node("odd")))) {
             served = get(agent, "/metrics");
         }
         List<String> malformed = served.lines()
@@ -136,7 +128,7 @@ class EndToEndTest {
 
     @Test
     void showsPeopleTheNode() throws Exception {
-        try (Agent agent = Agent.start(config(NODES.resolve("worked-examples")))) {
+        try (Agent agent = Agent.start(config(Fixtures.node("worked-examples")))) {
             String page = get(agent, "/");
             assertTrue(page.contains("<a href=\"/pod?name=shop%2Forder-api\">shop/order-api</a> <b>api</b>"), page);
             String pod = get(agent, "/pod?name=shop/order-api");
@@ -159,7 +151,7 @@ class EndToEndTest {
 
     @Test
     void answersEveryPathItHas() throws Exception {
-        try (Agent agent = Agent.start(config(NODES.resolve("empty")))) {
+        try (Agent agent = Agent.start(config(Fixtures.node("empty")))) {
             assertTrue(get(agent, "/").contains("href=\"/metrics\""));
             assertTrue(get(agent, "/node.js").contains("fetch("));
             assertTrue(get(agent, "/node.css").contains("color-scheme"));

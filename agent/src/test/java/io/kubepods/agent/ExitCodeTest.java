@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.agent.support.Fixtures;
 import java.io.BufferedReader;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ class ExitCodeTest {
                 List.of("bash", "-c", "\"$@\" | head -1; exit ${PIPESTATUS[0]}", "-"),
                 "snapshot",
                 "--log.level=error",
-                "--path.cgroupfs=../core/src/test/resources/nodes/kubeadm/sys/fs/cgroup");
+                "--path.cgroupfs=" + Fixtures.node("kubeadm") + "/sys/fs/cgroup");
         assertEquals("", new String(snapshot.getErrorStream().readAllBytes(), UTF_8));
         assertEquals(0, snapshot.waitFor());
     }

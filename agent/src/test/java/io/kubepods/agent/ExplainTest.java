@@ -1,15 +1,17 @@
 package io.kubepods.agent;
 
+import static io.kubepods.PlainNode.containerPath;
+import static io.kubepods.PlainNode.podPath;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.PlainNode;
 import io.kubepods.agent.cli.Commands;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.support.Fixtures;
-import io.kubepods.agent.support.NodeOnDisk;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -38,7 +40,7 @@ import tools.jackson.databind.ObjectMapper;
  */
 @Tag("any-jdk")
 class ExplainTest {
-    private static final Path NODE = Path.of("../core/src/test/resources/nodes/worked-examples");
+    private static final Path NODE = Fixtures.node("worked-examples");
 
     @TempDir
     private Path directory;
@@ -153,12 +155,12 @@ class ExplainTest {
     void filesOfAnEarlierContainer() throws IOException {
         String uid = "00000000-0000-4000-8000-000000000001";
         String id = "c".repeat(64);
-        NodeOnDisk node = new NodeOnDisk(directory.resolve("node"));
-        Files.writeString(node.procfs().resolve("meminfo"), "MemTotal: 8388608 kB\n");
+        PlainNode node = PlainNode.withKubepods(directory.resolve("node"));
+        Files.writeString(node.procfs.resolve("meminfo"), "MemTotal: 8388608 kB\n");
         node.add(uid, id);
-        node.write(uid, "memory.max", "134217728\n");
-        node.write(uid, "memory.stat", "shmem 68157440\n");
-        node.write(uid, id, "memory.stat", "shmem 1048576\n");
+        node.write(podPath(uid), "memory.max", "134217728\n");
+        node.write(podPath(uid), "memory.stat", "shmem 68157440\n");
+        node.write(containerPath(uid, id), "memory.stat", "shmem 1048576\n");
         Path pods = Files.writeString(directory.resolve("pods.json"), """
                 {"kind": "List", "items": [{"apiVersion": "v1", "kind": "Pod",
                  "metadata": {"namespace": "shop", "name": "cache-0", "uid": "%s"},
@@ -170,8 +172,8 @@ class ExplainTest {
                 run(
                         "explain",
                         "cache-0",
-                        "--path.cgroupfs=" + node.cgroupfs(),
-                        "--path.procfs=" + node.procfs(),
+                        "--path.cgroupfs=" + node.cgroupfs,
+                        "--path.procfs=" + node.procfs,
                         "--pods.file=" + pods),
                 () -> errors.toString(UTF_8));
         String text = out.toString(UTF_8);
@@ -299,7 +301,7 @@ class ExplainTest {
         Path file = Files.writeString(
                 directory.resolve("web.yml"),
                 "basic_auth_users:\n  a: $2y$04$abcdefghijklmnopqrstuu2r9OfJnfCsdneAXAGHnS4UpFFP8WIrW\n");
-        Config config = Fixtures.config(Path.of("../core/src/test/resources/nodes/worked-examples"));
+        Config config = Fixtures.config(Fixtures.node("worked-examples"));
         try (Agent agent = Agent.start(new Config(
                 config.cgroupfs(),
                 config.procfs(),

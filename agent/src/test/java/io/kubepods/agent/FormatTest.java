@@ -47,7 +47,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks one scrape in each format with a strict parser. */
 class FormatTest {
-    private static final Path NODES = Path.of("../core/src/test/resources/nodes");
     private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
     private static final String OPEN_METRICS = "application/openmetrics-text; version=1.0.0; charset=utf-8";
     private static final String PROTOBUF =
@@ -57,7 +56,7 @@ class FormatTest {
     @ValueSource(strings = {"kubeadm", "worked-examples", "odd", "crio-crun", "empty"})
     void theSameSamplesInEachFormat(String node) throws Exception {
         AtomicLong now = new AtomicLong(1);
-        try (Node opened = new Node(Fixtures.config(NODES.resolve(node)), now::get)) {
+        try (Node opened = new Node(Fixtures.config(Fixtures.node(node)), now::get)) {
             opened.awaitNames();
             opened.sampler.sample(model -> model);
             now.addAndGet(2_000_000_000L); // differences from the spec are exported if they last
@@ -85,7 +84,7 @@ class FormatTest {
     /** The Accept header of a Prometheus with native histograms. */
     @Test
     void withoutRoomForProtobufTheNextFormatIsServed() throws Exception {
-        try (Node node = new Node(Fixtures.config(NODES.resolve("kubeadm")))) {
+        try (Node node = new Node(Fixtures.config(Fixtures.node("kubeadm")))) {
             Request request =
                     new Request("/metrics", Map.of(), PROTOBUF + ";q=0.6," + OPEN_METRICS + ";q=0.5,*/*;q=0.1");
             NodeMetrics metrics = new NodeMetrics(node.sampler);
@@ -106,7 +105,7 @@ class FormatTest {
     @ParameterizedTest
     @ValueSource(strings = {"kubeadm", "worked-examples", "odd", "crio-crun", "empty"})
     void theLinesAreTheLibrarys(String node) throws Exception {
-        try (Node opened = new Node(Fixtures.config(NODES.resolve(node)), () -> 1)) {
+        try (Node opened = new Node(Fixtures.config(Fixtures.node(node)), () -> 1)) {
             opened.awaitNames();
             CadvisorMetrics cadvisor = new CadvisorMetrics(opened.sampler, InstantSource.fixed(Instant.EPOCH));
             for (MetricSource metrics : List.of(new NodeMetrics(opened.sampler), cadvisor)) {
@@ -147,7 +146,7 @@ class FormatTest {
     @ParameterizedTest
     @ValueSource(strings = {"/metrics", "/metrics/cadvisor"})
     void servesTextToClientsThatAcceptNoFormat(String path) throws Exception {
-        try (Agent agent = Agent.start(Fixtures.config(NODES.resolve("empty")))) {
+        try (Agent agent = Agent.start(Fixtures.config(Fixtures.node("empty")))) {
             HttpResponse<byte[]> response = send(agent, path, "application/json", "identity");
 
             assertEquals(200, response.statusCode());
@@ -158,7 +157,7 @@ class FormatTest {
     @ParameterizedTest
     @ValueSource(strings = {TEXT, OPEN_METRICS, PROTOBUF})
     void compressesEachFormat(String format) throws Exception {
-        try (Agent agent = Agent.start(Fixtures.config(NODES.resolve("kubeadm")))) {
+        try (Agent agent = Agent.start(Fixtures.config(Fixtures.node("kubeadm")))) {
             String path = "/metrics/cadvisor?name%5B%5D=container_memory_rss&name%5B%5D=container_memory_cache";
             HttpResponse<byte[]> response = send(agent, path, format, "gzip");
             byte[] body = new GZIPInputStream(new ByteArrayInputStream(response.body())).readAllBytes();
@@ -213,7 +212,7 @@ class FormatTest {
     @Test
     void refusesProtobufThatIsCutOffOrAltered() throws Exception {
         byte[] body;
-        try (Agent agent = Agent.start(Fixtures.config(NODES.resolve("kubeadm")))) {
+        try (Agent agent = Agent.start(Fixtures.config(Fixtures.node("kubeadm")))) {
             body = get(
                     agent,
                     "/metrics/cadvisor?name[]=container_memory_rss&name[]=container_cpu_usage_seconds_total",

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.kubepods.PlainNode;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.kube.CapturedLog;
@@ -15,7 +16,6 @@ import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.pods.PodWatcher;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
-import io.kubepods.agent.support.NodeOnDisk;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -39,11 +39,11 @@ class KubeTest {
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final TestApiServer server;
-    private final NodeOnDisk node;
+    private final PlainNode node;
 
     KubeTest(@TempDir Path directory) throws IOException {
         server = new TestApiServer(Files.createDirectory(directory.resolve("serviceaccount")));
-        node = new NodeOnDisk(directory.resolve("node"));
+        node = PlainNode.withKubepods(directory.resolve("node"));
     }
 
     @AfterEach
@@ -77,9 +77,9 @@ class KubeTest {
 
     private Agent start(Duration syncTimeout) throws IOException {
         return Agent.start(new Config(
-                node.cgroupfs(),
-                node.procfs(),
-                node.procfs().resolve("kmsg"),
+                node.cgroupfs,
+                node.procfs,
+                node.procfs.resolve("kmsg"),
                 null,
                 new Config.Kube(server.inCluster(), "worker-1", PodWatcher.KubeletAccess.NONE, syncTimeout, true),
                 new Config.Web(ListenAddress.parse("127.0.0.1:0"), "/metrics", null, false),

@@ -5,12 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.kubepods.PlainNode;
 import io.kubepods.agent.exposition.Family;
 import io.kubepods.agent.kube.KubeconfigFile;
 import io.kubepods.agent.kube.TestApiServer;
 import io.kubepods.agent.kube.Wait;
 import io.kubepods.agent.metrics.AllFamilies;
-import io.kubepods.agent.support.NodeOnDisk;
+import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.RunningJar;
 import io.kubepods.oom.OomState;
 import java.io.BufferedInputStream;
@@ -40,16 +41,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the packaged jar as users do: {@code java -jar} without JVM flags. */
 class KubepodsExporterJarIT {
-    private static final Path KUBEADM = Path.of("../core/src/test/resources/nodes/kubeadm");
+    private static final Path KUBEADM = Fixtures.node("kubeadm");
 
     private static final String UID = "00000000-0000-4000-8000-000000000001";
     private static final String ID = "1".repeat(64);
 
-    private static NodeOnDisk nodeWithOneContainer(Path directory) throws IOException {
-        NodeOnDisk node = new NodeOnDisk(directory.resolve("node"));
+    private static PlainNode nodeWithOneContainer(Path directory) throws IOException {
+        PlainNode node = PlainNode.withKubepods(directory.resolve("node"));
         node.add(UID, ID);
         node.oomKills(UID, ID, 0);
-        Files.writeString(node.procfs().resolve("meminfo"), "MemTotal: 8388608 kB\n");
+        Files.writeString(node.procfs.resolve("meminfo"), "MemTotal: 8388608 kB\n");
         return node;
     }
 
@@ -141,8 +142,8 @@ class KubepodsExporterJarIT {
 
     @Test
     void sigtermLetsAScrapeUnderWayEndAndKeepsWhatItTold(@TempDir Path directory) throws Exception {
-        NodeOnDisk node = nodeWithOneContainer(directory);
-        Path random = Files.createDirectories(node.procfs().resolve("sys/kernel/random"));
+        PlainNode node = nodeWithOneContainer(directory);
+        Path random = Files.createDirectories(node.procfs.resolve("sys/kernel/random"));
         Files.writeString(random.resolve("boot_id"), "the-boot\n");
         // A page with such a long name does not fit into the socket's buffers, so the response waits until the client
         // reads.
@@ -155,8 +156,8 @@ class KubepodsExporterJarIT {
             """.formatted(pod, UID, ID));
         Path state = directory.resolve("state.json");
         try (RunningJar jar = RunningJar.start(
-                        "--path.cgroupfs=" + node.cgroupfs(),
-                        "--path.procfs=" + node.procfs(),
+                        "--path.cgroupfs=" + node.cgroupfs,
+                        "--path.procfs=" + node.procfs,
                         "--path.kmsg=" + directory.resolve("none"),
                         "--pods.file=" + directory.resolve("pods.json"),
                         "--state.file=" + state);
@@ -179,7 +180,7 @@ class KubepodsExporterJarIT {
             assertEquals(-1, in.read());
             assertEquals(0, exit.get());
             assertTrue(body.contains(told));
-            OomState kept = StateFile.open(state, node.procfs()).read().orElseThrow();
+            OomState kept = StateFile.open(state, node.procfs).read().orElseThrow();
             assertEquals(
                     3,
                     kept.pods()
@@ -210,7 +211,7 @@ class KubepodsExporterJarIT {
 
     @Test
     void anOomIsAnEvent(@TempDir Path directory) throws Exception {
-        NodeOnDisk node = nodeWithOneContainer(directory);
+        PlainNode node = nodeWithOneContainer(directory);
         Path account = Files.createDirectory(directory.resolve("serviceaccount"));
         try (TestApiServer server = new TestApiServer(account)) {
             server.put(new PodBuilder()
@@ -231,8 +232,8 @@ class KubepodsExporterJarIT {
             String user = "{name: u, user: {tokenFile: " + account.resolve("token") + "}}";
             Path kubeconfig = KubeconfigFile.write(directory, address, user);
             try (RunningJar jar = RunningJar.start(
-                    "--path.cgroupfs=" + node.cgroupfs(),
-                    "--path.procfs=" + node.procfs(),
+                    "--path.cgroupfs=" + node.cgroupfs,
+                    "--path.procfs=" + node.procfs,
                     "--path.kmsg=" + directory.resolve("none"),
                     "--kube.config=" + kubeconfig,
                     "--kube.node-name=worker-1",

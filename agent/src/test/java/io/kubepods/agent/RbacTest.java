@@ -3,6 +3,7 @@ package io.kubepods.agent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.kubepods.PlainNode;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.kube.ChartRules;
@@ -10,7 +11,6 @@ import io.kubepods.agent.kube.TestApiServer;
 import io.kubepods.agent.kube.Wait;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.pods.PodWatcher.KubeletAccess;
-import io.kubepods.agent.support.NodeOnDisk;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -40,7 +40,7 @@ class RbacTest {
 
     @Test
     void withAllFeatures() throws Exception {
-        NodeOnDisk node = node();
+        PlainNode node = node();
         try (TestApiServer server = server()) {
             server.actAsKubelet();
             try (Agent agent = Agent.start(config(node, server, KubeletAccess.VERIFIED, true))) {
@@ -55,7 +55,7 @@ class RbacTest {
     @ParameterizedTest
     @ValueSource(strings = {"minimal", "standard", "full"})
     void withNone(String level) throws Exception {
-        NodeOnDisk node = node();
+        PlainNode node = node();
         try (TestApiServer server = server()) {
             server.actAsKubelet();
             try (Agent agent = Agent.start(config(node, server, KubeletAccess.NONE, false))) {
@@ -73,8 +73,8 @@ class RbacTest {
         assertEquals(allowed, ChartRules.needed(server.requests()));
     }
 
-    private NodeOnDisk node() throws IOException {
-        NodeOnDisk node = new NodeOnDisk(directory.resolve("node"));
+    private PlainNode node() throws IOException {
+        PlainNode node = PlainNode.withKubepods(directory.resolve("node"));
         node.add(UID, ID);
         node.oomKills(UID, ID, 0);
         return node;
@@ -98,11 +98,11 @@ class RbacTest {
         return server;
     }
 
-    private static Config config(NodeOnDisk node, TestApiServer server, KubeletAccess kubelet, boolean features) {
+    private static Config config(PlainNode node, TestApiServer server, KubeletAccess kubelet, boolean features) {
         return new Config(
-                node.cgroupfs(),
-                node.procfs(),
-                node.procfs().resolve("kmsg"),
+                node.cgroupfs,
+                node.procfs,
+                node.procfs.resolve("kmsg"),
                 null,
                 new Config.Kube(server.inCluster(), "worker-1", kubelet, Duration.ofMinutes(10), features),
                 new Config.Web(ListenAddress.parse("127.0.0.1:0"), "/metrics", null, features),

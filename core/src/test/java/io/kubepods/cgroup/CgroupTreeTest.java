@@ -59,8 +59,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
     private @Nullable Random shuffle;
 
     private int list(KernelDirectory which, KernelDirectories.Subdirectory each) {
-        String path = which.toString()
-                .substring(directory.resolve("cgroup").toString().length());
+        String path = which.toString().substring(node.cgroupfs.toString().length());
         listed.add(path.isEmpty() ? "/" : path);
         Integer errno = failing.get(path);
         if (errno != null) {

@@ -9,10 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A container that is OOM-killed every second for ten minutes, each time in a new cgroup. */
+@Tag("stress")
 class OomCrashLoopTest {
     private static final String LIMIT = "20971520";
     private static final int SECONDS = 600;

@@ -4,23 +4,20 @@ import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.podPath;
 
 import io.kubepods.PlainNode;
+import io.kubepods.PlainNode.Event;
 import io.kubepods.cgroup.HeapCapacity;
 import io.kubepods.sampler.SampledNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A node in plain files whose memory.events follow the kernel's rules. */
+/** Causes OOMs on a {@link SampledNode}, restarts its agent, and shows what it has counted. */
 public final class OomNode {
-    public static final String KUBEPODS = "kubepods.slice";
-    static final String BURSTABLE = "kubepods.slice/kubepods-burstable.slice";
+    public static final String KUBEPODS = PlainNode.KUBEPODS;
+    static final String BURSTABLE = PlainNode.BURSTABLE;
     /** The root cgroup. The kernel counts the node's own OOMs nowhere. */
     static final String MACHINE = "";
 
@@ -30,7 +27,8 @@ public final class OomNode {
     @Nullable
     OomState kept;
 
-    private final Map<String, long[]> events = new HashMap<>();
+    /** Keeps the counts of events when the agent is replaced. */
+    private final PlainNode files;
 
     public OomNode(Path directory) {
         this(directory, new HeapCapacity(Long.MAX_VALUE));
@@ -39,42 +37,33 @@ public final class OomNode {
     public OomNode(Path directory, HeapCapacity room) {
         this.directory = directory;
         node = new SampledNode(directory, room);
+        files = node.files;
     }
 
     /** Creates a container with memory.oom.group and the limits of its pod and its own. */
     public String container(int pod, int container, String podLimit, String limit) {
         String path = containerPath(pod, container);
-        node.files.cgroup(path);
-        for (String at = path; !at.isEmpty(); at = above(at)) {
-            events.computeIfAbsent(at, created -> new long[5]);
-            write(at);
-        }
-        node.files.write(podPath(pod), "memory.max", podLimit + "\n");
-        node.files.write(path, "memory.max", limit + "\n");
-        node.files.write(path, "memory.oom.group", "1\n");
+        files.cgroup(path);
+        PlainNode.upwards(path).forEach(files::writeEvents);
+        files.write(podPath(pod), "memory.max", podLimit + "\n");
+        files.write(path, "memory.max", limit + "\n");
+        files.write(path, "memory.oom.group", "1\n");
         return path;
     }
 
     /** Creates a cgroup inside a container, as Docker or systemd in it does. */
     String inner(String container, String name) {
         String path = container + "/" + name;
-        node.files.cgroup(path);
-        events.put(path, new long[5]);
-        write(path);
+        files.cgroup(path);
+        files.writeEvents(path);
         return path;
     }
 
     /** Creates a sandbox that is a virtual machine. */
     void kata(int pod, int container) {
         String path = podPath(pod) + "/kata_" + PlainNode.id(container);
-        node.files.cgroup(path);
-        events.put(path, new long[5]);
-        write(path);
-    }
-
-    private static String above(String path) {
-        int end = path.lastIndexOf('/');
-        return end < 0 ? "" : path.substring(0, end);
+        files.cgroup(path);
+        files.writeEvents(path);
     }
 
     /** An OOM at the limit of {@code domain} with a victim in {@code container}, and optionally its group. */
@@ -97,7 +86,7 @@ public final class OomNode {
     /** Creates a container that the API does not name, and kills it. */
     void killUnnamed(int pod, int number) {
         String path = container(pod, number, "max", "20971520");
-        node.files.init(path, 300 + number, "java"); // not a sandbox, whatever its inode
+        files.init(path, 300 + number, "java"); // not a sandbox, whatever its inode
         shown();
         ownLimit(path, 1);
         settle();
@@ -105,50 +94,25 @@ public final class OomNode {
 
     /** Counts OOM events at the limit, with or without a victim. */
     void ooms(String domain, int times) {
-        counts(domain)[0] += times;
-        count(domain, 1, times);
+        files.count(domain, Event.OOM, times);
     }
 
     void victims(String container, int processes) {
-        count(container, 2, processes);
+        files.count(container, Event.OOM_KILL, processes);
     }
 
     void groupKill(String container) {
-        count(container, 3, 1);
+        files.count(container, Event.OOM_GROUP_KILL, 1);
     }
 
     /** Memory is reclaimed at the limit. This changes memory.events, so that the next tick reads it. */
     void reclaim(String cgroup) {
-        count(cgroup, 4, 1);
-    }
-
-    /** Counts in memory.events of the cgroup and its parents, and in memory.events.local of the cgroup only. */
-    private void count(String cgroup, int event, int by) {
-        for (String at = cgroup; !at.isEmpty(); at = above(at)) {
-            counts(at)[event] += by;
-            write(at);
-        }
-    }
-
-    private long[] counts(String cgroup) {
-        return Objects.requireNonNull(events.get(cgroup));
-    }
-
-    private void write(String cgroup) {
-        long[] counts = counts(cgroup);
-        String text = "low 0\nhigh 0\nmax %d\noom %d\noom_kill %d\noom_group_kill %d\n";
-        node.files.write(
-                cgroup, "memory.events", String.format(Locale.ROOT, text, counts[4], counts[1], counts[2], counts[3]));
-        node.files.write(cgroup, "memory.events.local", String.format(Locale.ROOT, text, 0, counts[0], 0, 0));
+        files.count(cgroup, Event.MAX, 1);
     }
 
     /** Returns the cgroup's id, which is its inode. */
     long idOf(String cgroup) {
-        try {
-            return (long) Files.getAttribute(node.files.cgroupfs.resolve(cgroup), "unix:ino");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return files.inode(cgroup);
     }
 
     /** Creates a pod with the containers api and log, each with a limit of 20 MiB. */
@@ -164,8 +128,7 @@ public final class OomNode {
     }
 
     public void remove(String cgroup) {
-        node.files.remove(cgroup);
-        events.keySet().removeIf(path -> path.equals(cgroup) || path.startsWith(cgroup + "/"));
+        files.remove(cgroup);
     }
 
     public void tick() {
@@ -191,9 +154,9 @@ public final class OomNode {
 
     /** A tick that cannot read the cgroup's memory.events. */
     void tickWithout(String cgroup) {
-        node.files.write(cgroup, "memory.events", "");
+        files.write(cgroup, "memory.events", "");
         tick();
-        write(cgroup);
+        files.writeEvents(cgroup);
     }
 
     public void ticks(int count) {

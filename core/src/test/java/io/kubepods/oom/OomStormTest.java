@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * each OOM must be counted once.
  */
 @Tag("any-jdk")
+@Tag("stress")
 class OomStormTest {
     private static final int PODS = 5;
     private static final String LIMIT = "20971520";

@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Another thread creates and removes containers as fast as it can, while the tree is walked. */
+@Tag("stress")
 class ChurnTest {
     private static final int CYCLES = 4_000;
     private static final int PODS = 5;

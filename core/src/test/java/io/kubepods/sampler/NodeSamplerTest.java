@@ -236,8 +236,7 @@ class NodeSamplerTest {
 
     @Test
     void detectsItsOwnCgroupNamespace(@TempDir Path other) throws IOException {
-        Files.createDirectories(other.resolve("cgroup"));
-        Files.writeString(other.resolve("cgroup/cgroup.events"), "populated 1\n");
+        new PlainNode(other).write("", "cgroup.events", "populated 1\n");
         SampledNode namespaced = new SampledNode(other);
         namespaced.tick();
         assertTrue(namespaced.sampler.status().hiddenByCgroupNamespace());

@@ -92,7 +92,7 @@ public final class SampledNode implements PodSource {
     }
 
     private String relative(KernelFile file) {
-        return file.toString().substring(directory.toString().length() + 1);
+        return file.toString().substring(directory.toString().length() + 1).replace("sys/fs/", "");
     }
 
     @Override

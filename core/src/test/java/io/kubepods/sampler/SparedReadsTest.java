@@ -166,7 +166,7 @@ class SparedReadsTest {
 
     /** Changes a file without an inotify event. */
     private void overwrite(String cgroup, String file, char first) throws IOException {
-        Path path = directory.resolve("cgroup").resolve(cgroup).resolve(file);
+        Path path = directory.resolve("sys/fs/cgroup").resolve(cgroup).resolve(file);
         try (FileChannel open = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             open.map(FileChannel.MapMode.READ_WRITE, 0, 1).put(0, (byte) first);
         }

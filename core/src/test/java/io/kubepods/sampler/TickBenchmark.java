@@ -59,7 +59,7 @@ public class TickBenchmark {
 
     private final PosixFiles posix = new PosixFiles();
     private Path directory = Path.of("");
-    private PlainNode node = new PlainNode(directory);
+    private PlainNode node;
     private NodeSampler sampler = sampler(posix);
     private NodeSampler ofMemory = sampler(posix);
     private byte[][] cpuStats = {};

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kubepods.agent.Main;
 import io.kubepods.agent.kube.KubeconfigFile;
 import io.kubepods.agent.metrics.MetricGroup;
+import io.kubepods.agent.support.Fixtures;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that bad input gives one sentence on stderr and exit code 1. */
 class CommandsTest {
-    private static final String KUBEADM = "../core/src/test/resources/nodes/kubeadm";
+    private static final String KUBEADM = Fixtures.node("kubeadm").toString();
 
     @TempDir
     private Path directory;
@@ -162,7 +163,7 @@ class CommandsTest {
     /** Values in files of {@code docker --env-file}, from Windows, and in manifests. */
     @Test
     void ignoresSpacesAndQuotesAroundValues() {
-        String node = "../core/src/test/resources/nodes/kubeadm/";
+        String node = Fixtures.node("kubeadm") + "/";
         Map<String, String> values = Map.of(
                 "--path.cgroupfs", node + "sys/fs/cgroup",
                 "--path.procfs", node + "proc",
@@ -479,7 +480,7 @@ class CommandsTest {
 
     @Test
     void ofAPodsFileThisNodesPodsAreTaken() {
-        String node = "../core/src/test/resources/nodes/kubeadm/"; // the file's node is called oak-2
+        String node = Fixtures.node("kubeadm") + "/"; // the file's node is called oak-2
         String[] snapshot = {
             "snapshot",
             "--path.cgroupfs=" + node + "sys/fs/cgroup",

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kubepods.agent.Main;
 import io.kubepods.agent.cli.Commands;
+import io.kubepods.agent.support.Fixtures;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** What users write in manifests and scripts to start the agent. */
 @Tag("any-jdk")
 class CommandLineContractTest {
-    private static final String NODE = "../core/src/test/resources/nodes/worked-examples";
+    private static final String NODE = Fixtures.node("worked-examples").toString();
 
     /** A flag of --help: its short name, its long name, its value, and the text up to the next flag. */
     private static final Pattern FLAG =

@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
  * One part of what users of released versions rely on: a golden file below {@code src/test/resources/contract}, one entry a line, and
  * the entries that this version offers.
  *
- * <p>A new entry fails no test. {@code ./mvnw verify -Dgolden.update=true} adds it to the file. An entry that is gone fails until its
+ * <p>A new entry fails no test. {@code ./mvnw verify -Dcontract.update} adds it before a release. An entry that is gone fails until its
  * line is removed by hand.
  */
 public final class Contract {
-    private static final boolean UPDATE = Boolean.getBoolean("golden.update");
+    private static final boolean UPDATE = Boolean.getBoolean("contract.update");
     private static final Path DIRECTORY = Path.of("src/test/resources/contract");
 
     private final Path file;
@@ -66,7 +66,7 @@ public final class Contract {
             Files.write(file, promised);
         }
         if (promised.isEmpty()) {
-            fail(file + " is empty. Write it with -Dgolden.update=true.");
+            fail(file + " is empty. Write it with -Dcontract.update.");
         }
         if (!missing.isEmpty()) {
             Set<String> renamed = new TreeSet<>();

@@ -1,12 +1,15 @@
 package io.kubepods.agent.contract;
 
+import static io.kubepods.PlainNode.containerPath;
+import static io.kubepods.PlainNode.podPath;
+
+import io.kubepods.PlainNode;
 import io.kubepods.agent.Agent;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.kube.TestApiServer;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.pods.PodWatcher;
-import io.kubepods.agent.support.NodeOnDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,18 +80,18 @@ final class FullAgent implements AutoCloseable {
     final TestApiServer server;
     final Agent agent;
     final Path stateFile;
-    private final NodeOnDisk node;
+    private final PlainNode node;
     private final Path kmsg;
 
     /** @param directory must be empty */
     FullAgent(Path directory) throws IOException {
-        node = new NodeOnDisk(directory.resolve("node"));
+        node = PlainNode.withKubepods(directory.resolve("node"));
         for (Pod pod : PODS) {
             node.add(pod.uid(), pod.id());
-            node.write(pod.uid(), pod.id(), "cpu.max", "100000 100000\n");
+            node.write(containerPath(pod.uid(), pod.id()), "cpu.max", "100000 100000\n");
         }
         node.oomKills(ORDER_API.uid(), ORDER_API.id(), 0);
-        node.write(ORDER_API.uid(), ORDER_API.id(), "memory.max", "67108864\n");
+        node.write(containerPath(ORDER_API.uid(), ORDER_API.id()), "memory.max", "67108864\n");
         leaveFiles(PODS.get(1));
         kmsg = Files.writeString(directory.resolve("kmsg"), "");
         stateFile = directory.resolve("state.json");
@@ -97,17 +100,17 @@ final class FullAgent implements AutoCloseable {
                 PODS.stream()
                         .map(Pod::json)
                         .collect(Collectors.joining(",", "{\"kind\": \"List\", \"items\": [", "]}")));
-        Files.writeString(node.procfs().resolve("meminfo"), "MemTotal: 65536 kB\nMemAvailable: 32768 kB\n");
-        Path bootId = node.procfs().resolve("sys/kernel/random/boot_id"); // a state file is valid for one boot only
+        Files.writeString(node.procfs.resolve("meminfo"), "MemTotal: 65536 kB\nMemAvailable: 32768 kB\n");
+        Path bootId = node.procfs.resolve("sys/kernel/random/boot_id"); // a state file is valid for one boot only
         Files.createDirectories(bootId.getParent());
         Files.writeString(bootId, "00000000-0000-0000-0000-000000000000\n");
-        Path kubepods = node.cgroupfs().resolve("kubepods.slice");
+        Path kubepods = node.cgroupfs.resolve("kubepods.slice");
         Files.createDirectory(kubepods.resolve("memory.max"));
         Files.writeString(kubepods.resolve("memory.current"), "much\n");
         server = new TestApiServer(Files.createDirectory(directory.resolve("serviceaccount")));
         agent = Agent.start(new Config(
-                node.cgroupfs(),
-                node.procfs(),
+                node.cgroupfs,
+                node.procfs,
                 kmsg,
                 new Config.PodsList(pods, ""),
                 new Config.Kube(
@@ -121,9 +124,9 @@ final class FullAgent implements AutoCloseable {
 
     /** An earlier container has left files of 64 MiB in a memory volume. */
     private void leaveFiles(Pod pod) throws IOException {
-        node.write(pod.uid(), "memory.max", "128000000\n");
-        node.write(pod.uid(), "memory.stat", "shmem 67108864\n");
-        node.write(pod.uid(), pod.id(), "memory.stat", "shmem 0\n");
+        node.write(podPath(pod.uid()), "memory.max", "128000000\n");
+        node.write(podPath(pod.uid()), "memory.stat", "shmem 67108864\n");
+        node.write(containerPath(pod.uid(), pod.id()), "memory.stat", "shmem 0\n");
     }
 
     /** The kernel kills a process of the container, which has reached its limit. */

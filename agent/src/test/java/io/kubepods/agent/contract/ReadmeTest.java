@@ -2,6 +2,7 @@ package io.kubepods.agent.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.GoldenFile;
 import io.kubepods.agent.cli.Options;
 import io.kubepods.agent.exposition.Family;
 import io.kubepods.agent.metrics.AllFamilies;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Checks that tables in the documentation match the code. {@code -Dreadme.update=true} rewrites them. */
+/** Checks that tables in the documentation match the code. {@code -Dgolden.update} rewrites them. */
 class ReadmeTest {
     private static final Path METRICS = Path.of("METRICS.md");
 
@@ -93,7 +94,7 @@ class ReadmeTest {
         String begin = "<!-- " + section + ": checked by ReadmeTest -->\n";
         int from = text.indexOf(begin) + begin.length();
         int to = text.indexOf("<!-- end of " + section + " -->");
-        if (Boolean.getBoolean("readme.update")) {
+        if (GoldenFile.UPDATE) {
             Files.writeString(page, text.substring(0, from) + expected + text.substring(to));
             return;
         }

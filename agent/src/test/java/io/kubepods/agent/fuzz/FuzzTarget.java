@@ -149,14 +149,18 @@ enum FuzzTarget {
     CGROUP_PATHS {
         @Override
         List<byte[]> seeds() throws IOException {
-            try (Stream<Path> nodes = Files.walk(NODES)) {
-                return nodes.filter(Files::isDirectory)
-                        .map(path -> path.toString().replaceFirst(".*/cgroup/", "/"))
-                        .filter(path -> path.contains("pod"))
-                        .sorted()
-                        .map(path -> path.getBytes(UTF_8))
-                        .toList();
+            List<Path> directories = new ArrayList<>();
+            for (Path node : Fixtures.nodes()) {
+                try (Stream<Path> paths = Files.walk(node.resolve("sys/fs/cgroup"))) {
+                    paths.filter(Files::isDirectory).forEach(directories::add);
+                }
             }
+            return directories.stream()
+                    .map(path -> path.toString().replaceFirst(".*?/cgroup(/|$)", "/"))
+                    .filter(path -> path.contains("pod"))
+                    .sorted()
+                    .map(path -> path.getBytes(UTF_8))
+                    .toList();
         }
 
         @Override
@@ -176,8 +180,8 @@ enum FuzzTarget {
         @Override
         List<byte[]> seeds() throws IOException {
             List<byte[]> seeds = new ArrayList<>();
-            for (String node : List.of("worked-examples/pods.json", "names/pods.yaml", "crio-crun/pods.yaml")) {
-                seeds.add(Files.readAllBytes(NODES.resolve(node)));
+            for (String node : List.of("worked-examples", "names", "crio-crun")) {
+                seeds.add(Files.readAllBytes(Fixtures.podsFile(Fixtures.node(node))));
             }
             return seeds;
         }
@@ -201,7 +205,7 @@ enum FuzzTarget {
         List<byte[]> seeds() throws IOException {
             List<byte[]> seeds = new ArrayList<>();
             for (String node : List.of("kind", "worked-examples", "static-pods", "odd")) {
-                seeds.add(ApiResponses.of(Fixtures.podsFile(NODES.resolve(node))));
+                seeds.add(ApiResponses.of(Fixtures.podsFile(Fixtures.node(node))));
             }
             return seeds;
         }
@@ -210,7 +214,7 @@ enum FuzzTarget {
         void run(byte[] input) throws IOException, InterruptedException {
             PodSource pods = ApiResponses.read(input);
             PosixFiles posix = new PosixFiles();
-            Path node = NODES.resolve("kind"); // few cgroups, because reading them takes most of the time
+            Path node = Fixtures.node("kind"); // few cgroups, because reading them takes most of the time
             try (NodeSampler sampler =
                     new NodeSampler(posix, posix, node.resolve("sys/fs/cgroup"), node.resolve("proc"), pods, () -> 1)) {
                 sampler.tick();
@@ -325,8 +329,7 @@ enum FuzzTarget {
         }
     };
 
-    private static final Path NODES = Path.of("../core/src/test/resources/nodes");
-    private static final Path NODE = NODES.resolve("kubeadm");
+    private static final Path NODE = Fixtures.node("kubeadm");
     private static final List<PodSource> PODS = new ArrayList<>();
     private static final List<Path> MADE = new ArrayList<>();
     private static final List<HttpServer> STARTED = new ArrayList<>();

@@ -1,6 +1,6 @@
 package io.kubepods.agent.fuzz;
 
-import io.kubepods.agent.support.Seed;
+import io.kubepods.Seed;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs all seeds of each target, and damaged copies of them. {@code FuzzRun} continues from these seeds with coverage feedback. */
 @Tag("any-jdk")
+@Tag("stress")
 class FuzzTest {
     private static final int DAMAGED = 300;
     private static final int DAMAGES = 4;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.agent.support.Seed;
+import io.kubepods.Seed;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Random;

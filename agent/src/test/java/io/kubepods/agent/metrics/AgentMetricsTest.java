@@ -8,10 +8,10 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.kubepods.PlainNode;
 import io.kubepods.agent.exposition.Families;
 import io.kubepods.agent.exposition.Family;
 import io.kubepods.agent.exposition.Format;
-import io.kubepods.agent.support.NodeOnDisk;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodResources;
@@ -80,7 +80,7 @@ class AgentMetricsTest {
     @Test
     void podsInAnotherPlaceThanTheirQosClassHasAreCounted() throws IOException {
         String uid = "00000000-0000-0000-0000-000000000001";
-        NodeOnDisk node = new NodeOnDisk(directory);
+        PlainNode node = PlainNode.withKubepods(directory);
         node.add(uid, "1".repeat(64));
         PodSource pods = new PodSource() {
             @Override
@@ -96,7 +96,7 @@ class AgentMetricsTest {
             }
         };
         PosixFiles files = new PosixFiles();
-        NodeSampler sampler = new NodeSampler(files, files, node.cgroupfs(), node.procfs(), pods, System::nanoTime);
+        NodeSampler sampler = new NodeSampler(files, files, node.cgroupfs, node.procfs, pods, System::nanoTime);
         try (AgentMetrics metrics = new AgentMetrics(sampler, "1", List.of())) {
             sampler.tick();
             assertEquals(

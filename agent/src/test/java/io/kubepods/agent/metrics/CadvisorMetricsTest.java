@@ -1,13 +1,14 @@
 package io.kubepods.agent.metrics;
 
+import static io.kubepods.PlainNode.containerPath;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.PlainNode;
 import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
-import io.kubepods.agent.support.NodeOnDisk;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSource;
@@ -29,13 +30,13 @@ class CadvisorMetricsTest {
     @TempDir
     Path directory;
 
-    private static NodeSampler sampler(NodeOnDisk node) {
+    private static NodeSampler sampler(PlainNode node) {
         return sampler(node, PodSource.NONE);
     }
 
-    private static NodeSampler sampler(NodeOnDisk node, PodSource pods) {
+    private static NodeSampler sampler(PlainNode node, PodSource pods) {
         PosixFiles files = new PosixFiles();
-        return new NodeSampler(files, files, node.cgroupfs(), node.procfs(), pods, System::nanoTime);
+        return new NodeSampler(files, files, node.cgroupfs, node.procfs, pods, System::nanoTime);
     }
 
     private static double value(NodeSampler sampler, String family, String label, String value) throws IOException {
@@ -53,7 +54,7 @@ class CadvisorMetricsTest {
                 .orElseThrow();
     }
 
-    private static double ofRoot(NodeOnDisk node, String family) throws IOException {
+    private static double ofRoot(PlainNode node, String family) throws IOException {
         try (NodeSampler sampler = sampler(node)) {
             return value(sampler, family, "id", "/");
         }
@@ -62,7 +63,7 @@ class CadvisorMetricsTest {
     /** A pause process or a virtual machine was killed, or a container that is not known. */
     @Test
     void oomsOfNoContainerHaveTheNameOfThePodOnly() throws IOException {
-        NodeOnDisk node = new NodeOnDisk(directory);
+        PlainNode node = PlainNode.withKubepods(directory);
         String uid = "11111111-2222-3333-4444-555555555555";
         String id = "a".repeat(64);
         node.add(uid, id);
@@ -70,7 +71,7 @@ class CadvisorMetricsTest {
         try (NodeSampler sampler = sampler(node)) {
             sampler.tick();
             node.oomKills(uid, id, 2);
-            node.write(uid, id, "memory.events", "oom 0\noom_kill 0\n");
+            node.write(containerPath(uid, id), "memory.events", "oom 0\noom_kill 0\n");
             sampler.tick();
             sampler.tick();
             assertEquals(2, value(sampler, "container_oom_events_total", "container", ""));
@@ -80,7 +81,7 @@ class CadvisorMetricsTest {
     /** Otherwise, {@code increase()} would miss the OOM that ended the first instance. */
     @Test
     void anOomSeriesKeepsItsNameWhenTheContainerOrTheAgentRestarts() throws IOException {
-        NodeOnDisk node = new NodeOnDisk(directory);
+        PlainNode node = PlainNode.withKubepods(directory);
         String uid = "11111111-2222-3333-4444-555555555555";
         String first = "a".repeat(64);
         String second = "b".repeat(64);
@@ -107,7 +108,7 @@ class CadvisorMetricsTest {
             sampler.tick();
             assertEquals(0, value(metrics, "container_oom_events_total", "name", first));
             System.gc();
-            node.remove(uid, first);
+            node.remove(containerPath(uid, first));
             node.add(uid, second);
             node.oomKills(uid, second, 0);
             containers.put(first, new Pod.Container("api", false, "", "", "", null, 0));
@@ -127,11 +128,11 @@ class CadvisorMetricsTest {
     /** The machine's root cgroup has no memory.current. In kind and minikube the visible root is an ordinary cgroup and has one. */
     @Test
     void theRootsUsageIncludesKernelMemoryIfTheKernelSaysIt() throws IOException {
-        NodeOnDisk node = new NodeOnDisk(directory);
-        Files.writeString(node.cgroupfs().resolve("memory.stat"), "anon 100\nfile 50\nkernel 30\ninactive_file 20\n");
+        PlainNode node = PlainNode.withKubepods(directory);
+        Files.writeString(node.cgroupfs.resolve("memory.stat"), "anon 100\nfile 50\nkernel 30\ninactive_file 20\n");
         assertEquals(150, ofRoot(node, "container_memory_usage_bytes"));
         assertEquals(130, ofRoot(node, "container_memory_working_set_bytes"));
-        Files.writeString(node.cgroupfs().resolve("memory.current"), "180\n");
+        Files.writeString(node.cgroupfs.resolve("memory.current"), "180\n");
         assertEquals(180, ofRoot(node, "container_memory_usage_bytes"));
         assertEquals(160, ofRoot(node, "container_memory_working_set_bytes"));
     }

@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import io.kubepods.agent.support.Seed;
+import io.kubepods.Seed;
 import io.kubepods.audit.Accepted;
 import io.kubepods.audit.EnforcedFile;
 import io.kubepods.audit.Expectation;

@@ -1,5 +1,7 @@
 package io.kubepods.agent.pods;
 
+import static io.kubepods.PlainNode.containerPath;
+import static io.kubepods.PlainNode.podPath;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +10,8 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.kubepods.PlainNode;
+import io.kubepods.Seed;
 import io.kubepods.agent.exposition.Scrape;
 import io.kubepods.agent.kube.ApiClient;
 import io.kubepods.agent.kube.TestApiServer;
@@ -15,8 +19,6 @@ import io.kubepods.agent.kube.Wait;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
-import io.kubepods.agent.support.NodeOnDisk;
-import io.kubepods.agent.support.Seed;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.sampler.NodeSampler;
 import io.prometheus.metrics.expositionformats.ExpositionFormats;
@@ -47,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Pods are created, restarted and deleted at random, in a directory tree and on an API server over TLS. The exported names must match. */
 @Tag("any-jdk")
+@Tag("stress")
 class PodChurnTest {
     private static final int PODS = 100;
     private static final List<String> CONTAINERS = List.of("api", "proxy", "log");
@@ -54,7 +57,7 @@ class PodChurnTest {
     private final AtomicLong now = new AtomicLong();
     private final TestApiServer server;
     private final PodWatcher watcher;
-    private final NodeOnDisk node;
+    private final PlainNode node;
     private final NodeSampler sampler;
     private final NodeMetrics metrics;
     private final Random random = Seed.random(getClass());
@@ -119,16 +122,16 @@ class PodChurnTest {
                 Duration.ZERO,
                 now::get);
         watcher.pause = new RecordedPauses(10_000);
-        node = new NodeOnDisk(directory.resolve("node"));
+        node = PlainNode.withKubepods(directory.resolve("node"));
         PosixFiles files = new PosixFiles();
-        sampler = new NodeSampler(files, files, node.cgroupfs(), node.procfs(), watcher, now::get);
+        sampler = new NodeSampler(files, files, node.cgroupfs, node.procfs, watcher, now::get);
         metrics = new NodeMetrics(sampler);
     }
 
     @AfterEach
     void tearDown() throws IOException {
         for (LivePod pod : live) {
-            node.remove(pod.uid);
+            node.remove(podPath(pod.uid));
         }
         drain(); // also closes their descriptors
         watcher.close();
@@ -166,7 +169,7 @@ class PodChurnTest {
         String container = CONTAINERS.get(random.nextInt(CONTAINERS.size()));
         String older = pod.previous.get(container);
         if (older != null && pod.cgroups.remove(older)) {
-            node.remove(pod.uid, older);
+            node.remove(containerPath(pod.uid, older));
         }
         String old = pod.current.get(container);
         String id = newId();
@@ -175,7 +178,7 @@ class PodChurnTest {
         pod.current.put(container, id);
         pod.previous.put(container, String.valueOf(old));
         if (random.nextBoolean()) {
-            node.remove(pod.uid, String.valueOf(old));
+            node.remove(containerPath(pod.uid, String.valueOf(old)));
             pod.cgroups.remove(old);
         }
         server.put(pod.toApiObject());
@@ -186,7 +189,7 @@ class PodChurnTest {
         server.delete(pod.toApiObject());
         live.remove(pod);
         if (random.nextBoolean()) {
-            node.remove(pod.uid);
+            node.remove(podPath(pod.uid));
         } else {
             draining.add(pod);
         }
@@ -232,13 +235,13 @@ class PodChurnTest {
         List<LivePod> all = new ArrayList<>(live);
         all.addAll(draining);
         for (LivePod pod : all) {
-            long podId = node.id(pod.uid);
+            long podId = node.inode(podPath(pod.uid));
             claim("shop/" + pod.name, pod.uid, new Rank(podId, true, podId), shown, ranks);
             for (String id : pod.cgroups) {
                 for (String container : CONTAINERS) {
                     boolean isCurrent = id.equals(pod.current.get(container));
                     if (isCurrent || id.equals(pod.previous.get(container))) {
-                        Rank rank = new Rank(podId, isCurrent, node.id(pod.uid, id));
+                        Rank rank = new Rank(podId, isCurrent, node.inode(containerPath(pod.uid, id)));
                         claim("shop/" + pod.name + "/" + container, id, rank, shown, ranks);
                     }
                 }
@@ -295,7 +298,7 @@ class PodChurnTest {
 
     private void drain() throws IOException {
         for (LivePod pod : draining) {
-            node.remove(pod.uid);
+            node.remove(podPath(pod.uid));
         }
         draining.clear();
         sampler.tick();
@@ -376,7 +379,7 @@ class PodChurnTest {
         assertEquals(204, exportedNames(collect()).size());
         for (LivePod pod : all) {
             server.delete(pod.toApiObject());
-            node.remove(pod.uid);
+            node.remove(podPath(pod.uid));
             live.remove(pod);
         }
         catchUp();

@@ -3,6 +3,8 @@ package io.kubepods.agent.stress;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.PlainNode;
+import io.kubepods.Seed;
 import io.kubepods.agent.Node;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.exposition.Format;
@@ -12,10 +14,8 @@ import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Fixtures;
-import io.kubepods.agent.support.NodeOnDisk;
 import io.kubepods.agent.support.OpenMetrics;
 import io.kubepods.agent.support.ProtobufExposition;
-import io.kubepods.agent.support.Seed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -162,7 +162,7 @@ class HostileLabelsTest {
     }
 
     /** A container at its own limit. The killed process was called {@code "\}<newline>}. */
-    private void oom(NodeOnDisk node) throws IOException {
+    private void oom(PlainNode node) throws IOException {
         node.oomKills(uid(0), id(0), 1);
         String path = "/kubepods.slice/kubepods-burstable.slice/kubepods-burstable-pod" + uid(0).replace('-', '_')
                 + ".slice/cri-containerd-" + id(0) + ".scope";
@@ -178,7 +178,7 @@ class HostileLabelsTest {
 
     @Test
     void eachFormatTellsThemAsTheyAre() throws Exception {
-        NodeOnDisk onDisk = new NodeOnDisk(directory);
+        PlainNode onDisk = PlainNode.withKubepods(directory);
         for (int pod = 0; pod < PODS; pod++) {
             onDisk.add(uid(pod), id(pod));
             onDisk.oomKills(uid(pod), id(pod), 0);

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Seed;
 import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.metrics.CadvisorMetrics;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.pods.PodsFile;
 import io.kubepods.agent.support.Fixtures;
-import io.kubepods.agent.support.Seed;
 import io.kubepods.kernel.Errno;
 import io.kubepods.kernel.ErrorCounts;
 import io.kubepods.kernel.KernelFile;
@@ -39,8 +39,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * once, and a second later everything must be as before.
  */
 @Tag("any-jdk")
+@Tag("stress")
 class ReadFaultsTest {
-    private static final Path NODES = Path.of("../core/src/test/resources/nodes");
     private static final long SECOND = 1_000_000_000L;
     private static final int[] ERRNOS = {
         Errno.EPERM,
@@ -156,7 +156,7 @@ class ReadFaultsTest {
     @ParameterizedTest
     @CsvSource({"kubeadm, 13", "crio-crun, 5", "worked-examples, 24"})
     void everyReadFailsOnce(String name, int errno) throws IOException {
-        Path node = NODES.resolve(name);
+        Path node = Fixtures.node(name);
         PodsFile pods = new PodsFile(Fixtures.podsFile(node), "", Set.of());
         Outcome whole = new FaultyNode(node, pods, read -> 0).run();
         assertTrue(whole.reads() > 300, () -> whole.reads() + " reads");
@@ -180,7 +180,7 @@ class ReadFaultsTest {
     /** A missing file is not an error. */
     @Test
     void everyFileIsMissingOnce() throws IOException {
-        Path node = NODES.resolve("kubeadm");
+        Path node = Fixtures.node("kubeadm");
         PodsFile pods = new PodsFile(Fixtures.podsFile(node), "", Set.of());
         Outcome whole = new FaultyNode(node, pods, read -> 0).run();
         for (int i = 0; i < whole.reads(); i++) {
@@ -197,7 +197,7 @@ class ReadFaultsTest {
     @Test
     void manyReadsFailAtOnce() throws IOException {
         Random random = Seed.random(getClass());
-        Path node = NODES.resolve("crio-crun");
+        Path node = Fixtures.node("crio-crun");
         PodsFile pods = new PodsFile(Fixtures.podsFile(node), "", Set.of());
         Outcome whole = new FaultyNode(node, pods, read -> 0).run();
         for (int i = 0; i < 300; i++) {

@@ -136,7 +136,7 @@ final class SimulatedDay implements AutoCloseable {
         happenings.nextSecond();
         long passed = happenings.begins("clock jumps", 3_600, 1) ? 1 + random.nextInt(1_800) : 1;
         now += passed * SECOND;
-        DayNode.run(any(node.pods), passed);
+        node.run(any(node.pods), passed);
         change();
         happenings.begins("names are cut off", 1_200, 600);
         tellNames();

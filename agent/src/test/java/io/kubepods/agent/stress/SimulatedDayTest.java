@@ -3,7 +3,7 @@ package io.kubepods.agent.stress;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.agent.support.Seed;
+import io.kubepods.Seed;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * fall, every OOM kill must be reported once, and nothing may leak.
  */
 @Tag("any-jdk")
+@Tag("stress")
 class SimulatedDayTest {
     private static final long HALF_AN_HOUR = 1_800;
 

@@ -1,31 +1,34 @@
 package io.kubepods.agent.stress;
 
+import static io.kubepods.PlainNode.containerPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.PlainNode;
 import io.kubepods.agent.kube.Wait;
 import io.kubepods.agent.support.Exposition;
-import io.kubepods.agent.support.NodeOnDisk;
 import io.kubepods.agent.support.RunningJar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The agent counts, serves and stops while a file blocks. A FIFO without another end stands for a hung mount. */
+@Tag("stress")
 class SlowFilesJarIT {
     private static final String UID = "00000000-0000-4000-8000-000000000001";
     private static final String ID = "a".repeat(64);
 
     private final Path directory;
-    private final NodeOnDisk node;
+    private final PlainNode node;
     private int kills;
 
     SlowFilesJarIT(@TempDir Path directory) throws IOException {
         this.directory = directory;
-        node = new NodeOnDisk(directory);
+        node = PlainNode.withKubepods(directory);
         node.add(UID, ID);
         node.oomKills(UID, ID, 0);
         proc("meminfo", "MemTotal: 65536 kB\n");
@@ -65,14 +68,17 @@ class SlowFilesJarIT {
 
     @Test
     void programOfAContainer() throws Exception {
-        node.write(UID, ID, "cgroup.procs", "70\n");
-        node.write(UID, ID, "memory.current", "4096000\n");
-        node.write(UID, ID, "memory.stat", "anon 4096000\nfile 0\nshmem 0\ninactive_file 0\nactive_file 0\n");
+        node.write(containerPath(UID, ID), "cgroup.procs", "70\n");
+        node.write(containerPath(UID, ID), "memory.current", "4096000\n");
+        node.write(
+                containerPath(UID, ID),
+                "memory.stat",
+                "anon 4096000\nfile 0\nshmem 0\ninactive_file 0\nactive_file 0\n");
         proc("70/status", "Name:\tserver\nPPid:\t1\nNSpid:\t70\t1\n");
         proc("70/stat", "70 (server) S" + " 1".repeat(30) + "\n");
         proc("70/oom_score", "700\n");
         proc("70/oom_score_adj", "900\n");
-        block(node.procfs().resolve("70/exe"));
+        block(node.procfs.resolve("70/exe"));
         Path pods = Files.writeString(directory.resolve("pods.yaml"), """
                 kind: Pod
                 metadata: {namespace: shop, name: cart, uid: %s}
@@ -88,8 +94,8 @@ class SlowFilesJarIT {
 
     private RunningJar start(String... flags) throws Exception {
         Stream<String> common = Stream.of(
-                "--path.cgroupfs=" + node.cgroupfs(),
-                "--path.procfs=" + node.procfs(),
+                "--path.cgroupfs=" + node.cgroupfs,
+                "--path.procfs=" + node.procfs,
                 "--path.kmsg=/dev/null",
                 "--sample.interval=100ms");
         RunningJar agent = RunningJar.startWith(
@@ -118,7 +124,7 @@ class SlowFilesJarIT {
     }
 
     private void proc(String file, String text) throws IOException {
-        Path path = node.procfs().resolve(file);
+        Path path = node.procfs.resolve(file);
         Files.createDirectories(path.getParent());
         Files.writeString(path, text);
     }

@@ -27,11 +27,13 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Set;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.event.Level;
 
 /** Runs the agent with a smaller heap than in the image. */
+@Tag("stress")
 class SmallHeapTest {
     private static final String HEAP = "-Xmx24m";
     private static final int PODS = 250;

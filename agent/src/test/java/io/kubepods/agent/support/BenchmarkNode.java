@@ -1,11 +1,13 @@
 package io.kubepods.agent.support;
 
+import static io.kubepods.PlainNode.copyFiles;
+
+import io.kubepods.PlainNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -21,16 +23,16 @@ import java.util.stream.Stream;
  * longer for them than for plain files.
  */
 public final class BenchmarkNode implements AutoCloseable {
-    private static final Path FIXTURE = Path.of("../core/src/test/resources/nodes/kubeadm");
-    private static final Path SLICE = Path.of("sys/fs/cgroup/kubepods.slice/kubepods-burstable.slice");
-    private static final String POD = "kubepods-burstable-podafaabe05_b542_4045_b364_ef3247016bb1.slice";
-    private static final String SANDBOX = scope("036b864681a82af0aca4c03d8408fc9bad1b65a3f56a0f26822d32a9713a4b99");
-    private static final String LIMITED = scope("498fc093e5cd639981c25694d46fdacc358e1146a85ef6c13b1e8d7220997fee");
-    private static final String UNLIMITED = scope("29844f651987ce6e63a81813f7cc045b6f64addfdc940b691c4e9f1205ce178a");
+    private static final Path FIXTURE = Fixtures.node("kubeadm");
+    private static final String POD = "afaabe05-b542-4045-b364-ef3247016bb1";
+    private static final String SANDBOX = "036b864681a82af0aca4c03d8408fc9bad1b65a3f56a0f26822d32a9713a4b99";
+    private static final String LIMITED = "498fc093e5cd639981c25694d46fdacc358e1146a85ef6c13b1e8d7220997fee";
+    private static final String UNLIMITED = "29844f651987ce6e63a81813f7cc045b6f64addfdc940b691c4e9f1205ce178a";
     private static final List<String> TEMPLATES = List.of(SANDBOX, LIMITED, UNLIMITED, UNLIMITED);
     private static final int FIRST_PID = 10_000;
 
     private final Path directory;
+    private final PlainNode node;
     private final int pods;
     /** Cgroups above the pods, and in each pod. */
     private final List<CountingFile> shared = new ArrayList<>();
@@ -48,13 +50,14 @@ public final class BenchmarkNode implements AutoCloseable {
     public BenchmarkNode(Path directory, int pods) throws IOException {
         this.directory = directory;
         this.pods = pods;
+        node = new PlainNode(directory);
         generations = new int[pods];
         copyFiles(FIXTURE.resolve("proc/1"), directory.resolve("proc/1"));
         copyFiles(FIXTURE.resolve("proc/1/net"), directory.resolve("proc/1/net"));
         for (String file : List.of("proc/meminfo", "proc/partitions", "proc/vmstat")) {
             Files.copy(FIXTURE.resolve(file), directory.resolve(file));
         }
-        for (String at : List.of("", "kubepods.slice", "kubepods.slice/kubepods-burstable.slice")) {
+        for (String at : List.of("", PlainNode.KUBEPODS, PlainNode.BURSTABLE)) {
             copyFiles(FIXTURE.resolve("sys/fs/cgroup").resolve(at), cgroupfs().resolve(at));
             shared.addAll(counting(cgroupfs().resolve(at), 0));
         }
@@ -65,10 +68,6 @@ public final class BenchmarkNode implements AutoCloseable {
         passing = clock.scheduleAtFixedRate(this::second, 1, 1, TimeUnit.SECONDS);
     }
 
-    private static String scope(String id) {
-        return "cri-containerd-" + id + ".scope";
-    }
-
     private static String uid(int pod) {
         return "00000000-0000-0000-0000-%012d".formatted(pod);
     }
@@ -77,50 +76,38 @@ public final class BenchmarkNode implements AutoCloseable {
         return "%048d%08d%08d".formatted(number == 0 ? 0 : generations[pod], pod, number);
     }
 
-    private static Path slice(int pod) {
-        return SLICE.resolve("kubepods-burstable-pod" + uid(pod).replace('-', '_') + ".slice");
-    }
-
-    private Path scope(int pod, int number) {
-        return slice(pod).resolve(scope(id(pod, number)));
+    private String scope(int pod, int number) {
+        return PlainNode.containerPath(uid(pod), id(pod, number));
     }
 
     private void addPod(int pod) throws IOException {
-        copyFiles(FIXTURE.resolve(SLICE).resolve(POD), directory.resolve(slice(pod)));
-        endPressure(directory.resolve(slice(pod)));
-        shared.addAll(counting(directory.resolve(slice(pod)), 0));
+        shared.addAll(counting(copyCgroup(PlainNode.podPath(POD), PlainNode.podPath(uid(pod))), 0));
         for (int number = 0; number < TEMPLATES.size(); number++) {
             containers.add(addContainer(pod, number));
         }
     }
 
-    /** Nothing waits for memory and disks, so their averages have fallen to 0. */
-    private static void endPressure(Path cgroup) throws IOException {
+    /** Copies a cgroup of the fixture. Nothing waits for memory and disks, so their averages have fallen to 0. */
+    private Path copyCgroup(String template, String path) throws IOException {
+        Path cgroup = node.cgroupfs.resolve(path);
+        copyFiles(FIXTURE.resolve("sys/fs/cgroup").resolve(template), cgroup);
         for (String file : List.of("memory.pressure", "io.pressure")) {
             Path pressure = cgroup.resolve(file);
             Files.writeString(pressure, Files.readString(pressure).replaceAll("(avg\\d+)=[0-9.]+", "$1=0.00"));
         }
+        return cgroup;
     }
 
     /** Files with CPU usage and throttled periods. */
     private List<CountingFile> counting(Path cgroup, int throttledOfTen) throws IOException {
-        CountingFile stat = new CountingFile(cgroup.resolve("cpu.stat"), seconds, now -> """
-            usage_usec %d
-            user_usec %d
-            system_usec %d
-            nice_usec 0
-            nr_periods %d
-            nr_throttled %d
-            throttled_usec %d
-            nr_bursts 0
-            burst_usec 0
-            """.formatted(
+        CountingFile stat = new CountingFile(
+                cgroup.resolve("cpu.stat"),
+                seconds,
+                now -> PlainNode.cpuStat(
                         now * 100_000,
-                        now * 60_000,
-                        now * 40_000,
                         throttledOfTen == 0 ? 0 : now * 10,
-                        throttledOfTen == 0 ? 0 : now * throttledOfTen,
-                        throttledOfTen == 0 ? 0 : now * throttledOfTen * 50_000));
+                        now * throttledOfTen,
+                        now * throttledOfTen * 50_000));
         CountingFile pressure = new CountingFile(
                 cgroup.resolve("cpu.pressure"), seconds, now -> """
                     some avg10=3.10 avg60=3.04 avg300=2.91 total=%d
@@ -138,24 +125,23 @@ public final class BenchmarkNode implements AutoCloseable {
 
     /** Returns the files that change. Those of a sandbox never do. */
     private List<CountingFile> addContainer(int pod, int number) throws IOException {
-        Path scope = scope(pod, number);
-        copyFiles(FIXTURE.resolve(SLICE).resolve(POD).resolve(TEMPLATES.get(number)), directory.resolve(scope));
-        endPressure(directory.resolve(scope));
+        String scope = scope(pod, number);
+        Path cgroup = copyCgroup(PlainNode.containerPath(POD, TEMPLATES.get(number)), scope);
         int pid = FIRST_PID + pod * TEMPLATES.size() + number;
-        Files.writeString(directory.resolve(scope).resolve("cgroup.procs"), pid + "\n");
-        Files.writeString(directory.resolve(scope).resolve("pids.current"), "1\n");
-        addProcess(pid, "/" + Path.of("sys/fs/cgroup").relativize(scope), number == 0 ? "pause" : "server");
+        node.write(scope, "cgroup.procs", pid + "\n");
+        node.write(scope, "pids.current", "1\n");
+        addProcess(pid, "/" + scope, number == 0 ? "pause" : "server");
         if (number == 0) {
             Files.createSymbolicLink(directory.resolve("proc/" + pid + "/net"), Path.of("/proc/self/net"));
         }
-        return number == 0 ? List.of() : counting(directory.resolve(scope), number == 1 ? 1 + pod % 7 : 0);
+        return number == 0 ? List.of() : counting(cgroup, number == 1 ? 1 + pod % 7 : 0);
     }
 
     /** Replaces a pod's containers. */
     public synchronized void makeAnew(int pod) throws IOException {
         for (int number = 1; number < TEMPLATES.size(); number++) {
-            delete(directory.resolve(scope(pod, number)));
-            delete(directory.resolve("proc/" + (FIRST_PID + pod * TEMPLATES.size() + number)));
+            node.remove(scope(pod, number));
+            node.end(FIRST_PID + pod * TEMPLATES.size() + number);
         }
         generations[pod]++;
         for (int number = 1; number < TEMPLATES.size(); number++) {
@@ -165,8 +151,7 @@ public final class BenchmarkNode implements AutoCloseable {
 
     /** Writes the pods file for the current containers. */
     public void writePods() throws IOException {
-        Path written = Files.writeString(directory.resolve("pods.new"), podList());
-        Files.move(written, directory.resolve("pods.json"), StandardCopyOption.ATOMIC_MOVE);
+        node.writePods(podList(), Instant.now());
     }
 
     private void addProcess(int pid, String cgroup, String command) throws IOException {
@@ -182,15 +167,6 @@ public final class BenchmarkNode implements AutoCloseable {
         }
     }
 
-    private static void copyFiles(Path from, Path to) throws IOException {
-        Files.createDirectories(to);
-        try (Stream<Path> files = Files.list(from)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Files.copy(file, to.resolve(file.getFileName()));
-            }
-        }
-    }
-
     private synchronized void second() {
         seconds++;
         shared.forEach(file -> file.second(seconds));
@@ -198,7 +174,7 @@ public final class BenchmarkNode implements AutoCloseable {
     }
 
     public Path cgroupfs() {
-        return directory.resolve("sys/fs/cgroup");
+        return node.cgroupfs;
     }
 
     /** The root directory of the node. */
@@ -208,22 +184,16 @@ public final class BenchmarkNode implements AutoCloseable {
 
     /** Flags for an agent that serves this node. */
     public String[] flags() {
-        return new String[] {
-            "--path.cgroupfs=" + cgroupfs(),
-            "--path.procfs=" + directory.resolve("proc"),
-            "--path.kmsg=" + directory.resolve("none"),
-            "--pods.file=" + directory.resolve("pods.json")
-        };
+        return node.flags();
     }
 
-    private String podList() {
+    private Stream<String> podList() {
         return IntStream.range(0, pods)
                 .mapToObj(pod -> """
                     {"apiVersion": "v1", "kind": "Pod",
                      "metadata": {"namespace": "shop", "name": "order-api-7f9c6b84f-%1$d", "uid": "%2$s"},
                      "spec": {"containers": [%3$s]}, "status": {"qosClass": "Burstable", "containerStatuses": [%4$s]}}
-                    """.formatted(pod, uid(pod), each(this::spec, pod), each(this::status, pod)))
-                .collect(Collectors.joining(",", "{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": [", "]}"));
+                    """.formatted(pod, uid(pod), each(this::spec, pod), each(this::status, pod)));
     }
 
     @FunctionalInterface
@@ -259,16 +229,6 @@ public final class BenchmarkNode implements AutoCloseable {
         if (!hasGoneOn) {
             throw new IllegalStateException("time has not passed in the node");
         }
-        delete(directory);
-    }
-
-    private static void delete(Path directory) throws IOException {
-        List<Path> all;
-        try (Stream<Path> walked = Files.walk(directory)) {
-            all = walked.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path path : all) {
-            Files.delete(path);
-        }
+        PlainNode.deleteTree(directory);
     }
 }

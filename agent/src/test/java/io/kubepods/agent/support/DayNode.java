@@ -1,22 +1,19 @@
 package io.kubepods.agent.support;
 
+import io.kubepods.PlainNode;
+import io.kubepods.PlainNode.Event;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** A node as plain files. Pods come and go, the kernel kills processes, and the API server is not always available. */
+/** A day on a {@link PlainNode}. Pods come and go, the kernel kills processes, and the API server is not always available. */
 public final class DayNode {
-    private static final List<String> SLICES =
-            List.of("kubepods.slice/kubepods-burstable.slice", "kubepods.slice/kubepods-besteffort.slice");
+    private static final List<String> QOS_CLASSES = List.of("burstable", "besteffort");
     private static final int FIRST_PID = 1_000;
     private static final int LAST_PID = 30_000;
 
@@ -26,10 +23,8 @@ public final class DayNode {
 
     public long incidents;
     private final Path root;
-    private final Path cgroupfs;
-    private final DayCgroup kubepods;
-    private final List<DayCgroup> slices = new ArrayList<>();
-    private long lastNumber;
+    private final PlainNode files;
+    private int lastNumber;
     private int lastPid = FIRST_PID;
     private long lastRecord = 100;
 
@@ -41,18 +36,17 @@ public final class DayNode {
         public final boolean stays;
 
         public final List<Container> containers = new ArrayList<>();
-        private DayCgroup cgroup;
-        private int slice;
+        private String cgroup = "";
+        private long busySeconds;
         /** Number of cgroups that the pod has had. */
         public int moves;
 
         public long kills;
 
-        private Pod(String name, String uid, boolean stays, DayCgroup cgroup) {
+        private Pod(String name, String uid, boolean stays) {
             this.name = name;
             this.uid = uid;
             this.stays = stays;
-            this.cgroup = cgroup;
         }
     }
 
@@ -61,38 +55,51 @@ public final class DayNode {
         public final String name;
         private String id = "";
         private String before = "";
-        private DayCgroup cgroup;
+        private String cgroup = "";
+        private long busySeconds;
         private int pid;
 
-        private Container(String name, DayCgroup pod) {
+        private Container(String name) {
             this.name = name;
-            cgroup = pod;
         }
     }
 
     public DayNode(Path root) throws IOException {
         this.root = root;
-        cgroupfs = root.resolve("sys/fs/cgroup");
+        files = new PlainNode(root);
         Files.createDirectories(root.resolve("proc/1"));
         Files.createDirectories(root.resolve("proc/sys/kernel/random"));
         Files.writeString(root.resolve("proc/sys/kernel/random/boot_id"), "boot\n");
         Files.writeString(root.resolve("kmsg"), "");
-        kubepods = cgroup("kubepods.slice", null);
-        for (String slice : SLICES) {
-            slices.add(cgroup(slice, kubepods));
-        }
+        cgroup(PlainNode.KUBEPODS);
+        QOS_CLASSES.forEach(qos -> cgroup(PlainNode.BURSTABLE.replace("burstable", qos)));
     }
 
-    private DayCgroup cgroup(String path, @Nullable DayCgroup above) throws IOException {
-        return new DayCgroup(cgroupfs.resolve(path), above);
+    private String cgroup(String path) {
+        files.cgroup(path);
+        files.write(path, "cgroup.events", "populated 1\nfrozen 0\n");
+        files.write(path, "cpu.max", "20000 100000\n");
+        files.write(path, "memory.max", path.equals(PlainNode.KUBEPODS) ? "max\n" : "20971520\n");
+        files.write(path, "memory.oom.group", "1\n");
+        files.writeEvents(path);
+        writeCpu(path, 0);
+        return path;
     }
 
-    public Pod add(String name, boolean stays) throws IOException {
+    private void writeCpu(String cgroup, long busySeconds) {
+        long periods = busySeconds * 10;
+        files.write(
+                cgroup,
+                "cpu.stat",
+                PlainNode.cpuStat(busySeconds * 10_000, periods, periods / 3, periods / 3 * 50_000));
+    }
+
+    public Pod add(String name, boolean stays) {
         String uid = "00000000-0000-4000-8000-%012x".formatted(++lastNumber);
-        Pod pod = new Pod(name, uid, stays, kubepods);
-        place(pod, 0);
+        Pod pod = new Pod(name, uid, stays);
+        place(pod);
         for (String container : List.of("", "api", "proxy")) {
-            pod.containers.add(new Container(container, pod.cgroup));
+            pod.containers.add(new Container(container));
         }
         for (Container container : pod.containers) {
             start(pod, container);
@@ -101,62 +108,50 @@ public final class DayNode {
         return pod;
     }
 
-    private void place(Pod pod, int slice) throws IOException {
-        String qos = SLICES.get(slice).substring("kubepods.slice/".length()).replace(".slice", "");
-        pod.slice = slice;
-        pod.cgroup = cgroup(
-                SLICES.get(slice) + "/" + qos + "-pod" + pod.uid.replace('-', '_') + ".slice", slices.get(slice));
+    private void place(Pod pod) {
+        pod.cgroup = cgroup(PlainNode.podPath(pod.uid).replace("burstable", QOS_CLASSES.get(pod.moves % 2)));
+        pod.busySeconds = 0;
     }
 
-    private void start(Pod pod, Container container) throws IOException {
+    private void start(Pod pod, Container container) {
         container.before = container.id;
-        container.id = "%012x".formatted(++lastNumber) + "c".repeat(52);
-        String path = cgroupfs.relativize(pod.cgroup.path).toString();
-        container.cgroup = cgroup(path + "/cri-containerd-" + container.id + ".scope", pod.cgroup);
+        container.id = PlainNode.id(++lastNumber);
+        container.cgroup = cgroup(pod.cgroup + "/cri-containerd-" + container.id + ".scope");
+        container.busySeconds = 0;
         do {
             lastPid = lastPid == LAST_PID ? FIRST_PID : lastPid + 1;
         } while (Files.exists(root.resolve("proc/" + lastPid)));
         container.pid = lastPid;
-        Files.writeString(container.cgroup.path.resolve("cgroup.procs"), lastPid + "\n");
-        Path process = Files.createDirectory(root.resolve("proc/" + lastPid));
         String command = container.name.isEmpty() ? "pause" : "server";
-        Files.writeString(
-                process.resolve("status"),
-                "Name:\t%s\nPid:\t%d\nPPid:\t1\nNSpid:\t%2$d\t1\nThreads:\t1\n".formatted(command, lastPid));
-        Files.writeString(
-                process.resolve("stat"),
-                "%d (%s) S 1 1 1 0 -1 4194560 1 0 0 0 0 0 0 0 20 0 1 0 %d 0 0 0\n"
-                        .formatted(lastPid, command, lastNumber));
-        Files.writeString(process.resolve("oom_score_adj"), "985\n");
-        Files.writeString(process.resolve("oom_score"), "1300\n");
+        files.process(container.cgroup, lastPid, new PlainNode.ProcessFiles(command, 1, lastPid + "\t1", lastNumber));
     }
 
-    private void end(Container container) throws IOException {
-        delete(container.cgroup.path);
-        delete(root.resolve("proc/" + container.pid));
+    private void end(Container container) {
+        files.remove(container.cgroup);
+        files.end(container.pid);
     }
 
-    public void restart(Pod pod, Container container) throws IOException {
+    public void restart(Pod pod, Container container) {
         end(container);
         start(pod, container);
     }
 
-    public void remove(Pod pod) throws IOException {
+    public void remove(Pod pod) {
         for (Container container : pod.containers) {
             end(container);
         }
-        delete(pod.cgroup.path);
+        files.remove(pod.cgroup);
         pods.remove(pod);
     }
 
     /** Moves the pod to the slice of another QoS class, with new containers. */
-    public void move(Pod pod) throws IOException {
+    public void move(Pod pod) {
         for (Container container : pod.containers) {
             end(container);
         }
-        delete(pod.cgroup.path);
-        place(pod, 1 - pod.slice);
+        files.remove(pod.cgroup);
         pod.moves++;
+        place(pod);
         for (Container container : pod.containers) {
             start(pod, container);
         }
@@ -169,20 +164,19 @@ public final class DayNode {
      *     too
      */
     public void oom(Pod pod, Container container, boolean ofPod, int processes, int lost) throws IOException {
-        DayCgroup limit = ofPod ? pod.cgroup : container.cgroup;
-        limit.hitLimit();
-        container.cgroup.kill(processes);
+        String limit = ofPod ? pod.cgroup : container.cgroup;
+        files.count(limit, Event.MAX, 1);
+        files.count(limit, Event.OOM, 1);
+        // The kernel counts the first process twice, because it was chosen before the group was killed.
+        files.count(container.cgroup, Event.OOM_KILL, processes + 1);
+        files.count(container.cgroup, Event.OOM_GROUP_KILL, 1);
         kills += processes + 1;
         pod.kills += processes + 1;
         incidents++;
         lastRecord += lost;
         if (lost == 0) {
-            log(path(limit), path(container.cgroup), container.pid);
+            log("/" + limit, "/" + container.cgroup, container.pid);
         }
-    }
-
-    private String path(DayCgroup cgroup) {
-        return "/" + cgroupfs.relativize(cgroup.path);
     }
 
     private void log(String limit, String victim, int pid) throws IOException {
@@ -203,21 +197,18 @@ public final class DayNode {
     }
 
     /** A pod and its containers use CPU for this many seconds. */
-    public static void run(Pod pod, long seconds) throws IOException {
-        pod.cgroup.pass(seconds);
+    public void run(Pod pod, long seconds) {
+        pod.busySeconds += seconds;
+        writeCpu(pod.cgroup, pod.busySeconds);
         for (Container container : pod.containers) {
-            container.cgroup.pass(seconds);
+            container.busySeconds += seconds;
+            writeCpu(container.cgroup, container.busySeconds);
         }
     }
 
     /** Writes the pods file, with an arbitrary modification time. */
     public void writePods(FileTime time) throws IOException {
-        String list = pods.stream()
-                .map(DayNode::json)
-                .collect(Collectors.joining(",", "{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": [", "]}"));
-        Path written = Files.writeString(root.resolve("pods.new"), list);
-        Files.setLastModifiedTime(written, time);
-        Files.move(written, root.resolve("pods.json"), StandardCopyOption.ATOMIC_MOVE);
+        files.writePods(pods.stream().map(DayNode::json), time.toInstant());
     }
 
     private static String json(Pod pod) {
@@ -230,15 +221,5 @@ public final class DayNode {
         return """
                 {"apiVersion": "v1", "kind": "Pod", "metadata": {"namespace": "shop", "name": "%s", "uid": "%s"},
                  "spec": {"containers": [{"name": "api"}, {"name": "proxy"}]}, "status": {"containerStatuses": [%s]}}""".formatted(pod.name, pod.uid, statuses);
-    }
-
-    private static void delete(Path directory) throws IOException {
-        List<Path> all;
-        try (Stream<Path> walked = Files.walk(directory)) {
-            all = walked.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path path : all) {
-            Files.delete(path);
-        }
     }
 }

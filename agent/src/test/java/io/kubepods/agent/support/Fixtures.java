@@ -1,23 +1,57 @@
 package io.kubepods.agent.support;
 
+import io.kubepods.InMemory;
+import io.kubepods.NodeArchive;
+import io.kubepods.PlainNode;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.metrics.MetricSettings;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** The fixture nodes. */
+/** The fixture nodes. Each is a {@link NodeArchive} that is unpacked once for all tests of a JVM, so tests must not change its files. */
 public final class Fixtures {
+    private static final Path ARCHIVES = Path.of("src/test/nodes");
+    private static final Map<String, Path> UNPACKED = new ConcurrentHashMap<>();
+
     private Fixtures() {}
 
     public static List<Path> nodes() throws IOException {
-        try (Stream<Path> nodes = Files.list(Path.of("../core/src/test/resources/nodes"))) {
-            return nodes.sorted().toList();
+        try (Stream<Path> files = Files.list(ARCHIVES)) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(file -> file.endsWith(".txt"))
+                    .sorted()
+                    .map(file -> node(file.replace(".txt", "")))
+                    .toList();
         }
+    }
+
+    /** Returns the node's root directory, which has the node's name. */
+    public static Path node(String name) {
+        return UNPACKED.computeIfAbsent(name, Fixtures::unpack);
+    }
+
+    private static Path unpack(String name) {
+        try {
+            Path directory = InMemory.directory();
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> PlainNode.deleteTree(directory)));
+            NodeArchive.unpack(ARCHIVES.resolve(name + ".txt"), directory.resolve(name));
+            return directory.resolve(name);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The file with an expected output for the node, such as metrics.prom. */
+    public static Path golden(Path node, String output) {
+        return ARCHIVES.resolve(node.getFileName() + "." + output);
     }
 
     public static Path podsFile(Path node) {

@@ -1,13 +1,14 @@
 package io.kubepods.agent.view;
 
+import static io.kubepods.PlainNode.containerPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.PlainNode;
 import io.kubepods.agent.contract.Contract;
 import io.kubepods.agent.contract.JsonFields;
 import io.kubepods.agent.pods.PodsFile;
-import io.kubepods.agent.support.NodeOnDisk;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
@@ -33,13 +34,13 @@ class AdviceApiTest {
     private long usedByLog = 90 * MIB;
     private long cacheOfLog;
     private boolean isSampled = true;
-    private final NodeOnDisk node;
+    private final PlainNode node;
     private final Path list;
     private final PodsFile pods;
     private final NodeSampler sampler;
 
     AdviceApiTest(@TempDir Path directory) throws IOException {
-        node = new NodeOnDisk(directory.resolve("node"));
+        node = PlainNode.withKubepods(directory.resolve("node"));
         node.add(UID, API);
         node.add(UID, LOG);
         list = Files.writeString(directory.resolve("pods.json"), """
@@ -54,7 +55,7 @@ class AdviceApiTest {
             """.formatted(UID, API, LOG));
         pods = new PodsFile(list, "", Set.of());
         PosixFiles posix = new PosixFiles();
-        sampler = new NodeSampler(posix, posix, node.cgroupfs(), node.procfs(), pods, now::get);
+        sampler = new NodeSampler(posix, posix, node.cgroupfs, node.procfs, pods, now::get);
     }
 
     /** Lets the containers run. Each uses the same CPU and memory all the time. */
@@ -77,17 +78,19 @@ class AdviceApiTest {
     }
 
     private void use(String container, long cpuMicros, long anon, long cache) throws IOException {
-        node.write(UID, container, "cpu.stat", "usage_usec " + cpuMicros + "\nuser_usec 0\nsystem_usec 0\n");
-        node.write(UID, container, "memory.current", anon + cache + "\n");
         node.write(
-                UID,
-                container,
+                containerPath(UID, container),
+                "cpu.stat",
+                "usage_usec " + cpuMicros + "\nuser_usec 0\nsystem_usec 0\n");
+        node.write(containerPath(UID, container), "memory.current", anon + cache + "\n");
+        node.write(
+                containerPath(UID, container),
                 "memory.stat",
                 "anon " + anon + "\nfile " + cache + "\nshmem 0\ninactive_file " + cache + "\nactive_file 0\n");
     }
 
     private void oomKill() throws IOException {
-        node.write(UID, LOG, "memory.max", 64 * MIB + "\n");
+        node.write(containerPath(UID, LOG), "memory.max", 64 * MIB + "\n");
         node.oomKills(UID, LOG, 0);
         run(10);
         node.oomKills(UID, LOG, 1);

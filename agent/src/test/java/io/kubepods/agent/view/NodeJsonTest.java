@@ -2,8 +2,8 @@ package io.kubepods.agent.view;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.PlainNode;
 import io.kubepods.agent.pods.PodsFile;
-import io.kubepods.agent.support.NodeOnDisk;
 import io.kubepods.cgroup.Value;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.Quantities;
@@ -41,7 +41,7 @@ class NodeJsonTest {
     /** The node has neither /proc/meminfo nor the container's memory files, and one read gives no CPU usage. */
     @Test
     void whatIsNotKnownOfAContainerIsLeftOut(@TempDir Path directory) throws IOException {
-        NodeOnDisk node = new NodeOnDisk(directory.resolve("node"));
+        PlainNode node = PlainNode.withKubepods(directory.resolve("node"));
         node.add(UID, ID);
         Path pods = Files.writeString(directory.resolve("pods.json"), """
             {"apiVersion": "v1", "kind": "Pod", "metadata": {"namespace": "shop", "name": "cart-0", "uid": "%s"},
@@ -50,7 +50,7 @@ class NodeJsonTest {
             """.formatted(UID, ID));
         PosixFiles posix = new PosixFiles();
         try (NodeSampler sampler = new NodeSampler(
-                posix, posix, node.cgroupfs(), node.procfs(), new PodsFile(pods, "", Set.of()), System::nanoTime)) {
+                posix, posix, node.cgroupfs, node.procfs, new PodsFile(pods, "", Set.of()), System::nanoTime)) {
             JsonNode json = NodeJson.json(sampler);
             assertEquals(
                     "{\"requestedBytes\":0,\"limitsBytes\":0}",

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.http.Request;
 import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.agent.support.Fixtures;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.sampler.NodeSampler;
 import java.io.ByteArrayOutputStream;
@@ -23,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 /** A pod whose container was resized, while the limit of the pod's own cgroup stayed as it was. */
 @Tag("any-jdk")
 class PodDriftTest {
-    private static final Path NODE = Path.of("../core/src/test/resources/nodes/worked-examples");
+    private static final Path NODE = Fixtures.node("worked-examples");
 
     private static JsonNode node() throws IOException {
         PosixFiles posix = new PosixFiles();

@@ -1,11 +1,13 @@
 package io.kubepods.agent.view;
 
+import static io.kubepods.PlainNode.containerPath;
+import static io.kubepods.PlainNode.podPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.PlainNode;
 import io.kubepods.agent.http.Response;
 import io.kubepods.agent.pods.PodsFile;
-import io.kubepods.agent.support.NodeOnDisk;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.sampler.NodeSampler;
 import java.io.ByteArrayOutputStream;
@@ -31,13 +33,13 @@ class StoppedContainerTest {
     private static final String LOG = "d".repeat(64);
 
     private final AtomicLong now = new AtomicLong();
-    private final NodeOnDisk node;
+    private final PlainNode node;
     private final Path list;
     private final PodsFile pods;
     private final NodeSampler sampler;
 
     StoppedContainerTest(@TempDir Path directory) throws IOException {
-        node = new NodeOnDisk(directory.resolve("node"));
+        node = PlainNode.withKubepods(directory.resolve("node"));
         node.add(UID, CACHE);
         node.add(UID, LOG);
         node.oomKills(UID, LOG, 0);
@@ -51,14 +53,13 @@ class StoppedContainerTest {
             """.formatted(UID, CACHE, LOG));
         pods = new PodsFile(list, "", Set.of());
         PosixFiles posix = new PosixFiles();
-        sampler = new NodeSampler(
-                posix, posix, node.cgroupfs(), node.procfs(), pods, () -> now.addAndGet(1_000_000_000L));
+        sampler = new NodeSampler(posix, posix, node.cgroupfs, node.procfs, pods, () -> now.addAndGet(1_000_000_000L));
         sampler.tick();
         node.oomKills(UID, CACHE, 1);
         for (int i = 0; i < 5; i++) {
             sampler.tick();
         }
-        node.remove(UID, CACHE);
+        node.remove(containerPath(UID, CACHE));
         sampler.tick();
     }
 
@@ -122,7 +123,7 @@ class StoppedContainerTest {
     /** A Job's pod has no cgroup after its only container has failed. */
     @Test
     void staysOnThePageIfThePodHasNoCgroup() throws IOException {
-        node.remove(UID);
+        node.remove(podPath(UID));
         sampler.tick();
         String page = page();
         assertTrue(page.startsWith("200"), page);

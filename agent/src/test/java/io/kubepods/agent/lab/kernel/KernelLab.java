@@ -1,6 +1,7 @@
 package io.kubepods.agent.lab.kernel;
 
 import io.kubepods.agent.lab.Lab;
+import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.RunningJar;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
  */
 final class KernelLab {
     private static final Path RESULTS = Path.of("target/kernel-lab").toAbsolutePath();
-    private static final Path NODE = Path.of("../core/src/test/resources/nodes/kubeadm");
+    private static final Path NODE = Fixtures.node("kubeadm");
 
     private static final String DEBIANS_KERNEL = "linux.uml";
 

@@ -3,6 +3,7 @@ package io.kubepods.agent.lab.prometheus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.GoldenFile;
 import io.kubepods.agent.support.RunningJar;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The node's page in a real browser. {@code -Dscreenshots.update=true} retakes the pictures of the documentation. */
+/** The node's page in a real browser. {@code -Dgolden.update} retakes the pictures of the documentation. */
 class BrowserLiveTest {
     private static final Path SCREENSHOTS = Path.of("../dashboards/screenshots");
     private static final String NAMES = "[...document.querySelectorAll('tbody th b')].map(b => b.textContent).join()";
@@ -95,8 +96,6 @@ class BrowserLiveTest {
 
     private Path picture(String name) {
         Path documented = SCREENSHOTS.resolve(name);
-        return Boolean.getBoolean("screenshots.update") && Files.exists(documented)
-                ? documented
-                : directory.resolve(name);
+        return GoldenFile.UPDATE && Files.exists(documented) ? documented : directory.resolve(name);
     }
 }

@@ -1,17 +1,18 @@
 package io.kubepods.agent.lab.prometheus;
 
-import io.kubepods.agent.support.NodeOnDisk;
+import static io.kubepods.PlainNode.containerPath;
+
+import io.kubepods.PlainNode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.time.Instant;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A node with 100 pods as plain files. Each pod has a sandbox and the containers "api", which has a quota, and "sidecar". Every "api" uses
@@ -21,35 +22,32 @@ final class HundredPods implements AutoCloseable {
     static final int PODS = 100;
     static final int THROTTLED = 42;
 
-    private final Path directory;
-    private final NodeOnDisk node;
+    private final PlainNode node;
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final ScheduledFuture<?> passing;
     private long seconds = 100;
 
     HundredPods(Path directory) throws IOException {
-        this.directory = directory;
-        node = new NodeOnDisk(Files.createDirectory(directory.resolve("node")));
+        node = PlainNode.withKubepods(directory.resolve("node"));
         for (int pod = 0; pod < PODS; pod++) {
             for (int number = 0; number < 3; number++) {
                 add(uid(pod), id(pod, number), number == 1 ? "20000 100000\n" : "max 100000\n");
             }
         }
-        Files.writeString(node.procfs().resolve("meminfo"), "MemTotal: 8388608 kB\nMemAvailable: 4194304 kB\n");
-        Files.writeString(directory.resolve("pods.json"), podList());
+        Files.writeString(node.procfs.resolve("meminfo"), "MemTotal: 8388608 kB\nMemAvailable: 4194304 kB\n");
+        node.writePods(podList(), Instant.now());
         passing = clock.scheduleAtFixedRate(this::second, 0, 1, TimeUnit.SECONDS);
     }
 
-    private void add(String uid, String id, String cpuMax) throws IOException {
+    private void add(String uid, String id, String cpuMax) {
         node.add(uid, id);
-        node.write(uid, id, "memory.current", "20480000\n");
+        node.write(containerPath(uid, id), "memory.current", "20480000\n");
         node.write(
-                uid,
-                id,
+                containerPath(uid, id),
                 "memory.stat",
                 "anon 16384000\nfile 4096000\nfile_mapped 409600\ninactive_file 2048000\nactive_file 2048000\n");
-        node.write(uid, id, "memory.swap.current", "0\n");
-        node.write(uid, id, "cpu.max", cpuMax);
+        node.write(containerPath(uid, id), "memory.swap.current", "0\n");
+        node.write(containerPath(uid, id), "cpu.max", cpuMax);
     }
 
     private static String uid(int pod) {
@@ -63,12 +61,7 @@ final class HundredPods implements AutoCloseable {
 
     /** Flags for an agent that serves this node. */
     String[] flags() {
-        return List.of(
-                        "--path.cgroupfs=" + node.cgroupfs(),
-                        "--path.procfs=" + node.procfs(),
-                        "--path.kmsg=" + directory.resolve("none"),
-                        "--pods.file=" + directory.resolve("pods.json"))
-                .toArray(String[]::new);
+        return node.flags();
     }
 
     /** True if time has passed since the last call. */
@@ -78,24 +71,12 @@ final class HundredPods implements AutoCloseable {
 
     private void second() {
         seconds++;
-        try {
-            for (int pod = 0; pod < PODS; pod++) {
-                long throttled = pod == THROTTLED ? seconds * 10 / 3 : seconds / 50;
-                node.write(
-                        uid(pod),
-                        id(pod, 1),
-                        "cpu.stat",
-                        "usage_usec %d\nuser_usec %d\nsystem_usec %d\nnr_periods %d\nnr_throttled %d\nthrottled_usec %d\n"
-                                .formatted(
-                                        seconds * 100_000,
-                                        seconds * 60_000,
-                                        seconds * 40_000,
-                                        seconds * 10,
-                                        throttled,
-                                        throttled * 70_000));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e); // ends the thread
+        for (int pod = 0; pod < PODS; pod++) {
+            long throttled = pod == THROTTLED ? seconds * 10 / 3 : seconds / 50;
+            node.write(
+                    containerPath(uid(pod), id(pod, 1)),
+                    "cpu.stat",
+                    PlainNode.cpuStat(seconds * 100_000, seconds * 10, throttled, throttled * 70_000));
         }
     }
 
@@ -104,9 +85,8 @@ final class HundredPods implements AutoCloseable {
         clock.shutdownNow();
     }
 
-    private static String podList() {
-        return IntStream.range(0, PODS)
-                .mapToObj("""
+    private static Stream<String> podList() {
+        return IntStream.range(0, PODS).mapToObj("""
                         {"apiVersion": "v1", "kind": "Pod",
                          "metadata": {"namespace": "shop", "name": "pod-%1$d", "uid": "00000000-0000-0000-0000-%1$012d"},
                          "spec": {"containers": [{"name": "api", "image": "registry.example/api:1", "resources": {"limits": {"cpu": "200m"}}},
@@ -114,7 +94,6 @@ final class HundredPods implements AutoCloseable {
                          "status": {"containerStatuses": [
                            {"name": "api", "image": "registry.example/api:1", "containerID": "containerd://%1$056d00000001"},
                            {"name": "sidecar", "image": "registry.example/sidecar:1", "containerID": "containerd://%1$056d00000002"}]}}
-                        """::formatted)
-                .collect(Collectors.joining(",", "{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": [", "]}"));
+                        """::formatted);
     }
 }

@@ -3,11 +3,11 @@ package io.kubepods.agent.lab.prometheus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.agent.dashboards.Dashboard;
-import io.kubepods.agent.dashboards.Panel;
-import io.kubepods.agent.dashboards.Query;
-import io.kubepods.agent.dashboards.Variable;
 import io.kubepods.agent.support.RunningJar;
+import io.kubepods.dashboards.Dashboard;
+import io.kubepods.dashboards.Panel;
+import io.kubepods.dashboards.Query;
+import io.kubepods.dashboards.Variable;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;

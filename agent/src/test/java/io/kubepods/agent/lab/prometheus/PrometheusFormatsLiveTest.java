@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.agent.dashboards.Dashboard;
-import io.kubepods.agent.dashboards.Panel;
 import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.RunningJar;
+import io.kubepods.dashboards.Dashboard;
+import io.kubepods.dashboards.Panel;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Path;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kubepods.agent.Node;
 import io.kubepods.agent.cli.Config;
-import io.kubepods.agent.dashboards.Dashboard;
 import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
@@ -14,6 +13,7 @@ import io.kubepods.agent.support.DayNode;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.ServedCounters;
+import io.kubepods.dashboards.Dashboard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

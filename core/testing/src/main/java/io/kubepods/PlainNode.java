@@ -1,0 +1,350 @@
+package io.kubepods;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Builds a simulated node from plain files, laid out like a fixture node: cgroups, processes, memory events and the pods file. Cgroups are
+ * named by their path below {@link #cgroupfs}.
+ */
+public final class PlainNode {
+    public static final String KUBEPODS = "kubepods.slice";
+    public static final String BURSTABLE = KUBEPODS + "/kubepods-burstable.slice";
+    private static final String USED_A_MICROSECOND = "usage_usec 1\nuser_usec 1\nsystem_usec 0\n";
+    private static final String USED_A_SECOND = "usage_usec 1000000\nuser_usec 600000\nsystem_usec 400000\n";
+
+    /** The counters of memory.events. */
+    public enum Event {
+        MAX,
+        OOM,
+        OOM_KILL,
+        OOM_GROUP_KILL
+    }
+
+    private static final class EventCounts {
+        final long[] withDescendants = new long[Event.values().length];
+        long localOoms;
+    }
+
+    public final Path cgroupfs;
+    public final Path procfs;
+    private final Path root;
+    private final Map<String, EventCounts> events = new HashMap<>();
+
+    /** A node without cgroups and processes. */
+    public PlainNode(Path root) {
+        this.root = root;
+        cgroupfs = root.resolve("sys/fs/cgroup");
+        procfs = root.resolve("proc");
+        make(cgroupfs);
+        make(procfs);
+    }
+
+    /** A node with controllers, a first process and the kubelet's slices, but without pods. */
+    public static PlainNode withKubepods(Path root) {
+        PlainNode node = new PlainNode(root);
+        make(node.procfs.resolve("1"));
+        node.write("", "cgroup.controllers", "cpuset cpu io memory hugetlb pids rdma misc\n");
+        node.cgroup(BURSTABLE, USED_A_SECOND);
+        return node;
+    }
+
+    /** Flags for an agent that serves this node. */
+    public String[] flags() {
+        return new String[] {
+            "--path.cgroupfs=" + cgroupfs,
+            "--path.procfs=" + procfs,
+            "--path.kmsg=" + root.resolve("kmsg"),
+            "--pods.file=" + root.resolve("pods.json")
+        };
+    }
+
+    /** Replaces the pods file in one step. Each pod is a JSON object. */
+    public void writePods(Stream<String> pods, Instant modified) throws IOException {
+        String list = pods.collect(
+                Collectors.joining(",", "{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": [", "]}"));
+        Path written = Files.writeString(root.resolve("pods.new"), list);
+        Files.setLastModifiedTime(written, FileTime.from(modified));
+        Files.move(written, root.resolve("pods.json"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Returns a new container id. */
+    public static String id(int number) {
+        return String.format(Locale.ROOT, "%012x", number) + "c".repeat(52);
+    }
+
+    /** Returns a new pod uid, with dashes. */
+    public static String uid(int number) {
+        return String.format(Locale.ROOT, "0a1b2c3d-4e5f-4071-8293-%012x", number);
+    }
+
+    /** The path of a Burstable pod with the systemd driver. */
+    public static String podPath(int number) {
+        return podPath(uid(number));
+    }
+
+    public static String podPath(String uid) {
+        return BURSTABLE + "/kubepods-burstable-pod" + uid.replace('-', '_') + ".slice";
+    }
+
+    /** The path of a container of this pod with containerd. */
+    public static String containerPath(int pod, int container) {
+        return containerPath(uid(pod), id(container));
+    }
+
+    public static String containerPath(String uid, String id) {
+        return podPath(uid) + "/cri-containerd-" + id + ".scope";
+    }
+
+    /** Creates a container, and its pod if necessary. Each has used one second of CPU time. */
+    public void add(String uid, String id) {
+        cgroup(containerPath(uid, id), USED_A_SECOND);
+    }
+
+    /** Creates a cgroup and its parents, with the two files that every cgroup has. */
+    public Path cgroup(String path) {
+        return cgroup(path, USED_A_MICROSECOND);
+    }
+
+    private Path cgroup(String path, String cpuStat) {
+        Path at = cgroupfs;
+        for (String name : List.of(path.split("/", -1))) {
+            at = at.resolve(name);
+            if (!Files.isDirectory(at)) {
+                make(at);
+                write(at.resolve("cgroup.procs"), "");
+                write(at.resolve("cpu.stat"), cpuStat);
+            }
+        }
+        return at;
+    }
+
+    /** Creates a cgroup with a higher id than all others, as the kernel does. */
+    public void newest(String path, String... others) {
+        long highest = 0;
+        for (String other : others) {
+            highest = Math.max(highest, inode(other));
+        }
+        cgroup(path.substring(0, path.lastIndexOf('/')));
+        Path spare = cgroupfs.resolveSibling("spare");
+        make(spare);
+        for (int i = 0; ; i++) {
+            Path made = spare.resolve(Integer.toString(i)); // keep the others, so that no inode is used twice
+            make(made);
+            if (inode(made) > highest) {
+                try {
+                    Files.move(made, cgroupfs.resolve(path));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+                break;
+            }
+        }
+        write(path, "cgroup.procs", "");
+        write(path, "cpu.stat", USED_A_MICROSECOND);
+    }
+
+    /** Returns the cgroup's id. */
+    public long inode(String cgroup) {
+        return inode(cgroupfs.resolve(cgroup));
+    }
+
+    private static long inode(Path path) {
+        try {
+            return (Long) Files.getAttribute(path, "unix:ino");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Writes an interface file in place, so that an open descriptor sees the new content. */
+    public void write(String cgroup, String file, String text) {
+        write(cgroupfs.resolve(cgroup).resolve(file), text);
+    }
+
+    /** The text of cpu.stat with a quota. Three fifths of the usage are user time. */
+    public static String cpuStat(long usageMicros, long periods, long throttled, long throttledMicros) {
+        return String.format(
+                Locale.ROOT,
+                """
+                usage_usec %d
+                user_usec %d
+                system_usec %d
+                nice_usec 0
+                nr_periods %d
+                nr_throttled %d
+                throttled_usec %d
+                nr_bursts 0
+                burst_usec 0
+                """,
+                usageMicros,
+                usageMicros * 3 / 5,
+                usageMicros * 2 / 5,
+                periods,
+                throttled,
+                throttledMicros);
+    }
+
+    /** Counts events like the kernel (memcg_memory_event): in the cgroup first, and then in those above. */
+    public void count(String cgroup, Event event, int times) {
+        if (event == Event.OOM) {
+            counts(cgroup).localOoms += times;
+        }
+        for (String at : upwards(cgroup)) {
+            counts(at).withDescendants[event.ordinal()] += times;
+            writeEvents(at);
+        }
+    }
+
+    /** Writes memory.events and memory.events.local with what was counted so far. */
+    public void writeEvents(String cgroup) {
+        write(cgroup, "memory.events", eventsText(counts(cgroup).withDescendants));
+        write(cgroup, "memory.events.local", eventsText(0, counts(cgroup).localOoms, 0, 0));
+    }
+
+    /** Sets memory.events of a container and of the cgroups above to this many OOMs with one kill each, whatever was counted before. */
+    public void oomKills(String uid, String id, int total) {
+        for (String at : upwards(containerPath(uid, id))) {
+            write(at, "memory.events", eventsText(total, total, total, 0));
+        }
+    }
+
+    private EventCounts counts(String cgroup) {
+        return events.computeIfAbsent(cgroup, created -> new EventCounts());
+    }
+
+    private static String eventsText(long... counts) {
+        StringBuilder text = new StringBuilder("low 0\nhigh 0\n");
+        for (Event event : Event.values()) {
+            text.append(event.name().toLowerCase(Locale.ROOT) + " " + counts[event.ordinal()] + "\n");
+        }
+        return text.toString();
+    }
+
+    /** Returns a cgroup and those above it, without the root. */
+    public static List<String> upwards(String cgroup) {
+        return Stream.iterate(cgroup, at -> !at.isEmpty(), at -> at.substring(0, Math.max(0, at.lastIndexOf('/'))))
+                .toList();
+    }
+
+    /** Copies the files of a cgroup or process from another node, without its subdirectories. */
+    public static void copyFiles(Path from, Path to) throws IOException {
+        Files.createDirectories(to);
+        try (Stream<Path> files = Files.list(from)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.copy(file, to.resolve(file.getFileName()));
+            }
+        }
+    }
+
+    /** Adds a process to a cgroup. */
+    public void process(String cgroup, int pid, ProcessFiles files) {
+        write(cgroup, "cgroup.procs", read(cgroupfs.resolve(cgroup).resolve("cgroup.procs")) + pid + "\n");
+        files.write(procfs.resolve(Integer.toString(pid)), pid);
+    }
+
+    /** Adds the first process of a container, with its files in /proc. */
+    public void init(String cgroup, int pid, String command) {
+        process(cgroup, pid, new ProcessFiles(command, 1, pid + "\t1", 100 + pid));
+    }
+
+    /** Writes a file of a process's network. */
+    public void network(int pid, String file, String text) {
+        Path network = procfs.resolve(pid + "/net");
+        make(network);
+        write(network.resolve(file), text);
+    }
+
+    /** Puts a process into the network of another one. */
+    public void sharesNetwork(int pid, int other) {
+        try {
+            Files.createSymbolicLink(procfs.resolve(pid + "/net"), Path.of("../" + other + "/net"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Writes the files of a process. */
+    public record ProcessFiles(String command, int parent, String nsPids, long startTime) {
+        void write(Path directory, int pid) {
+            make(directory);
+            PlainNode.write(
+                    directory.resolve("status"),
+                    "Name:\t" + command + "\nUmask:\t0022\nPid:\t" + pid + "\nPPid:\t" + parent + "\nNSpid:\t" + nsPids
+                            + "\nThreads:\t1\n");
+            PlainNode.write(
+                    directory.resolve("stat"),
+                    pid + " (" + command + ") S " + parent + " 1 1 0 -1 4194560 1 0 0 0 0 0 0 0 20 0 1 0 " + startTime
+                            + " 0 0 18446744073709551615\n");
+            PlainNode.write(directory.resolve("oom_score_adj"), "-997\n");
+            PlainNode.write(directory.resolve("oom_score"), "3\n");
+        }
+    }
+
+    /** Deletes the file, as on a kernel without it. */
+    public void delete(String cgroup, String file) {
+        deleteTree(cgroupfs.resolve(cgroup).resolve(file));
+    }
+
+    /** Removes a cgroup and its descendants. */
+    public void remove(String path) {
+        deleteTree(cgroupfs.resolve(path));
+        events.keySet().removeIf(cgroup -> cgroup.equals(path) || cgroup.startsWith(path + "/"));
+    }
+
+    /** Ends a process. It stays listed in cgroup.procs. */
+    public void end(int pid) {
+        deleteTree(procfs.resolve(Integer.toString(pid)));
+    }
+
+    public static void deleteTree(Path top) {
+        try (Stream<Path> all = Files.walk(top)) {
+            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void make(Path directory) {
+        try {
+            Files.createDirectories(directory);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Truncates last, so that a running agent never reads an empty file. */
+    private static void write(Path file, String text) {
+        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+            open.write(text.getBytes(UTF_8));
+            open.setLength(open.getFilePointer());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.kubepods.dashboards;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One dashboard.
+ *
+ * @param from the start of the default time range
+ * @param variables in addition to $datasource
+ * @param marks annotations in every graph
+ */
+public record Dashboard(
+        String uid,
+        String title,
+        String description,
+        String from,
+        List<Variable> variables,
+        List<Mark> marks,
+        List<Panel> panels) {
+
+    /** Marks the times at which the query has a value. */
+    public record Mark(String name, String color, String text, String expression) {}
+
+    private static final Pattern SCOPE = Pattern.compile("([\\w:]+)\\{@");
+
+    /** All dashboards, in the order of an investigation: cluster, node, pod, requests and limits, workloads, agent. */
+    public static List<Dashboard> all() {
+        return List.of(
+                ClusterDashboard.DASHBOARD,
+                NodeDashboard.DASHBOARD,
+                PodDashboard.DASHBOARD,
+                RequestsDashboard.DASHBOARD,
+                WorkloadsDashboard.DASHBOARD,
+                AgentDashboard.DASHBOARD);
+    }
+
+    /** The file name. */
+    public String file() {
+        return uid + ".json";
+    }
+
+    /**
+     * Replaces the placeholders of a query: {@code {@}} by the matchers of the variables, and {@code @container}, {@code @pod},
+     * {@code @node} and {@code @workload} by the labels that identify one.
+     */
+    public String expand(String expression) {
+        return SCOPE.matcher(expression.strip())
+                .replaceAll(match -> Matcher.quoteReplacement(match.group(1) + "{" + matchers(match.group(1))))
+                .replace("@workload", "cluster, namespace, workload_kind, workload")
+                .replace("@container", "@pod, container")
+                .replace("@pod", "@node, namespace, pod")
+                .replace("@node", "cluster, instance");
+    }
+
+    private String matchers(String metric) {
+        boolean isOfPods = metric.startsWith("kubepods_container_")
+                || metric.startsWith("kubepods_pod_")
+                || metric.startsWith("workload");
+        Stream<Variable> chosen = variables.stream().filter(variable -> isOfPods || !variable.isOfPods());
+        return chosen.map(Variable::matcher).collect(Collectors.joining(", "));
+    }
+}

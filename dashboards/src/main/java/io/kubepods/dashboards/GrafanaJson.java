@@ -1,0 +1,172 @@
+package io.kubepods.dashboards;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.databind.ObjectMapper;
+
+/**
+ * Writes a dashboard in Grafana's JSON model. schemaVersion 42 is the last version of the format that every Grafana imports (Grafana 13.2).
+ */
+public final class GrafanaJson {
+    private static final int SCHEMA_VERSION = 42;
+    private static final int PAGE_WIDTH = 24;
+    private static final String TAG = "kubepods-exporter";
+    private static final Object DATASOURCE = object("type", "prometheus", "uid", "${datasource}");
+
+    private GrafanaJson() {}
+
+    /** The file's content. */
+    public static String of(Dashboard dashboard) {
+        DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
+        DefaultPrettyPrinter printer =
+                new DefaultPrettyPrinter().withObjectIndenter(indenter).withArrayIndenter(indenter);
+        return new ObjectMapper().writer().with(printer).writeValueAsString(dashboard(dashboard)) + "\n";
+    }
+
+    private static Object dashboard(Dashboard dashboard) {
+        Map<String, Object> json = object("uid", dashboard.uid(), "title", dashboard.title());
+        json.put("description", dashboard.description());
+        json.put("tags", List.of(TAG));
+        json.put("schemaVersion", SCHEMA_VERSION);
+        json.put("editable", true);
+        json.put("graphTooltip", 1);
+        json.put("refresh", "1m");
+        json.put("time", object("from", dashboard.from(), "to", "now"));
+        json.put("links", List.of(link()));
+        json.put("templating", object("list", variables(dashboard.variables())));
+        json.put(
+                "annotations",
+                object(
+                        "list",
+                        dashboard.marks().stream()
+                                .map(mark -> annotation(dashboard, mark))
+                                .toList()));
+        json.put("panels", panels(dashboard));
+        return json;
+    }
+
+    /** Links to the other dashboards, with the same variables and time range. */
+    private static Object link() {
+        Map<String, Object> link = object("type", "dashboards", "tags", List.of(TAG), "title", TAG);
+        link.put("asDropdown", false);
+        link.put("includeVars", true);
+        link.put("keepTime", true);
+        link.put("targetBlank", false);
+        link.put("icon", "external link");
+        link.put("tooltip", "");
+        link.put("url", "");
+        return link;
+    }
+
+    private static List<Object> variables(List<Variable> variables) {
+        List<Object> list = new ArrayList<>();
+        list.add(object("name", "datasource", "label", "Data source", "type", "datasource", "query", "prometheus"));
+        for (Variable variable : variables) {
+            Map<String, Object> json = object("name", variable.name(), "label", variable.title(), "type", "query");
+            json.put("datasource", DATASOURCE);
+            json.put("query", object("query", variable.query(), "refId", variable.name()));
+            json.put("refresh", 2); // when the time range changes, so that deleted pods can be selected
+            json.put("sort", 1);
+            json.put("multi", variable.several());
+            json.put("includeAll", variable.all());
+            if (variable.all()) {
+                json.put("allValue", ".*");
+                json.put("current", object("text", "All", "value", "$__all"));
+            }
+            list.add(json);
+        }
+        return list;
+    }
+
+    private static Object annotation(Dashboard dashboard, Dashboard.Mark mark) {
+        Map<String, Object> json = object("name", mark.name(), "enable", true, "iconColor", mark.color());
+        json.put("datasource", DATASOURCE);
+        String expression = dashboard.expand(mark.expression());
+        json.put("target", object("refId", mark.name(), "expr", expression, "interval", "1m"));
+        // Grafana 11 reads these instead of the target.
+        json.put("expr", expression);
+        json.put("step", "1m");
+        json.put("titleFormat", mark.name());
+        json.put("textFormat", mark.text());
+        return json;
+    }
+
+    /** Places the panels from left to right, in as many rows as needed. */
+    private static List<Object> panels(Dashboard dashboard) {
+        List<Object> panels = new ArrayList<>();
+        int x = 0;
+        int y = 0;
+        int height = 0;
+        for (Panel panel : dashboard.panels()) {
+            if (x + panel.width() > PAGE_WIDTH) {
+                y += height;
+                x = 0;
+                height = 0;
+            }
+            Object position = object("x", x, "y", y, "w", panel.width(), "h", panel.kind().height);
+            panels.add(panel(dashboard, panel, panels.size() + 1, position));
+            x += panel.width();
+            height = Math.max(height, panel.kind().height);
+        }
+        return panels;
+    }
+
+    private static Object panel(Dashboard dashboard, Panel panel, int id, Object position) {
+        Map<String, Object> json = object("id", id, "type", panel.kind().type, "title", panel.title());
+        json.put("description", panel.description());
+        json.put("gridPos", position);
+        json.put("datasource", DATASOURCE);
+        if (panel.kind() == Panel.Kind.BARS || panel.kind() == Panel.Kind.HEATMAP) {
+            json.put("interval", "1m");
+        }
+        if (panel.kind().isTable()) {
+            json.put("maxDataPoints", 200); // limits the cost of queries over a long time range
+        }
+        json.put("targets", targets(dashboard, panel));
+        json.put("fieldConfig", PanelStyle.fields(panel, dashboard.uid()));
+        json.put("options", PanelStyle.options(panel));
+        if (panel.kind().isTable()) {
+            json.put("transformations", PanelStyle.transformations(panel));
+        }
+        return json;
+    }
+
+    private static List<Object> targets(Dashboard dashboard, Panel panel) {
+        List<Object> targets = new ArrayList<>();
+        for (Query query : panel.queries()) {
+            Map<String, Object> target = object("refId", PanelStyle.refId(targets.size()), "datasource", DATASOURCE);
+            target.put("expr", dashboard.expand(query.expression()));
+            boolean isNow = panel.kind().isTable() || panel.kind() == Panel.Kind.STAT;
+            target.put("instant", isNow);
+            target.put("range", !isNow);
+            target.put(
+                    "format",
+                    panel.kind().isTable() ? "table" : panel.kind() == Panel.Kind.HEATMAP ? "heatmap" : "time_series");
+            if (!panel.kind().isTable() && !query.name().isEmpty()) {
+                target.put("legendFormat", query.name());
+            }
+            target.put("editorMode", "code");
+            targets.add(target);
+        }
+        return targets;
+    }
+
+    /** Keeps the given order. */
+    static Map<String, Object> object(@Nullable Object... keysAndValues) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        for (int i = 0; i < keysAndValues.length; i += 2) {
+            put(object, keysAndValues[i], keysAndValues[i + 1]);
+        }
+        return object;
+    }
+
+    @SuppressWarnings("NullAway") // Grafana's first threshold has the value null
+    private static void put(Map<String, Object> object, @Nullable Object key, @Nullable Object value) {
+        object.put(String.valueOf(key), value);
+    }
+}

@@ -1,0 +1,93 @@
+package io.kubepods.dashboards;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One panel.
+ *
+ * @param unit Grafana's name of the unit; "" for a table, whose columns have their own units
+ * @param description what it shows, and what to do about it
+ * @param width in 24ths of the page
+ * @param levels thresholds for yellow and red, in a table for the first column; null for none
+ */
+public record Panel(
+        Kind kind,
+        String title,
+        String unit,
+        String description,
+        int width,
+        List<Query> queries,
+        @Nullable Levels levels) {
+
+    /** The panel's type and default size. */
+    public enum Kind {
+        STAT("stat", 4, 4),
+        LINES("timeseries", 12, 8),
+        STACK("timeseries", 12, 8),
+        /** Counts of events between two points. */
+        BARS("timeseries", 12, 8),
+        HEATMAP("heatmap", 12, 8),
+        TABLE("table", 24, 9),
+        /** A table in ascending order. */
+        TABLE_FROM_LEAST("table", 24, 9);
+
+        final String type;
+        final int width;
+        final int height;
+
+        Kind(String type, int width, int height) {
+            this.type = type;
+            this.width = width;
+            this.height = height;
+        }
+
+        public boolean isTable() {
+            return type.equals("table");
+        }
+    }
+
+    /** Thresholds for yellow and red. If red is lower than yellow, low values are bad. */
+    record Levels(double yellow, double red) {}
+
+    public Panel {
+        queries = List.copyOf(queries);
+    }
+
+    static Panel of(Kind kind, String title, String unit, String description, Query... queries) {
+        return new Panel(kind, title, unit, description, kind.width, List.of(queries), null);
+    }
+
+    static Panel stat(String title, String unit, String description, String expression) {
+        return of(Kind.STAT, title, unit, description, Query.line("", expression));
+    }
+
+    /** A table of the rows with the highest values in the first column. */
+    static Panel most(int rows, Rows of, String title, String description, Query... columns) {
+        return table(Kind.TABLE, "topk(" + rows + ", ", of, title, description, columns);
+    }
+
+    /** A table of the rows with the lowest values in the first column. */
+    static Panel least(int rows, Rows of, String title, String description, Query... columns) {
+        return table(Kind.TABLE_FROM_LEAST, "bottomk(" + rows + ", ", of, title, description, columns);
+    }
+
+    private static Panel table(Kind kind, String choice, Rows of, String title, String description, Query... columns) {
+        String chosen = choice + of.each(columns[0].expression()) + ")";
+        List<Query> queries = new ArrayList<>();
+        for (Query column : columns) {
+            String expression = queries.isEmpty() ? chosen : of.each(column.expression(), chosen);
+            queries.add(Query.column(column.name(), column.unit(), expression));
+        }
+        return new Panel(kind, title, "", description, kind.width, queries, null);
+    }
+
+    Panel width(int of24) {
+        return new Panel(kind, title, unit, description, of24, queries, levels);
+    }
+
+    Panel levels(double yellow, double red) {
+        return new Panel(kind, title, unit, description, width, queries, new Levels(yellow, red));
+    }
+}

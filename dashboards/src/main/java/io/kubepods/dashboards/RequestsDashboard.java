@@ -1,0 +1,193 @@
+package io.kubepods.dashboards;
+
+import static io.kubepods.dashboards.Query.column;
+import static io.kubepods.dashboards.Query.line;
+
+import java.util.List;
+
+/** Whether requests and limits fit the usage, and whether the kernel's files match them. */
+final class RequestsDashboard {
+    /** The step of a subquery: at least a minute, longer for long time ranges. */
+    private static final String CPU_OVER_TIME =
+            "rate(kubepods_pod_cpu_usage_seconds_total{@}[$__rate_interval])[$__range:$__interval])";
+
+    private static final String CONTAINER_CPU_OVER_TIME =
+            "rate(kubepods_container_cpu_usage_seconds_total{@}[$__rate_interval])[$__range:$__interval])";
+
+    static final Dashboard DASHBOARD = new Dashboard(
+            "kubepods-requests",
+            "kubepods / Requests and limits",
+            "Whether requests and limits fit the real usage, whether the kernel's files match them, "
+                    + "and which specs have problems.",
+            "now-24h",
+            List.of(Variable.CLUSTER, Variable.NAMESPACES),
+            List.of(),
+            List.of(
+                    Panel.of(
+                                    Panel.Kind.STAT,
+                                    "Pods by QoS class",
+                                    "short",
+                                    "BestEffort pods are evicted and killed first, and get the smallest share of busy CPUs. "
+                                            + "Set requests for important pods. Guaranteed pods are evicted and killed last.",
+                                    line("{{qos_class}}", "count by (qos_class) (kubepods_pod_info{@})"))
+                            .width(8),
+                    Panel.stat(
+                                    "Findings",
+                                    "short",
+                                    "Problems of specs, or of how they were applied. The table of findings lists them.",
+                                    "count(kubepods_container_finding{@}) or sum(0 * kubepods_container_oom_kills_total{@})")
+                            .levels(1, 20),
+                    Panel.stat(
+                                    "Drift",
+                                    "short",
+                                    "Kernel files of containers that do not match the spec. The table of drift lists them.",
+                                    "sum(kubepods_container_drift{@})")
+                            .levels(1, 10),
+                    Panel.stat(
+                                    "Wrong QoS class",
+                                    "short",
+                                    "Pods whose cgroup is in another QoS class than their status, on all nodes. Their limits "
+                                            + "or their eviction order differ from what the API shows. Restart them.",
+                                    "sum(kubepods_agent_pods_qos_mismatched{@})")
+                            .levels(1, 10),
+                    Panel.stat(
+                            "Without a memory limit",
+                            "short",
+                            "Containers that can use all of the node's memory. If one of them leaks, other pods are "
+                                    + "evicted or killed too. Set a limit.",
+                            "count(kubepods_container_memory_usage_bytes{@} unless kubepods_container_memory_limit_bytes{@})"
+                                    + " or 0 * count(kubepods_container_memory_usage_bytes{@})"),
+                    Panel.of(
+                                    Panel.Kind.TABLE,
+                                    "Findings",
+                                    "",
+                                    PodDashboard.FINDINGS
+                                            + " explains each one and says what to change. Empty is good.",
+                                    column(
+                                            "Found",
+                                            "bool_yes_no",
+                                            "max by (@container, finding) (kubepods_container_finding{@})"))
+                            .width(12),
+                    Panel.of(
+                                    Panel.Kind.TABLE,
+                                    "Drift",
+                                    "",
+                                    "Kernel files that do not match the spec. `kubepods-exporter explain NAMESPACE/POD` on "
+                                            + "the node shows the expected values. Find out what changed the file, then restart the "
+                                            + "pod, or the kubelet for a slice. Empty is good.",
+                                    column(
+                                            "Found",
+                                            "bool_yes_no",
+                                            "max by (@container, slice, file) (kubepods_container_drift{@} == 1"
+                                                    + " or kubepods_pod_drift{@} == 1 or kubepods_slice_drift{@} == 1)"))
+                            .width(12),
+                    Panel.most(
+                            30,
+                            Rows.PODS,
+                            "Unused CPU requests",
+                            "CPU request minus the 95 % quantile of usage. Other pods cannot request this unused "
+                                    + "CPU. Choose a time range with the busiest hours, and lower the request towards the "
+                                    + "quantile. A negative value means that the pod uses more than it requests: raise the "
+                                    + "request.",
+                            column(
+                                    "Not used",
+                                    "suffix:cores",
+                                    "kubepods_pod_cpu_request_cores{@} - quantile_over_time(0.95, " + CPU_OVER_TIME),
+                            column("Request", "suffix:cores", "kubepods_pod_cpu_request_cores{@}"),
+                            column("Median", "suffix:cores", "quantile_over_time(0.5, " + CPU_OVER_TIME),
+                            column("95 %", "suffix:cores", "quantile_over_time(0.95, " + CPU_OVER_TIME),
+                            column("Most", "suffix:cores", "max_over_time(" + CPU_OVER_TIME),
+                            column("Limit", "suffix:cores", "kubepods_pod_cpu_limit_cores{@}")),
+                    Panel.most(
+                            30,
+                            Rows.PODS,
+                            "Memory used above the request",
+                            "The 95 % quantile of the working set minus the memory request. Pods at the top are "
+                                    + "evicted and killed first: raise their request to the quantile. Pods far below zero "
+                                    + "block memory that others could request: sort in the other direction to find them, and "
+                                    + "lower their request.",
+                            column(
+                                    "Above request",
+                                    "bytes",
+                                    "quantile_over_time(0.95, kubepods_pod_memory_working_set_bytes{@}[$__range])"
+                                            + " - kubepods_pod_memory_request_bytes{@}"),
+                            column("Request", "bytes", "kubepods_pod_memory_request_bytes{@}"),
+                            column(
+                                    "Median",
+                                    "bytes",
+                                    "quantile_over_time(0.5, kubepods_pod_memory_working_set_bytes{@}[$__range])"),
+                            column(
+                                    "95 %",
+                                    "bytes",
+                                    "quantile_over_time(0.95, kubepods_pod_memory_working_set_bytes{@}[$__range])"),
+                            column(
+                                    "Most",
+                                    "bytes",
+                                    "max_over_time(kubepods_pod_memory_working_set_bytes{@}[$__range])"),
+                            column("Limit", "bytes", "kubepods_pod_memory_limit_bytes{@}")),
+                    Panel.most(
+                                    30,
+                                    Rows.CONTAINERS,
+                                    "CPU limits that are too small",
+                                    "Share of throttled periods in the worst second of each minute, 95 % quantile. If it is "
+                                            + "high, raise the limit, or remove it and let requests decide. If the highest usage is "
+                                            + "far below the limit, the work comes in bursts.",
+                                    column(
+                                            "Worst seconds",
+                                            "percentunit",
+                                            "quantile_over_time(0.95, kubepods_container_cpu_throttle_ratio_max{@}[$__range])"),
+                                    column(
+                                            "Throttled",
+                                            "percentunit",
+                                            "quantile_over_time(0.95, kubepods_container_cpu_throttle_ratio{@}[$__range])"),
+                                    column("Limit", "suffix:cores", "kubepods_container_cpu_effective_limit_cores{@}"),
+                                    column(
+                                            "95 %",
+                                            "suffix:cores", "quantile_over_time(0.95, " + CONTAINER_CPU_OVER_TIME),
+                                    column("Most", "suffix:cores", "max_over_time(" + CONTAINER_CPU_OVER_TIME))
+                            .levels(0.25, 0.5),
+                    Panel.most(
+                                    30,
+                                    Rows.CONTAINERS,
+                                    "Memory limits that are too small",
+                                    "Highest working set as a share of the limit. At 90 % or more, or after OOMs, look for a "
+                                            + "leak on the pod's dashboard. If there is none, set the limit to the highest working set "
+                                            + "plus 25 %.",
+                                    column(
+                                            "Most of limit",
+                                            "percentunit",
+                                            "max_over_time(kubepods_container_memory_working_set_bytes{@}[$__range])"
+                                                    + " / kubepods_container_memory_limit_bytes{@}"),
+                                    column("Limit", "bytes", "kubepods_container_memory_limit_bytes{@}"),
+                                    column(
+                                            "95 %",
+                                            "bytes",
+                                            "quantile_over_time(0.95, kubepods_container_memory_working_set_bytes{@}[$__range])"),
+                                    column(
+                                            "Most",
+                                            "bytes",
+                                            "max_over_time(kubepods_container_memory_working_set_bytes{@}[$__range])"),
+                                    column(
+                                            "OOMs",
+                                            "short",
+                                            "sum without (cause) (" + Ooms.inContainers("$__range") + ")"))
+                            .levels(0.8, 0.9),
+                    Panel.of(
+                            Panel.Kind.LINES,
+                            "CPU requested and used",
+                            "suffix:cores",
+                            "Total of all selected pods. The distance between the lines is CPU that is requested but "
+                                    + "not used. The table of unused CPU requests shows the pods.",
+                            line("requested", "sum(kubepods_pod_cpu_request_cores{@})"),
+                            line("used", "sum(rate(kubepods_pod_cpu_usage_seconds_total{@}[$__rate_interval]))")),
+                    Panel.of(
+                            Panel.Kind.LINES,
+                            "Memory requested and used",
+                            "bytes",
+                            "Total of all selected pods. If usage is above the requests, nodes may evict pods: raise "
+                                    + "the requests of the pods at the top of the table of memory used above the request.",
+                            line("requested", "sum(kubepods_pod_memory_request_bytes{@})"),
+                            line("used", "sum(kubepods_pod_memory_working_set_bytes{@})"))));
+
+    private RequestsDashboard() {}
+}

@@ -1,0 +1,55 @@
+package io.kubepods.dashboards;
+
+/**
+ * A variable, which users select at the top of a dashboard.
+ *
+ * @param query Grafana's {@code label_values}
+ * @param several true if several values can be selected
+ * @param all true if there is a choice "All", which includes series without the label
+ */
+public record Variable(String name, String label, String title, String query, boolean several, boolean all) {
+    /** "All" is {@code .*}, which also matches series without a cluster label. */
+    static final Variable CLUSTER =
+            new Variable("cluster", "cluster", "Cluster", "label_values(kubepods_node_info, cluster)", true, true);
+
+    static final Variable NODES = new Variable(
+            "node",
+            "instance",
+            "Node",
+            "label_values(kubepods_node_info{cluster=~\"$cluster\"}, instance)",
+            true,
+            true);
+
+    /** Each pod has this series, even one that was OOM-killed before its first scrape. */
+    static final Variable NAMESPACES = new Variable(
+            "namespace",
+            "namespace",
+            "Namespace",
+            "label_values(kubepods_pod_unattributed_oom_kills_total{cluster=~\"$cluster\"}, namespace)",
+            true,
+            true);
+
+    static final Variable PODS = new Variable(
+            "pod",
+            "pod",
+            "Pod",
+            "label_values(kubepods_pod_unattributed_oom_kills_total{cluster=~\"$cluster\", namespace=~\"$namespace\"}, pod)",
+            true,
+            true);
+
+    Variable oneOf() {
+        return new Variable(name, label, title, query, false, false);
+    }
+
+    Variable someOf() {
+        return new Variable(name, label, title, query, true, false);
+    }
+
+    boolean isOfPods() {
+        return name.equals("namespace") || name.equals("pod");
+    }
+
+    String matcher() {
+        return label + "=~\"$" + name + "\"";
+    }
+}
