@@ -38,6 +38,7 @@
     <jmh.version>1.37</jmh.version>
     <jna.version>5.19.1</jna.version>
     <jspecify.version>1.0.1</jspecify.version><!-- micrometer asks for 1.0.1 -->
+    <jte.version>3.2.5</jte.version>
     <junit.version>6.1.3</junit.version>
     <logback.version>1.6.8</logback.version>
     <micrometer.version>1.17.3</micrometer.version>
@@ -132,6 +133,11 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>gg.jte</groupId>
+        <artifactId>jte-runtime</artifactId>
+        <version>${jte.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

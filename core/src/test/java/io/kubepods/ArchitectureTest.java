@@ -42,12 +42,13 @@ class ArchitectureTest {
                 "procfs     > kernel cgroup",
                 "kubelet    > ''",
                 "throttling > cgroup",
-                "advice     > cgroup",
-                "audit      > cgroup kubelet",
+                "advice     > cgroup procfs kubelet",
+                "audit      > cgroup procfs kubelet",
                 "node       > kernel cgroup procfs kubelet throttling advice audit",
                 "oom.log    > kernel cgroup",
                 "oom        > kernel cgroup procfs kubelet node",
-                "sampler    > kernel cgroup procfs kubelet node oom",
+                "report     > cgroup procfs kubelet throttling advice audit node oom",
+                "sampler    > kernel cgroup procfs kubelet node oom report",
             })
     void arrows(String from, String to) {
         String[] allowed = Arrays.stream((from + " " + to).trim().split(" +", -1))
@@ -76,6 +77,7 @@ class ArchitectureTest {
                                 "audit",
                                 "node",
                                 "oom",
+                                "report",
                                 "sampler")
                         .map(name -> "io.kubepods." + name + "..")
                         .toArray(String[]::new))
@@ -113,6 +115,20 @@ class ArchitectureTest {
                 .resideOutsideOfPackage("io.kubepods.kernel..")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("com.sun.jna..").or(simpleName("Libc")))
+                .check(CORE);
+    }
+
+    @Test
+    void reportsDoNoIo() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.kubepods.report..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("java.io..", "java.nio..", "org.slf4j..", "io.kubepods.kernel..")
+                .orShould()
+                .dependOnClassesThat()
+                .haveNameMatching(".*(Reader|Sampler|CgroupTree|CgroupRoot)|java\\.lang\\.(System|Runtime|Process.*)")
                 .check(CORE);
     }
 }

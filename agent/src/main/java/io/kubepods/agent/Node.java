@@ -7,6 +7,7 @@ import io.kubepods.agent.kube.ApiClient;
 import io.kubepods.agent.pods.PodEvents;
 import io.kubepods.agent.pods.PodWatcher;
 import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.agent.view.OomSentences;
 import io.kubepods.kernel.Errno;
 import io.kubepods.kernel.Inotify;
 import io.kubepods.kernel.KernelLogDevice;
@@ -199,7 +200,7 @@ public final class Node implements LocalNode {
     }
 
     private void report(OomIncident incident) {
-        log.info("{}", incident.sentence());
+        log.info("{}", OomSentences.of(incident));
         if (events != null) {
             events.offer(new PodEvents.PodEvent(
                     incident.time(),
@@ -208,7 +209,7 @@ public final class Node implements LocalNode {
                     incident.podUid(),
                     incident.container() + "/" + incident.cause().label(),
                     "OOMKill",
-                    incident.sentence()));
+                    OomSentences.of(incident)));
         }
     }
 

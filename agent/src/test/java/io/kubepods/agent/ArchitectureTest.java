@@ -1,12 +1,27 @@
 package io.kubepods.agent;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.properties.HasReturnType.Predicates.rawReturnType;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.kubepods.advice.SideEffect;
+import io.kubepods.report.Bottleneck;
+import io.kubepods.report.Reason;
+import io.kubepods.report.Symptom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.TreeNode;
 
 /** Checks the dependencies between the packages of both modules. */
 @Tag("any-jdk")
@@ -35,6 +50,7 @@ class ArchitectureTest {
                         "io.kubepods.audit",
                         "io.kubepods.node",
                         "io.kubepods.oom..",
+                        "io.kubepods.report",
                         "io.kubepods.sampler")
                 .layer("json")
                 .definedBy("io.kubepods.agent.json")
@@ -97,5 +113,42 @@ class ArchitectureTest {
                 .whereLayer("agent")
                 .mayNotBeAccessedByAnyLayer()
                 .check(OURS);
+    }
+
+    @Test
+    void viewsAndCommandsUseNoJsonTrees() {
+        noClasses()
+                .that()
+                .resideInAnyPackage("io.kubepods.agent.view..", "io.kubepods.agent.cli..")
+                .should()
+                .dependOnClassesThat(assignableTo(TreeNode.class))
+                .orShould()
+                .callMethodWhere(target(rawReturnType(assignableTo(TreeNode.class))))
+                .check(OURS);
+    }
+
+    @Test
+    void everyReasonHasASentence() {
+        List<Class<?>> reasons = new ArrayList<>();
+        for (JavaClass report : OURS.getPackage("io.kubepods.report").getClasses()) {
+            for (JavaField field : report.getFields()) {
+                Set<JavaClass> types = field.getType().getAllInvolvedRawTypes();
+                if (types.contains(OURS.get(Reason.class))) {
+                    types.forEach(type -> reasons.add(type.reflect()));
+                }
+            }
+        }
+        reasons.removeAll(List.of(Reason.class, List.class));
+        assertTrue(reasons.contains(Symptom.class));
+        for (Class<?> family : List.of(Symptom.class, Bottleneck.class, SideEffect.class)) {
+            reasons.addAll(List.of(family.getPermittedSubclasses()));
+        }
+        for (Class<?> reason : reasons) {
+            assertTrue(
+                    OURS.get(reason).getInstanceofChecksWithTypeOfSelf().stream()
+                            .anyMatch(check ->
+                                    check.getOwner().getOwner().getName().endsWith("Sentences")),
+                    reason + " has no sentence");
+        }
     }
 }

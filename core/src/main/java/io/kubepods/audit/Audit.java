@@ -2,8 +2,11 @@ package io.kubepods.audit;
 
 import io.kubepods.cgroup.CpuMax;
 import io.kubepods.cgroup.Value;
+import io.kubepods.kubelet.Cpu;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +42,19 @@ public final class Audit {
     private @Nullable Object spec;
     private @Nullable Object node;
     private boolean groupKills;
+
+    boolean hadQuota;
+
+    /** True if its memory.oom.group was 1 at any time. */
+    boolean hadGroupKill;
+
+    /** The CPU shares that the kubelet passed to the container runtime. */
+    long shares;
+
+    /** True if the memory limit in the spec is far above the request. */
+    boolean hasFarLimit;
+
+    final Set<Finding> findings = EnumSet.noneOf(Finding.class);
 
     /** @param confirmedAfterNanos a difference counts as drift after this time */
     public Audit(long confirmedAfterNanos) {
@@ -136,5 +152,24 @@ public final class Audit {
     /** The period in cpu.max that was read last, in microseconds. */
     public long period() {
         return period;
+    }
+
+    public boolean has(Finding finding) {
+        return findings.contains(finding);
+    }
+
+    /** The CPU shares that the runtime has converted to this cpu.weight; 0 if the weight does not match the spec. */
+    public long sharesOf(long weight) {
+        boolean matches = Cpu.WeightFormula.LINEAR.weight(shares) == weight
+                || Cpu.WeightFormula.QUADRATIC.weight(shares) == weight;
+        return matches ? shares : 0;
+    }
+
+    void set(Finding finding, boolean isFound) {
+        if (isFound) {
+            findings.add(finding);
+        } else {
+            findings.remove(finding);
+        }
     }
 }

@@ -1,5 +1,7 @@
 package io.kubepods.audit;
 
+import io.kubepods.audit.Asked.Owner;
+import io.kubepods.audit.Asked.Setting;
 import io.kubepods.cgroup.Value;
 import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.kubelet.Cpu;
@@ -10,11 +12,12 @@ import io.kubepods.kubelet.OomScoreAdj;
 import io.kubepods.kubelet.PodResources;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.QosClass;
-import io.kubepods.kubelet.QuantityText;
+import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.Resize;
 import io.kubepods.kubelet.ResourceAmounts;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the expected content of the files of a container, pod or slice from the spec. If nothing more is known about the node, all
@@ -45,11 +48,11 @@ public final class Expected {
         if (unified) {
             files.addAll(memoryQos(pod, container, node));
             files.add(swapMax(pod, container, node));
-            files.add(new Expectation(EnforcedFile.MEMORY_OOM_GROUP, "", oomGroup(node, groupKills)));
+            files.add(new Expectation(EnforcedFile.MEMORY_OOM_GROUP, null, oomGroup(node, groupKills)));
         } else {
-            files.addAll(memoryQos("", NumberSet.of(Value.MAX), NumberSet.of(0), NumberSet.of(0)));
-            files.add(new Expectation(EnforcedFile.MEMORY_SWAP_MAX, "", NumberSet.of(0, Value.MAX)));
-            files.add(new Expectation(EnforcedFile.MEMORY_OOM_GROUP, "", NumberSet.of(0, 1)));
+            files.addAll(memoryQos(null, NumberSet.of(Value.MAX), NumberSet.of(0), NumberSet.of(0)));
+            files.add(new Expectation(EnforcedFile.MEMORY_SWAP_MAX, null, NumberSet.of(0, Value.MAX)));
+            files.add(new Expectation(EnforcedFile.MEMORY_OOM_GROUP, null, NumberSet.of(0, 1)));
         }
         if (node.memory() > 0) {
             files.add(oomScoreAdj(pod, container, node));
@@ -63,10 +66,9 @@ public final class Expected {
 
     private static Expectation cpuMax(PodSpec pod, ContainerSpec container, NodeFacts node) {
         long milliCpu = Math.max(0, cpuLimit(pod, container).rounded().cpuMillis());
-        String asked = milliCpu == 0
-                ? "no CPU limit"
-                : "limits.cpu " + QuantityText.milliCpu(milliCpu)
-                        + (container.limits().cpuMillis() > 0 ? "" : " of the pod");
+        Asked asked = milliCpu == 0
+                ? Asked.missing(Setting.CPU_LIMIT)
+                : new Asked(Setting.CPU_LIMIT, milliCpu, container.limits().cpuMillis() > 0 ? Owner.SELF : Owner.POD);
         boolean orMax = mayLackQuota(pod, container, node);
         return new Expectation(EnforcedFile.CPU_MAX, asked, new QuotaSet(milliCpu, node.quotaPeriod(), orMax));
     }
@@ -111,9 +113,11 @@ public final class Expected {
         boolean isRequested = container.resources().requests().cpuCores() != null;
         ResourceAmounts from = weighed(pod, container);
         long shares = shares(pod, container);
-        String asked = from.cpuCores() == null
-                ? "no CPU request"
-                : (isRequested ? "requests.cpu " : "limits.cpu ") + QuantityText.cpu(from);
+        Asked asked = from.cpuCores() == null
+                ? Asked.missing(Setting.CPU_REQUEST)
+                : new Asked(
+                        isRequested ? Setting.CPU_REQUEST : Setting.CPU_LIMIT,
+                        Math.max(0, from.rounded().cpuMillis()));
         NumberSet weight =
                 NumberSet.of(Cpu.WeightFormula.LINEAR.weight(shares), Cpu.WeightFormula.QUADRATIC.weight(shares));
         // A resize sends a request of zero for a missing one (updatePodContainerResources of kuberuntime_manager.go,
@@ -126,12 +130,13 @@ public final class Expected {
         boolean isOwn = container.limits().memoryBytes() > 0;
         long limit = (isOwn ? container.limits() : pod.podLevel().limits().rounded()).memoryBytes();
         return limit > 0
-                ? memoryMax(limit, isOwn ? "" : " of the pod", node)
-                : new Expectation(EnforcedFile.MEMORY_MAX, "no memory limit", NumberSet.of(Value.MAX));
+                ? memoryMax(limit, isOwn ? Owner.SELF : Owner.POD, node)
+                : new Expectation(
+                        EnforcedFile.MEMORY_MAX, Asked.missing(Setting.MEMORY_LIMIT), NumberSet.of(Value.MAX));
     }
 
-    private static Expectation memoryMax(long limit, String whose, NodeFacts node) {
-        String asked = "limits.memory " + QuantityText.bytes(limit) + whose;
+    private static Expectation memoryMax(long limit, Owner whose, NodeFacts node) {
+        Asked asked = new Asked(Setting.MEMORY_LIMIT, limit, whose);
         return new Expectation(EnforcedFile.MEMORY_MAX, asked, NumberSet.of(node.wholePages(limit)));
     }
 
@@ -140,11 +145,11 @@ public final class Expected {
         long request = Math.max(0, container.requests().memoryBytes());
         long limit = Math.max(0, container.limits().memoryBytes());
         QosClass qos = QosClass.of(pod);
-        String asked = request > 0 ? "requests.memory " + QuantityText.bytes(request) : "";
+        Asked asked = request > 0 ? new Asked(Setting.MEMORY_REQUEST, request) : null;
         return memoryQos(asked, high(pod, request, limit, node), low(request, qos, node), min(request, qos, node));
     }
 
-    private static List<Expectation> memoryQos(String asked, NumberSet high, NumberSet low, NumberSet min) {
+    private static List<Expectation> memoryQos(@Nullable Asked asked, NumberSet high, NumberSet low, NumberSet min) {
         return List.of(
                 new Expectation(EnforcedFile.MEMORY_HIGH, asked, high),
                 new Expectation(EnforcedFile.MEMORY_LOW, asked, low),
@@ -230,7 +235,7 @@ public final class Expected {
         accepted = mayBeNone ? accepted.or(0) : accepted;
         // Kubelets up to 1.27 do not set the file. Those up to 1.29 may be configured without a limit.
         boolean mayBeUntouched = node.kubeletMinor() < (config == null ? 30 : 28);
-        return new Expectation(EnforcedFile.MEMORY_SWAP_MAX, "", mayBeUntouched ? accepted.or(Value.MAX) : accepted);
+        return new Expectation(EnforcedFile.MEMORY_SWAP_MAX, null, mayBeUntouched ? accepted.or(Value.MAX) : accepted);
     }
 
     /** Returns the accepted memory.oom.group: 1 since 1.28, unless singleProcessOOMKill (1.32) is set in the kubelet's configuration. */
@@ -260,12 +265,14 @@ public final class Expected {
         ResourceAmounts request = container.resources().requests();
         return new Expectation(
                 EnforcedFile.OOM_SCORE_ADJ,
-                request.hasMemory() ? "requests.memory " + QuantityText.memory(request) : "no memory request",
+                request.hasMemory()
+                        ? new Asked(Setting.MEMORY_REQUEST, request.rounded().memoryBytes())
+                        : Asked.missing(Setting.MEMORY_REQUEST),
                 isKubeProxy ? accepted.or(KUBE_PROXY) : accepted);
     }
 
     public static List<Expectation> ofBestEffort() {
-        return List.of(noQuota(), new Expectation(EnforcedFile.CPU_WEIGHT, "", NumberSet.of(1)));
+        return List.of(noQuota(), new Expectation(EnforcedFile.CPU_WEIGHT, null, NumberSet.of(1)));
     }
 
     /**
@@ -280,7 +287,7 @@ public final class Expected {
                 noQuota(),
                 new Expectation(
                         EnforcedFile.CPU_WEIGHT,
-                        "requests.cpu " + QuantityText.milliCpu(mostMillis) + " of its pods",
+                        new Asked(Setting.CPU_REQUEST, mostMillis, Owner.PODS),
                         NumberSet.of().orBetween(linear(leastMillis), linear(mostMillis))));
     }
 
@@ -300,7 +307,7 @@ public final class Expected {
             NumberSet weight = mayBeEnforced ? NumberSet.of(linear(millis)) : NumberSet.of();
             files.add(new Expectation(
                     EnforcedFile.CPU_WEIGHT,
-                    "allocatable cpu " + QuantityText.milliCpu(millis),
+                    new Asked(Setting.ALLOCATABLE_CPU, millis),
                     mayBeUnenforced ? weight.or(linear(capacity)) : weight));
         }
         long allocatable = status.allocatable().memoryBytes();
@@ -308,12 +315,12 @@ public final class Expected {
             long limit = config.enforcePods() ? config.allocatableMemory(node.memory()) : node.memory();
             files.add(new Expectation(
                     EnforcedFile.MEMORY_MAX,
-                    "the node's memory minus reservations",
+                    new Asked(Setting.UNRESERVED_MEMORY, limit),
                     NumberSet.of(node.wholePages(limit))));
         } else if (allocatable > 0 && node.memory() >= allocatable) {
             files.add(new Expectation(
                     EnforcedFile.MEMORY_MAX,
-                    "at least the allocatable memory of " + QuantityText.bytes(allocatable),
+                    new Asked(Setting.ALLOCATABLE_MEMORY, allocatable),
                     NumberSet.of().orBetween(node.wholePages(allocatable), node.memory())));
         }
         return files;
@@ -324,7 +331,7 @@ public final class Expected {
     }
 
     private static Expectation noQuota() {
-        return new Expectation(EnforcedFile.CPU_MAX, "", new QuotaSet(0, 0, true));
+        return new Expectation(EnforcedFile.CPU_MAX, null, new QuotaSet(0, 0, true));
     }
 
     /** Returns the expected files of a pod's own cgroup, which the kubelet writes. */
@@ -336,15 +343,15 @@ public final class Expected {
         files.add(podCpuWeight(pod, resources));
         files.add(podMemoryMax(pod, resources, resized, node));
         files.addAll(podMemoryQos(pod, resources, resized, node));
-        files.add(new Expectation(EnforcedFile.MEMORY_SWAP_MAX, "", NumberSet.of(Value.MAX)));
-        files.add(new Expectation(EnforcedFile.MEMORY_OOM_GROUP, "", NumberSet.of(0)));
+        files.add(new Expectation(EnforcedFile.MEMORY_SWAP_MAX, null, NumberSet.of(Value.MAX)));
+        files.add(new Expectation(EnforcedFile.MEMORY_OOM_GROUP, null, NumberSet.of(0)));
         return files;
     }
 
     /** If the pod does not have this amount itself, the kubelet adds up those of its containers. */
-    private static String whose(PodSpec pod, boolean isOfPod) {
+    private static Owner whose(PodSpec pod, boolean isOfPod) {
         boolean isOfOne = pod.resources() == null && pod.allContainers().count() == 1;
-        return isOfPod || isOfOne ? "" : " of its containers";
+        return isOfPod || isOfOne ? Owner.SELF : Owner.CONTAINERS;
     }
 
     private static Expectation podCpuMax(PodSpec pod, PodResources resources, boolean resized, NodeFacts node) {
@@ -354,9 +361,11 @@ public final class Expected {
         return new Expectation(
                 EnforcedFile.CPU_MAX,
                 milliCpu == 0
-                        ? "no CPU limit of all containers"
-                        : "limits.cpu " + QuantityText.milliCpu(milliCpu)
-                                + whose(pod, pod.podLevel().limits().hasCpu()),
+                        ? new Asked(Setting.CPU_LIMIT, Quantities.ABSENT, Owner.CONTAINERS)
+                        : new Asked(
+                                Setting.CPU_LIMIT,
+                                milliCpu,
+                                whose(pod, pod.podLevel().limits().hasCpu())),
                 mayBeLeft || pod.annotations().raisesPodQuota()
                         ? NumberSet.ANY
                         : new QuotaSet(milliCpu, node.quotaPeriod(), orMax));
@@ -369,9 +378,11 @@ public final class Expected {
         return new Expectation(
                 EnforcedFile.CPU_WEIGHT,
                 milliCpu == 0
-                        ? "no CPU request"
-                        : "requests.cpu " + QuantityText.milliCpu(milliCpu)
-                                + whose(pod, pod.podLevel().requests().hasCpu()),
+                        ? Asked.missing(Setting.CPU_REQUEST)
+                        : new Asked(
+                                Setting.CPU_REQUEST,
+                                milliCpu,
+                                whose(pod, pod.podLevel().requests().hasCpu())),
                 pod.terminating() ? weight.or(1) : weight);
     }
 
@@ -381,7 +392,7 @@ public final class Expected {
                 ? memoryMax(limit, whose(pod, pod.podLevel().limits().hasMemory()), node)
                 : new Expectation(
                         EnforcedFile.MEMORY_MAX,
-                        "no memory limit of all containers",
+                        new Asked(Setting.MEMORY_LIMIT, Quantities.ABSENT, Owner.CONTAINERS),
                         resized ? NumberSet.ANY : NumberSet.of(Value.MAX));
     }
 
@@ -391,10 +402,12 @@ public final class Expected {
         boolean possible = node.config() == null || node.config().memoryQos();
         long request = Math.max(0, resources.requests().memoryBytes());
         long limit = Math.max(0, resources.limits().memoryBytes());
-        String asked = request > 0
-                ? "requests.memory " + QuantityText.bytes(request)
-                        + whose(pod, pod.podLevel().requests().hasMemory())
-                : "";
+        Asked asked = request > 0
+                ? new Asked(
+                        Setting.MEMORY_REQUEST,
+                        request,
+                        whose(pod, pod.podLevel().requests().hasMemory()))
+                : null;
         if (possible && resized) {
             return memoryQos(asked, NumberSet.ANY, NumberSet.ANY, NumberSet.ANY);
         }

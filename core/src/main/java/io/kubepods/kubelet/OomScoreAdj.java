@@ -1,5 +1,6 @@
 package io.kubepods.kubelet;
 
+import io.kubepods.kubelet.OomScoreReason.Bound;
 import java.util.OptionalLong;
 
 /** Computes oom_score_adj of a container's processes at their start (GetContainerOOMScoreAdjust of pkg/kubelet/qos/policy.go, 1.36.3). */
@@ -27,30 +28,22 @@ public final class OomScoreAdj {
         };
     }
 
-    /** Explains the computation in a sentence. */
-    public static String how(PodSpec pod, ContainerSpec container, long memoryCapacity) {
+    public static OomScoreReason reason(PodSpec pod, ContainerSpec container, long memoryCapacity) {
+        int value = of(pod, container, memoryCapacity);
         if (pod.priority().isNodeCritical()) {
-            return "-997: the pod is node-critical.";
+            return new OomScoreReason.NodeCritical(value);
         }
         QosClass qos = QosClass.of(pod);
         if (qos != QosClass.BURSTABLE) {
-            return of(pod, container, memoryCapacity) + ": the pod is " + qos.apiName() + ".";
+            return new OomScoreReason.ByClass(value, qos);
         }
         long extra = shareOfPodLevel(pod);
         long request = memory(container) + extra;
-        String sum = "1000 - 1000 * " + request + " / " + memoryCapacity + " = " + adjustment(request, memoryCapacity)
-                + ", from the memory request" + (extra > 0 ? ", the container's share of the pod's request" : "")
-                + " and the node's memory";
-        int result = of(pod, container, memoryCapacity);
-        String bound = "";
-        if (result != adjustment(request, memoryCapacity)) {
-            boolean ofOthers = container.sidecar() && result > LEAST_BURSTABLE && result < MOST_BURSTABLE;
-            bound = ofOthers
-                    ? "; a sidecar gets at most the highest value of the main containers"
-                    : "; the value is limited to 3 to 999 for Burstable pods";
-        }
-        String before = pod.resize() == Resize.NONE ? "" : "; processes that started before a resize keep their value";
-        return result + ": " + sum + bound + before + ".";
+        long unbounded = adjustment(request, memoryCapacity);
+        boolean ofOthers = container.sidecar() && value > LEAST_BURSTABLE && value < MOST_BURSTABLE;
+        Bound bound = value == unbounded ? Bound.NONE : ofOthers ? Bound.MAIN_CONTAINERS : Bound.BURSTABLE_RANGE;
+        return new OomScoreReason.ByRequest(
+                value, unbounded, bound, request, memoryCapacity, extra > 0, pod.resize() != Resize.NONE);
     }
 
     private static int burstable(PodSpec pod, ContainerSpec container, long memoryCapacity) {

@@ -76,13 +76,6 @@ public record PodSpec(
         return resources == null ? Resources.NONE : resources;
     }
 
-    /** Names the setting that decides the pod's memory limit, for messages that say what to raise. */
-    public String podMemoryLimitSetting() {
-        return podLevel().limits().hasMemory()
-                ? "spec.resources.limits.memory"
-                : isKnown() ? "the containers' limits.memory, whose sum it is" : "the pod's memory limit";
-    }
-
     /**
      * True if the spec limits the memory of this container, and not only that of the whole pod. The kubelet gives the pod's limit to each
      * container without one (getMemoryLimit of kuberuntime_container_linux.go, 1.34 to 1.36).

@@ -49,52 +49,6 @@ public enum QosClass {
         return apiName;
     }
 
-    /** Explains the computed class in a sentence. If it is Burstable, names the first reason why it is not Guaranteed. */
-    public static String why(PodSpec pod) {
-        QosClass computed = computed(pod);
-        boolean isOfPod = pod.resources() != null;
-        String reason = switch (computed) {
-            case BESTEFFORT ->
-                (isOfPod ? "spec.resources has no" : "no container has a") + " request or limit for CPU or memory";
-            case GUARANTEED ->
-                (isOfPod ? "spec.resources" : "every container")
-                        + " has CPU and memory limits, and requests that equal them";
-            case BURSTABLE -> isOfPod ? "spec.resources " + fault(pod.podLevel()) : faultOfContainer(pod);
-        };
-        boolean mayMislead = isOfPod && computed != GUARANTEED;
-        return computed.apiName + ", because " + reason
-                + (mayMislead ? "; the containers' own resources do not count" : "") + ".";
-    }
-
-    private static String faultOfContainer(PodSpec pod) {
-        return pod.allContainers()
-                .filter(container -> !fault(container.resources()).isEmpty())
-                .findFirst()
-                .map(container -> "container " + container.name() + " " + fault(container.resources()))
-                .orElseThrow(); // if every container's requests equal its limits, the pod is Guaranteed
-    }
-
-    /** The reason why these resources are not Guaranteed; "" if they are. */
-    private static String fault(Resources resources) {
-        ResourceAmounts requests = resources.requests();
-        ResourceAmounts limits = resources.limits();
-        if (!limits.hasCpu() || !limits.hasMemory()) {
-            return "has no " + (limits.hasCpu() ? "memory" : "CPU") + " limit";
-        }
-        if (!requests.only(true, false).sameAs(limits.only(true, false))) {
-            return difference("CPU", requests.hasCpu(), QuantityText.cpu(requests), QuantityText.cpu(limits));
-        }
-        return requests.sameAs(limits)
-                ? ""
-                : difference(
-                        "memory", requests.hasMemory(), QuantityText.memory(requests), QuantityText.memory(limits));
-    }
-
-    private static String difference(String resource, boolean hasRequest, String request, String limit) {
-        return "has " + (hasRequest ? "a " + resource + " request of " + request : "no " + resource + " request")
-                + ", but a limit of " + limit;
-    }
-
     private static ResourceAmounts sum(Stream<ResourceAmounts> all) {
         return all.map(ResourceAmounts::positive).reduce(ResourceAmounts.NONE, ResourceAmounts::plus);
     }

@@ -1,7 +1,11 @@
 package io.kubepods.node;
 
 import io.kubepods.advice.Advice;
+import io.kubepods.advice.ObservedContainer;
+import io.kubepods.advice.Recommendation;
 import io.kubepods.audit.Audit;
+import io.kubepods.audit.AuditedContainer;
+import io.kubepods.audit.Auditor;
 import io.kubepods.audit.Finding;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
@@ -10,16 +14,14 @@ import io.kubepods.cgroup.CpuMax;
 import io.kubepods.cgroup.CpuStat;
 import io.kubepods.cgroup.MemoryEvents;
 import io.kubepods.cgroup.Value;
-import io.kubepods.kubelet.Cpu;
 import io.kubepods.kubelet.Pod;
+import io.kubepods.procfs.AdaptiveRuntime;
 import io.kubepods.procfs.InitProcess;
 import io.kubepods.throttling.CpuHistory;
 import io.kubepods.throttling.QuotaCounters;
 import io.kubepods.throttling.StalledTime;
 import io.kubepods.throttling.ThrottleWindow;
-import java.util.EnumSet;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * with one limit. Values that the kernel keeps per level (quota, throttling) come from the level with the smaller quota, or from
  * the inner one if the quotas are equal. Values that include descendants, and cpu.weight, come from the scope.
  */
-public final class ContainerState {
+public final class ContainerState implements AuditedContainer {
     /** 1 % of the last minute. A container that waits less is idle, even if its pod is throttled in every period. */
     private static final long MIN_WAIT_MICROS = ThrottleWindow.LENGTH.toMillis() * 10;
 
@@ -52,19 +54,6 @@ public final class ContainerState {
 
     private final Audit audit = new Audit(Auditor.CONFIRMED_AFTER_NANOS);
 
-    boolean hadQuota;
-
-    /** True if its memory.oom.group was 1 at any time. */
-    boolean hadGroupKill;
-
-    /** The CPU shares that the kubelet passed to the container runtime. */
-    long shares;
-
-    /** True if the memory limit in the spec is far above the request. */
-    boolean hasFarLimit;
-
-    final Set<Finding> findings = EnumSet.noneOf(Finding.class);
-
     /** True if only the files that identify a sandbox were read. */
     boolean isReadAsSandbox;
 
@@ -86,10 +75,12 @@ public final class ContainerState {
         id = Objects.requireNonNull(cgroup.name().containerId());
     }
 
+    @Override
     public PodState pod() {
         return pod;
     }
 
+    @Override
     public Cgroup cgroup() {
         return cgroup;
     }
@@ -105,21 +96,25 @@ public final class ContainerState {
     }
 
     /** The name in the pod's spec, or the first 12 digits of the id if the API has not named the container yet. */
+    @Override
     public String name() {
         return container == null ? CgroupName.shortId(id) : container.name();
     }
 
     /** The container as the API describes it, or described it last; null if the API has not named it yet. */
+    @Override
     public Pod.@Nullable Container container() {
         return container;
     }
 
+    @Override
     public boolean isNamed() {
         return container != null;
     }
 
     /** False if the API says that a newer instance has replaced this one. */
-    boolean isCurrent() {
+    @Override
+    public boolean isCurrent() {
         return container == null || container.current();
     }
 
@@ -137,6 +132,7 @@ public final class ContainerState {
     }
 
     /** The first process; null if there is none, or if a pid namespace hides it. */
+    @Override
     public @Nullable InitProcess init() {
         return init;
     }
@@ -181,6 +177,7 @@ public final class ContainerState {
         return quota.get(key);
     }
 
+    @Override
     public CpuMax cpuMax() {
         return isPartlyUnreadable(CgroupFile.CPU_MAX)
                 ? CpuMax.UNKNOWN
@@ -188,6 +185,7 @@ public final class ContainerState {
     }
 
     /** A limit of this container: the smaller value of the two levels. */
+    @Override
     public long limit(CgroupFile file) {
         if (isPartlyUnreadable(file)) {
             return Value.ABSENT;
@@ -198,6 +196,7 @@ public final class ContainerState {
     }
 
     /** memory.oom.group: 1 if it is 1 at either level, because the kernel uses the highest cgroup that has it. */
+    @Override
     public long oomGroup() {
         CgroupFile file = CgroupFile.MEMORY_OOM_GROUP;
         return isPartlyUnreadable(file)
@@ -239,15 +238,13 @@ public final class ContainerState {
     }
 
     /** Compares its cgroup files (both levels) and its first process with the spec. */
+    @Override
     public Audit audit() {
         return audit;
     }
 
-    /** The CPU shares that the runtime has converted to this cpu.weight; 0 if the weight does not match the spec. */
     public long sharesOf(long weight) {
-        boolean matches = Cpu.WeightFormula.LINEAR.weight(shares) == weight
-                || Cpu.WeightFormula.QUADRATIC.weight(shares) == weight;
-        return matches ? shares : 0;
+        return audit.sharesOf(weight);
     }
 
     /** The order in which the kernel would kill processes if the node ran out of memory now: 1 is first, 0 is unknown. */
@@ -256,15 +253,7 @@ public final class ContainerState {
     }
 
     public boolean has(Finding finding) {
-        return findings.contains(finding);
-    }
-
-    void set(Finding finding, boolean isFound) {
-        if (isFound) {
-            findings.add(finding);
-        } else {
-            findings.remove(finding);
-        }
+        return audit.has(finding);
     }
 
     /** Throttling by its own quota in the last minute, and the wait that its own and its pod's quota caused. */
@@ -303,6 +292,29 @@ public final class ContainerState {
         return advice;
     }
 
+    /** Returns null until the container was observed long enough. */
+    public @Nullable Recommendation recommendation() {
+        return Recommendation.of(
+                observed(),
+                pod.containers.stream()
+                        .filter(other -> other != this && !other.isSandbox() && other.isNamed())
+                        .map(ContainerState::observed)
+                        .toList());
+    }
+
+    private ObservedContainer observed() {
+        return new ObservedContainer(
+                pod.namespace(),
+                pod.name(),
+                name(),
+                pod.spec(),
+                pod.qosClass(),
+                advice(),
+                AdaptiveRuntime.of(init),
+                isHeldByPod(),
+                isHeldOnlyByPod());
+    }
+
     /** The CPU limit that throttles the container in more than 1 % of the periods; 0 if none does. */
     private double throttledAt() {
         boolean isThrottled = throttle.ratio() > Advice.MAX_THROTTLED || isHeldOnlyByPod();
@@ -310,12 +322,12 @@ public final class ContainerState {
     }
 
     /** True if the pod's CPU limit throttles the container, and its own does not. */
-    boolean isHeldOnlyByPod() {
+    private boolean isHeldOnlyByPod() {
         return podThrottleRatio() > Advice.MAX_THROTTLED && !(throttle.ratio() > Advice.MAX_THROTTLED);
     }
 
     /** True if the pod's CPU limit throttles the container. The kubelet gives a container without a limit the pod's quota. */
-    boolean isHeldByPod() {
+    private boolean isHeldByPod() {
         boolean hasOwnLimit = pod.spec().container(name()).resources().limits().hasCpu();
         return podThrottleRatio() > Advice.MAX_THROTTLED || (!hasOwnLimit && throttle.ratio() > Advice.MAX_THROTTLED);
     }

@@ -3,7 +3,6 @@ package io.kubepods.node;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupSample;
 import io.kubepods.cgroup.Value;
-import java.util.Locale;
 
 /** Computes the used share of a limit, from 0 to 1, and decides whether it is a problem. */
 public final class LimitUse {
@@ -32,10 +31,5 @@ public final class LimitUse {
     public static double waiting(CgroupSample sample, CgroupFile pressure) {
         double share = sample.pressure(pressure).fullLastMinute();
         return share >= MUCH_WAITING ? share : 0;
-    }
-
-    /** Formats a share for people: 94 %. */
-    public static String percent(double share) {
-        return String.format(Locale.ROOT, "%.0f %%", 100 * share);
     }
 }

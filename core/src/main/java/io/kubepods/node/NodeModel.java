@@ -1,8 +1,11 @@
 package io.kubepods.node;
 
 import io.kubepods.audit.Audit.Verdict;
+import io.kubepods.audit.Auditor;
 import io.kubepods.audit.EnforcedFile;
+import io.kubepods.audit.NodeFacts;
 import io.kubepods.cgroup.Cgroup;
+import io.kubepods.cgroup.CgroupName;
 import io.kubepods.kubelet.NodeStatus;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodResources;
@@ -84,6 +87,10 @@ public final class NodeModel {
         return shownContainers;
     }
 
+    public List<ContainerState> shownContainersOf(PodState pod) {
+        return shownContainers.stream().filter(each -> each.pod() == pod).toList();
+    }
+
     /** The newest sandbox of each exported pod. */
     public List<ContainerState> shownSandboxes() {
         return shownSandboxes;
@@ -120,9 +127,24 @@ public final class NodeModel {
         Rankings.rankForOom(containers, processesAreHidden);
         NodeState state = node.get(0);
         state.memory().update(state.status(), slices.ownTree());
-        auditor.check(podList, withoutCgroup(source), slices, state, now);
+        audit(state, withoutCgroup(source), now);
         if (!state.cpuWeightConversion().equals(auditor.cpuWeightConversion())) {
             updateNodeState(state.status());
+        }
+    }
+
+    private void audit(NodeState state, long pendingMillis, long now) {
+        NodeStatus status = state.status();
+        NodeMemory memory = state.memory();
+        NodeFacts facts = new NodeFacts(
+                status.config(), status.kubeletMinor(), memory.total(), memory.swap(), state.pageSize(), false);
+        auditor.checkPods(podList, facts, state.totals().limits().memoryBytes(), now);
+        Cgroup kubepods = slices.ownTree();
+        for (SliceState slice : slices.shown()) {
+            Cgroup cgroup = slice.cgroup();
+            if (cgroup == kubepods || (cgroup.parent() == kubepods && cgroup.role() == CgroupName.Role.QOS)) {
+                auditor.checkSlice(slice.audit(), cgroup, status, podList, pendingMillis, now);
+            }
         }
     }
 

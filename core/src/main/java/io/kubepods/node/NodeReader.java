@@ -1,5 +1,6 @@
 package io.kubepods.node;
 
+import io.kubepods.audit.Auditor;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupName;

@@ -1,6 +1,8 @@
 package io.kubepods.node;
 
 import io.kubepods.audit.Audit;
+import io.kubepods.audit.AuditedPod;
+import io.kubepods.audit.Auditor;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupEvents;
 import io.kubepods.cgroup.CgroupSample;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * One existing pod: its cgroup, its containers and its name. If the container runtime ignores the kubelet's cgroup driver, the
  * containers are elsewhere in the tree, and the pod may have no cgroup of its own.
  */
-public final class PodState {
+public final class PodState implements AuditedPod {
     final List<Cgroup> cgroups = new ArrayList<>(1);
     final List<ContainerState> containers = new ArrayList<>();
     private final String uid;
@@ -36,8 +38,6 @@ public final class PodState {
     int ticksSeen;
 
     private final Audit audit = new Audit(Auditor.CONFIRMED_AFTER_NANOS);
-
-    boolean hadQuota;
 
     /** systemd rounds a container's quota up to the next 10m, but not always the pod's. 1e-6 covers rounding errors of the sum. */
     private static final double ROUNDED_UP_CORES = 0.01 + 1e-6;
@@ -89,16 +89,19 @@ public final class PodState {
     }
 
     /** The pod as the API describes it, or described it last; null if the API has not named it yet. */
+    @Override
     public @Nullable Pod pod() {
         return pod;
     }
 
     /** Its requests and limits; {@link PodSpec#NONE} if unknown. */
+    @Override
     public PodSpec spec() {
         return pod == null ? PodSpec.NONE : pod.info().spec();
     }
 
     /** The pod's cgroup; null if only its containers have been found. */
+    @Override
     public @Nullable Cgroup cgroup() {
         Cgroup best = null;
         for (int i = 0; i < cgroups.size(); i++) {
@@ -167,7 +170,13 @@ public final class PodState {
         return cgroup == null || !hasQuota() ? Value.ABSENT : cgroup.sample().cpuStat(CpuStat.THROTTLED_USEC);
     }
 
-    boolean hasQuota() {
+    @Override
+    public List<ContainerState> containers() {
+        return containers;
+    }
+
+    @Override
+    public boolean hasQuota() {
         Cgroup cgroup = cgroup();
         return cgroup != null && cgroup.sample().cpuMax().hasQuota();
     }
@@ -202,6 +211,7 @@ public final class PodState {
     }
 
     /** Compares the files of its cgroup with the spec. */
+    @Override
     public Audit audit() {
         return audit;
     }

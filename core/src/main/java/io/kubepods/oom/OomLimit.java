@@ -3,6 +3,7 @@ package io.kubepods.oom;
 import io.kubepods.cgroup.CgroupName;
 import io.kubepods.cgroup.CgroupName.Role;
 import io.kubepods.cgroup.Value;
+import io.kubepods.kubelet.PodMemoryLimit;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.oom.OomHistory.Report;
 import io.kubepods.oom.log.OomKill;
@@ -43,8 +44,11 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
         String source = switch (cause) {
             case INNER_LIMIT -> container.innerLimit.found().path();
             case CONTAINER_LIMIT ->
-                "its limits.memory" + (isPodsLimitAsLow(container, spec) ? " and " + spec.podMemoryLimitSetting() : "");
-            case POD_LIMIT -> spec.podMemoryLimitSetting();
+                "its limits.memory"
+                        + (isPodsLimitAsLow(container, spec)
+                                ? " and " + PodMemoryLimit.of(spec).setting()
+                                : "");
+            case POD_LIMIT -> PodMemoryLimit.of(spec).setting();
             default -> "";
         };
         String inLog = cause == OomCause.INNER_LIMIT && victim != null ? pathInContainer(container, victim) : "";

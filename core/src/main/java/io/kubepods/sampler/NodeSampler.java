@@ -24,7 +24,12 @@ import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.OomLedger;
 import io.kubepods.oom.OomState;
 import io.kubepods.oom.OomTotals;
+import io.kubepods.report.AdviceReport;
+import io.kubepods.report.AdviceReporter;
+import io.kubepods.report.NodeReport;
+import io.kubepods.report.NodeReporter;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -258,6 +263,14 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
             reader.readFormerSandboxes(sampledAt);
         }
         return look.apply(model);
+    }
+
+    public NodeReport nodeReport() {
+        return sample(model -> NodeReporter.report(model, oomTotals(), ooms(), pods::find, Instant.now()));
+    }
+
+    public AdviceReport adviceReport() {
+        return sample(model -> AdviceReporter.report(model, ooms(), pods::find));
     }
 
     /** Leaves out files that no metric needs. Call before the first sample. */

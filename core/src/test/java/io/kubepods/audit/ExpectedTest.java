@@ -62,11 +62,17 @@ class ExpectedTest {
     void orderApi() {
         Map<EnforcedFile, Expectation> files = first(PodText.pod(ORDER_API), facts(34, DEFAULTS));
         assertEquals("20000 100000", accepted(files, EnforcedFile.CPU_MAX));
-        assertEquals("limits.cpu 200m", get(files, EnforcedFile.CPU_MAX).asked());
+        assertEquals(
+                new Asked(Asked.Setting.CPU_LIMIT, 200, Asked.Owner.SELF),
+                get(files, EnforcedFile.CPU_MAX).asked());
         assertEquals("4 or 17", accepted(files, EnforcedFile.CPU_WEIGHT));
-        assertEquals("requests.cpu 100m", get(files, EnforcedFile.CPU_WEIGHT).asked());
+        assertEquals(
+                new Asked(Asked.Setting.CPU_REQUEST, 100, Asked.Owner.SELF),
+                get(files, EnforcedFile.CPU_WEIGHT).asked());
         assertEquals("178257920", accepted(files, EnforcedFile.MEMORY_MAX));
-        assertEquals("limits.memory 170Mi", get(files, EnforcedFile.MEMORY_MAX).asked());
+        assertEquals(
+                new Asked(Asked.Setting.MEMORY_LIMIT, 178_257_920, Asked.Owner.SELF),
+                get(files, EnforcedFile.MEMORY_MAX).asked());
         assertEquals("max", accepted(files, EnforcedFile.MEMORY_HIGH));
         assertEquals("0", accepted(files, EnforcedFile.MEMORY_LOW));
         assertEquals("0", accepted(files, EnforcedFile.MEMORY_MIN));
@@ -87,18 +93,19 @@ class ExpectedTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "pod cpu=1/1; a mem=64Mi/128Mi; b mem=64Mi/64Mi | MEMORY_MAX | limits.memory 192Mi of its containers",
-                "pod cpu=1/1; a mem=64Mi/128Mi; b mem=64Mi/64Mi | MEMORY_MIN | requests.memory 128Mi of its containers",
-                "pod cpu=1/1; a mem=64Mi/128Mi; b mem=64Mi/64Mi | CPU_MAX    | limits.cpu 1",
-                "pod mem=1Gi/1Gi; a cpu=100m/200m               | CPU_MAX    | limits.cpu 200m of its containers",
-                "pod mem=1Gi/1Gi; a cpu=100m/200m               | CPU_WEIGHT | requests.cpu 100m of its containers",
-                "pod mem=1Gi/1Gi; a cpu=100m/200m               | MEMORY_MAX | limits.memory 1Gi",
-                "a mem=64Mi/128Mi; b mem=64Mi/64Mi              | MEMORY_MAX | limits.memory 192Mi of its containers",
-                "a mem=64Mi/128Mi                               | MEMORY_MAX | limits.memory 128Mi",
+                "pod cpu=1/1; a mem=64Mi/128Mi; b mem=64Mi/64Mi | MEMORY_MAX | MEMORY_LIMIT | 201_326_592 | CONTAINERS",
+                "pod cpu=1/1; a mem=64Mi/128Mi; b mem=64Mi/64Mi | MEMORY_MIN | MEMORY_REQUEST | 134_217_728 | CONTAINERS",
+                "pod cpu=1/1; a mem=64Mi/128Mi; b mem=64Mi/64Mi | CPU_MAX    | CPU_LIMIT | 1_000 | SELF",
+                "pod mem=1Gi/1Gi; a cpu=100m/200m               | CPU_MAX    | CPU_LIMIT | 200 | CONTAINERS",
+                "pod mem=1Gi/1Gi; a cpu=100m/200m               | CPU_WEIGHT | CPU_REQUEST | 100 | CONTAINERS",
+                "pod mem=1Gi/1Gi; a cpu=100m/200m               | MEMORY_MAX | MEMORY_LIMIT | 1_073_741_824 | SELF",
+                "a mem=64Mi/128Mi; b mem=64Mi/64Mi              | MEMORY_MAX | MEMORY_LIMIT | 201_326_592 | CONTAINERS",
+                "a mem=64Mi/128Mi                               | MEMORY_MAX | MEMORY_LIMIT | 134_217_728 | SELF",
             })
-    void saysWhoseLimitsThePodHas(String pod, EnforcedFile file, String asked) {
+    void saysWhoseLimitsThePodHas(
+            String pod, EnforcedFile file, Asked.Setting setting, long amount, Asked.Owner owner) {
         assertEquals(
-                asked,
+                new Asked(setting, amount, owner),
                 get(byFile(Expected.of(PodText.pod(pod), facts(34, DEFAULTS))), file)
                         .asked());
     }

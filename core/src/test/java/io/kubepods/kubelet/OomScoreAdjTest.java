@@ -4,6 +4,10 @@ import static io.kubepods.kubelet.PodText.container;
 import static io.kubepods.kubelet.PodText.pod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.kubelet.OomScoreReason.Bound;
+import io.kubepods.kubelet.OomScoreReason.ByClass;
+import io.kubepods.kubelet.OomScoreReason.ByRequest;
+import io.kubepods.kubelet.OomScoreReason.NodeCritical;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,22 +73,24 @@ class OomScoreAdjTest {
         assertEquals(999, OomScoreAdj.of(cpuOnly, cpuOnly.containers().get(1), 8 * GIB));
     }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "c cpu=1 mem=128Mi | 985: 1000 - 1000 * 134217728 / 8589934592 = 985, from the memory request and the node's memory.",
-                "c cpu=1 | 999: 1000 - 1000 * 0 / 8589934592 = 1000, from the memory request and the node's memory; the value is limited to 3 to 999 for Burstable pods.",
-                "c cpu=1 mem=8Gi | 3: 1000 - 1000 * 8589934592 / 8589934592 = 0, from the memory request and the node's memory; the value is limited to 3 to 999 for Burstable pods.",
-                "+c mem=1Gi; a mem=4Gi | 500: 1000 - 1000 * 1073741824 / 8589934592 = 875, from the memory request and the node's memory; a sidecar gets at most the highest value of the main containers.",
-                "pod mem=2Gi; c; d | 875: 1000 - 1000 * 1073741824 / 8589934592 = 875, from the memory request, the container's share of the pod's request and the node's memory.",
-                "c cpu=1/1 mem=1Gi/1Gi | -997: the pod is Guaranteed.",
-                "c | 1000: the pod is BestEffort.",
-                "c; static class=system-node-critical | -997: the pod is node-critical.",
-                "c mem=1Gi; resized | 875: 1000 - 1000 * 1073741824 / 8589934592 = 875, from the memory request and the node's memory; processes that started before a resize keep their value.",
-            })
-    void how(String text, String sentence) {
+    @Test
+    void how() {
+        assertEquals(new ByRequest(985, 985, Bound.NONE, GIB / 8, 8 * GIB, false, false), reason("c cpu=1 mem=128Mi"));
+        assertEquals(new ByRequest(999, 1_000, Bound.BURSTABLE_RANGE, 0, 8 * GIB, false, false), reason("c cpu=1"));
+        assertEquals(
+                new ByRequest(3, 0, Bound.BURSTABLE_RANGE, 8 * GIB, 8 * GIB, false, false), reason("c cpu=1 mem=8Gi"));
+        assertEquals(
+                new ByRequest(500, 875, Bound.MAIN_CONTAINERS, GIB, 8 * GIB, false, false),
+                reason("+c mem=1Gi; a mem=4Gi"));
+        assertEquals(new ByRequest(875, 875, Bound.NONE, GIB, 8 * GIB, true, false), reason("pod mem=2Gi; c; d"));
+        assertEquals(new ByClass(-997, QosClass.GUARANTEED), reason("c cpu=1/1 mem=1Gi/1Gi"));
+        assertEquals(new ByClass(1_000, QosClass.BESTEFFORT), reason("c"));
+        assertEquals(new NodeCritical(-997), reason("c; static class=system-node-critical"));
+        assertEquals(new ByRequest(875, 875, Bound.NONE, GIB, 8 * GIB, false, true), reason("c mem=1Gi; resized"));
+    }
+
+    private static OomScoreReason reason(String text) {
         PodSpec pod = pod(text);
-        assertEquals(sentence, OomScoreAdj.how(pod, pod.container("c"), 8 * GIB));
+        return OomScoreAdj.reason(pod, pod.container("c"), 8 * GIB);
     }
 }

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,28 +59,23 @@ class PodTableTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "a                                        | BestEffort, because no container has a request or limit"
-                        + " for CPU or memory.",
-                "pod; a cpu=1                             | BestEffort, because spec.resources has no request or limit"
-                        + " for CPU or memory; the containers' own resources do not count.",
-                "a cpu=1/1 mem=1Gi/1Gi                    | Guaranteed, because every container has CPU and memory"
-                        + " limits, and requests that equal them.",
-                "pod cpu=1/1 mem=1Gi/1Gi; a               | Guaranteed, because spec.resources has CPU and memory"
-                        + " limits, and requests that equal them.",
-                "pod cpu=1/1; a                           | Burstable, because spec.resources has no memory limit; the"
-                        + " containers' own resources do not count.",
-                "pod cpu=1/2 mem=1Gi/1Gi; a               | Burstable, because spec.resources has a CPU request of 1,"
-                        + " but a limit of 2; the containers' own resources do not count.",
-                "a cpu=1/1 mem=1Gi/1Gi; b cpu=1/1         | Burstable, because container b has no memory limit.",
-                "-i mem=1Gi/1Gi; a cpu=1/1 mem=1Gi/1Gi    | Burstable, because container i has no CPU limit.",
-                "a cpu=100m/200m mem=1Gi/1Gi              | Burstable, because container a has a CPU request of 100m,"
-                        + " but a limit of 200m.",
-                "a cpu=1/1 mem=512Mi/1Gi                  | Burstable, because container a has a memory request of"
-                        + " 512Mi, but a limit of 1Gi.",
-                "a cpu=1/1 mem=/1Gi                       | Burstable, because container a has no memory request, but"
-                        + " a limit of 1Gi.",
+                "a                                     | BESTEFFORT | false | | ''",
+                "pod; a cpu=1                          | BESTEFFORT | true  | | ''",
+                "a cpu=1/1 mem=1Gi/1Gi                 | GUARANTEED | false | | ''",
+                "pod cpu=1/1 mem=1Gi/1Gi; a            | GUARANTEED | true  | | ''",
+                "pod cpu=1/1; a                        | BURSTABLE  | true  | NO_MEMORY_LIMIT | ''",
+                "pod cpu=1/2 mem=1Gi/1Gi; a            | BURSTABLE  | true  | CPU_REQUEST_DIFFERS | ''",
+                "a cpu=1/1 mem=1Gi/1Gi; b cpu=1/1      | BURSTABLE  | false | NO_MEMORY_LIMIT | b",
+                "-i mem=1Gi/1Gi; a cpu=1/1 mem=1Gi/1Gi | BURSTABLE  | false | NO_CPU_LIMIT | i",
+                "a cpu=100m/200m mem=1Gi/1Gi           | BURSTABLE  | false | CPU_REQUEST_DIFFERS | a",
+                "a cpu=1/1 mem=512Mi/1Gi               | BURSTABLE  | false | MEMORY_REQUEST_DIFFERS | a",
+                "a cpu=1/1 mem=/1Gi                    | BURSTABLE  | false | MEMORY_REQUEST_DIFFERS | a",
             })
-    void why(String pod, String sentence) {
-        assertEquals(sentence, QosClass.why(PodText.pod(pod)));
+    void why(String text, QosClass qos, boolean isPodLevel, QosReason.@Nullable Kind kind, String container) {
+        PodSpec pod = PodText.pod(text);
+        Resources resources =
+                isPodLevel ? pod.podLevel() : pod.container(container).resources();
+        QosReason.Gap gap = kind == null ? null : new QosReason.Gap(kind, container, resources);
+        assertEquals(new QosReason(qos, isPodLevel, gap), QosReason.of(pod));
     }
 }

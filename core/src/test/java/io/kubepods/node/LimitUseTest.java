@@ -31,6 +31,5 @@ class LimitUseTest {
             assertEquals(Double.NaN, LimitUse.share(90, noLimit));
         }
         assertEquals(Double.NaN, LimitUse.share(Value.ABSENT, 100));
-        assertEquals("94 %", LimitUse.percent(0.943));
     }
 }

@@ -6,7 +6,9 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.cgroup.Value;
 import io.kubepods.kubelet.PodText;
+import io.kubepods.kubelet.QuantityText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,22 +32,22 @@ class OomLimitTest {
     @ParameterizedTest
     @CsvSource({
         // The kubelet writes the pod's limit to each container without one.
-        "app; pod mem=/40Mi, 40 40, pod, pod_limit, of 40Mi; raise spec.resources.limits.memory",
-        "app; pod mem=/40Mi, 40 40, app, pod_limit, of 40Mi; raise spec.resources.limits.memory",
-        "app; log; pod mem=/40Mi, 40 40 40, pod, pod_limit, of 40Mi; raise spec.resources.limits.memory",
-        "app; log; pod mem=/40Mi, 40 40 40, app, pod_limit, of 40Mi; raise spec.resources.limits.memory",
-        "app; log mem=/10Mi; pod mem=/40Mi, 40 40 10, app, pod_limit, of 40Mi; raise spec.resources.limits.memory",
-        "app mem=/20Mi; log; pod mem=/40Mi, 40 20 40, app, container_limit, of 20Mi; raise its limits.memory",
-        "app mem=/20Mi; log; pod mem=/40Mi, 40 20 40, pod, pod_limit, of 40Mi; raise spec.resources.limits.memory",
+        "app; pod mem=/40Mi, 40 40, pod, pod_limit, 40Mi by spec.resources.limits.memory",
+        "app; pod mem=/40Mi, 40 40, app, pod_limit, 40Mi by spec.resources.limits.memory",
+        "app; log; pod mem=/40Mi, 40 40 40, pod, pod_limit, 40Mi by spec.resources.limits.memory",
+        "app; log; pod mem=/40Mi, 40 40 40, app, pod_limit, 40Mi by spec.resources.limits.memory",
+        "app; log mem=/10Mi; pod mem=/40Mi, 40 40 10, app, pod_limit, 40Mi by spec.resources.limits.memory",
+        "app mem=/20Mi; log; pod mem=/40Mi, 40 20 40, app, container_limit, 20Mi by its limits.memory",
+        "app mem=/20Mi; log; pod mem=/40Mi, 40 20 40, pod, pod_limit, 40Mi by spec.resources.limits.memory",
         "app mem=/40Mi; pod mem=/40Mi, 40 40, pod, container_limit,"
-                + " of 40Mi; raise its limits.memory and spec.resources.limits.memory",
+                + " 40Mi by its limits.memory and spec.resources.limits.memory",
         // The pod's limit is the sum of its containers' limits.
-        "app mem=/40Mi, 40 40, pod, container_limit, of 40Mi; raise its limits.memory",
-        "app mem=/40Mi; log mem=/20Mi, 60 40 20, app, container_limit, of 40Mi; raise its limits.memory",
+        "app mem=/40Mi, 40 40, pod, container_limit, 40Mi by its limits.memory",
+        "app mem=/40Mi; log mem=/20Mi, 60 40 20, app, container_limit, 40Mi by its limits.memory",
         "app mem=/40Mi; log mem=/20Mi, 60 40 20, pod, pod_limit,"
-                + " 'of 60Mi; raise the containers'' limits.memory, whose sum it is'",
+                + " '60Mi by the containers'' limits.memory, whose sum it is'",
     })
-    void namesTheLimitThatTheUserHasSet(String spec, String memory, String where, String cause, String advice) {
+    void namesTheLimitThatTheUserHasSet(String spec, String memory, String where, String cause, String limit) {
         OomNode oom = new OomNode(directory);
         String[] mebis = memory.split(" ", -1);
         oom.container(1, 1, bytes(mebis[0]), bytes(mebis[1]));
@@ -57,10 +59,7 @@ class OomLimitTest {
         oom.oom(where.equals("pod") ? podPath(1) : containerPath(1, 1), containerPath(1, 1), 1, true);
         oom.settle();
         assertEquals("2 " + cause + "=1", oom.shown().get("shop-0/app"));
-        String whose = cause.equals("pod_limit") ? "the pod" : "the container";
-        assertEquals(
-                whose + " reached its memory limit " + advice + ", or find out what fills the memory",
-                oom.node.sampler.ooms().get(0).reason());
+        assertEquals(List.of(cause + " " + limit), limits(oom));
     }
 
     @Test
@@ -77,8 +76,8 @@ class OomLimitTest {
         oom.tick();
         oom.oom(build, build, 1, false);
         oom.settle();
-        String first = "cgroup docker/3f2a inside the container reached its own memory limit of 64Mi";
-        String second = "cgroup docker/77b0 inside the container reached its own memory limit of 100Mi";
+        String first = "inner_limit 64Mi by docker/3f2a";
+        String second = "inner_limit 100Mi by docker/77b0";
         assertEquals(List.of(first, second, first), limits(oom));
     }
 
@@ -97,11 +96,7 @@ class OomLimitTest {
         oom.settle();
         oom.oom(build, build, 1, false);
         oom.settle();
-        assertEquals(
-                List.of(
-                        "a cgroup inside the container reached its own memory limit",
-                        "cgroup docker/3f2a inside the container reached its own memory limit of 64Mi"),
-                limits(oom));
+        assertEquals(List.of("inner_limit", "inner_limit 64Mi by docker/3f2a"), limits(oom));
     }
 
     private static String docker(OomNode oom, String parent, String name, String mebis) {
@@ -110,10 +105,14 @@ class OomLimitTest {
         return path;
     }
 
-    /** The reasons of all incidents without the advice, the oldest first. */
+    /** The cause of each incident with what is known of its limit, the oldest first. */
     private static List<String> limits(OomNode oom) {
         List<String> limits = new ArrayList<>();
-        oom.node.sampler.ooms().forEach(each -> limits.add(0, each.reason().replaceAll(";.*", "")));
+        for (OomIncident each : oom.node.sampler.ooms()) {
+            String bytes = Value.isNumber(each.limitBytes()) ? " " + QuantityText.bytes(each.limitBytes()) : "";
+            String source = each.limitSource().isEmpty() ? "" : " by " + each.limitSource();
+            limits.add(0, each.cause().label() + bytes + source);
+        }
         return limits;
     }
 

@@ -5,8 +5,8 @@ import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.report.Bottleneck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -37,19 +37,16 @@ class IoWaitTest {
         }
     }
 
-    private List<String> sentences() {
-        return node.sample(model -> SampledNode.limitSentences(model, "shop/db-0"));
+    private List<Bottleneck> bottlenecks() {
+        return node.sample(model -> SampledNode.bottlenecks(model, "shop/db-0"));
     }
 
     @Test
     void explanationNamesAContainerThatWaits() {
         pressure("9.99", 1_000);
-        assertEquals(List.of(), sentences());
+        assertEquals(List.of(), bottlenecks());
         pressure("35.04", 2_000);
-        assertEquals(
-                List.of("Container db waited for I/O in 35 % of the last minute: look at the disks and network file"
-                        + " systems that it uses."),
-                sentences());
+        assertEquals(List.of(new Bottleneck.IoWait("db", 0.3504, false)), bottlenecks());
     }
 
     @Test
@@ -59,21 +56,18 @@ class IoWaitTest {
                 containerPath(1, 1),
                 "memory.pressure",
                 "some total=1\nfull avg10=0.00 avg60=20.00 avg300=0.00 total=1\n");
-        assertEquals(
-                List.of("Container db waited for I/O in 35 % of the last minute: its memory is short, so it reads the"
-                        + " same files again and again. Raise its limits.memory."),
-                sentences());
+        assertEquals(List.of(new Bottleneck.IoWait("db", 0.3504, true)), bottlenecks());
     }
 
     /** The averages fall slowly after the last wait. The totals do not change then. */
     @Test
     void theAverageIsReadUntilItIsZero() {
         pressure("35.04", 1_000);
-        assertEquals(1, sentences().size());
-        sentences();
+        assertEquals(1, bottlenecks().size());
+        bottlenecks();
         pressure("12.00", 1_000);
-        assertTrue(sentences().get(0).contains("waited for I/O in 12 % of the last minute"));
+        assertEquals(List.of(new Bottleneck.IoWait("db", 0.12, false)), bottlenecks());
         pressure("0.00", 1_000);
-        assertEquals(List.of(), sentences());
+        assertEquals(List.of(), bottlenecks());
     }
 }

@@ -7,7 +7,6 @@ import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.cgroup.Value;
 import io.kubepods.kernel.ErrorCounts.Kind;
@@ -17,6 +16,7 @@ import io.kubepods.node.NodeModel;
 import io.kubepods.node.PodState;
 import io.kubepods.procfs.NetDev;
 import io.kubepods.procfs.NetworkNamespace;
+import io.kubepods.report.Bottleneck;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -134,27 +134,21 @@ class NetworkTest {
         container(1, 2, "java");
         network(pid, 1_000);
         node.name(uid(1), "cart", Map.of(id(2), "cart"));
-        assertEquals(1, sentences().size());
-        assertTrue(
-                sentences().get(0).startsWith("The kernel has dropped 4 attempts to connect to the pod"),
-                sentences()::toString);
+        assertEquals(1, bottlenecks().size());
+        assertEquals(new Bottleneck.ListenOverflows(4), bottlenecks().get(0));
 
         node.files.network(pid, "snmp", "Tcp: InSegs OutSegs RetransSegs\nTcp: 1 20000 1599\n");
-        assertEquals(1, sentences().size(), "without 600 attempts to connect");
+        assertEquals(1, bottlenecks().size(), "without 600 attempts to connect");
         node.files.network(pid, "snmp", "Tcp: InSegs OutSegs RetransSegs\nTcp: 1 20000 1600\n");
-        assertTrue(
-                sentences().get(1).startsWith("The pod had to send 5 % of its TCP segments again"),
-                sentences()::toString);
+        assertEquals(new Bottleneck.Retransmissions(0.05), bottlenecks().get(1));
 
         node.files.network(pid, "netstat", "TcpExt: ListenOverflows ListenDrops TCPSynRetrans\nTcpExt: 1 1 600\n");
-        assertTrue(
-                sentences().get(0).startsWith("The kernel has dropped 1 attempt to connect to the pod"),
-                sentences()::toString);
+        assertEquals(new Bottleneck.ListenOverflows(1), bottlenecks().get(0));
     }
 
-    private List<String> sentences() {
+    private List<Bottleneck> bottlenecks() {
         node.now += 60_000_000_000L;
-        return node.sampler.sampleConnectionsToo(model -> SampledNode.limitSentences(model, "shop/cart"));
+        return node.sampler.sampleConnectionsToo(model -> SampledNode.bottlenecks(model, "shop/cart"));
     }
 
     @Test

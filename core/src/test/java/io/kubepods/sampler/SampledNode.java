@@ -19,9 +19,10 @@ import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.PodText;
 import io.kubepods.kubelet.Workload;
 import io.kubepods.node.ContainerState;
-import io.kubepods.node.LimitSentences;
 import io.kubepods.node.NodeModel;
 import io.kubepods.node.PodState;
+import io.kubepods.report.Bottleneck;
+import io.kubepods.report.Bottlenecks;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -197,15 +198,12 @@ public final class SampledNode implements PodSource {
     }
 
     /** Returns what holds the pod NAMESPACE/NAME back. */
-    public static List<String> limitSentences(NodeModel model, String name) {
+    public static List<Bottleneck> bottlenecks(NodeModel model, String name) {
         PodState pod = model.shownPods().stream()
                 .filter(each -> each.toString().equals(name))
                 .findFirst()
                 .orElseThrow();
-        List<ContainerState> containers = model.shownContainers().stream()
-                .filter(container -> container.pod() == pod)
-                .toList();
-        return LimitSentences.of(pod, containers);
+        return Bottlenecks.of(pod, model.shownContainersOf(pod));
     }
 
     /** Returns the exported containers by name. */

@@ -8,16 +8,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.advice.Basis;
+import io.kubepods.advice.Recommendation;
+import io.kubepods.advice.ResourceSetting;
 import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.kubelet.CrioAnnotations;
+import io.kubepods.kubelet.PodMemoryLimit;
 import io.kubepods.kubelet.PodPriority;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.Resize;
 import io.kubepods.kubelet.ResourceAmounts;
 import io.kubepods.kubelet.Resources;
 import io.kubepods.node.ContainerState;
-import io.kubepods.node.Recommendation;
-import io.kubepods.node.ResourceSetting;
+import io.kubepods.report.Bottleneck;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
@@ -158,8 +161,8 @@ class SharedCpuLimitTest {
         assertEquals(Double.NaN, container("api").podThrottleRatio());
     }
 
-    private List<String> explained() {
-        return node.sample(model -> SampledNode.limitSentences(model, "shop/shop-0"));
+    private List<Bottleneck> explained() {
+        return node.sample(model -> SampledNode.bottlenecks(model, "shop/shop-0"));
     }
 
     private void spec(Resources podLevel, Resources ofEach) {
@@ -187,10 +190,8 @@ class SharedCpuLimitTest {
         aContainerCanBeHeldByItsOwnLimitToo();
         assertEquals(
                 List.of(
-                        "Container log is throttled in 96 % of periods by its own CPU limit of 100m: raise its"
-                                + " limits.cpu, or let it run fewer threads at once.",
-                        "Containers api and log are throttled in 90 % of periods by the pod's CPU limit of 500m: raise"
-                                + " spec.resources.limits.cpu."),
+                        new Bottleneck.ContainerCpu("log", 27 / 28.0, 0.1),
+                        new Bottleneck.PodCpu(List.of("api", "log"), 26 / 29.0, 0.5, true)),
                 explained());
     }
 
@@ -209,17 +210,21 @@ class SharedCpuLimitTest {
             node.now += 5_000_000_000L;
             node.tick();
         }
-        return Objects.requireNonNull(Recommendation.of(container("api")));
+        return Objects.requireNonNull(container("api").recommendation());
     }
 
-    private static final ResourceSetting RAISED = new ResourceSetting(
-            "spec.resources.limits.cpu", 500, 600, true, "at least, because it throttles the container now");
+    private static final ResourceSetting RAISED =
+            new ResourceSetting("spec.resources.limits.cpu", 500, 600, true, new Basis(Basis.Kind.THROTTLED_BY_POD));
 
     /** A higher limit of the container would not help. */
     @Test
     void thePodsLimitIsRecommendedToRise() {
         Recommendation api = recommended(cpuLimit("1"), 0);
-        assertTrue(api.settings().contains(new ResourceSetting("limits.cpu", 1_000, 1_000, false, "")), api::toString);
+        assertTrue(
+                api.settings()
+                        .contains(new ResourceSetting(
+                                "limits.cpu", 1_000, 1_000, false, new Basis(Basis.Kind.UNCHANGED))),
+                api::toString);
         assertEquals(List.of(RAISED), api.podSettings());
     }
 
@@ -238,10 +243,7 @@ class SharedCpuLimitTest {
     void explainOfContainersWithoutLimitsInTheirSpec() {
         spec(cpuLimit("0.5"), Resources.NONE);
         containersWithoutLimits();
-        assertEquals(
-                List.of("Container api is throttled in 96 % of periods by the pod's CPU limit of 500m: raise"
-                        + " spec.resources.limits.cpu."),
-                explained());
+        assertEquals(List.of(new Bottleneck.PodCpu(List.of("api"), 25 / 26.0, 0.5, true)), explained());
     }
 
     @Test
@@ -253,10 +255,8 @@ class SharedCpuLimitTest {
         node.files.write(POD, "memory.max", "20971520\n");
         assertEquals(
                 List.of(
-                        "The pod's working set is at 99 % of its memory limit of 20Mi: raise the pod's"
-                                + " memory limit, or find out what fills the memory.",
-                        "The pod has 4090 of at most 4096 threads: look for a leak, or raise podPidsLimit in the"
-                                + " kubelet's configuration."),
+                        new Bottleneck.PodMemory(20_824_064 / 20_971_520.0, 20 << 20, PodMemoryLimit.UNKNOWN),
+                        new Bottleneck.Threads(4_090, 4_096)),
                 explained());
     }
 

@@ -9,6 +9,9 @@ import io.kubepods.agent.view.AdviceText;
 import io.kubepods.agent.view.NearestNames;
 import io.kubepods.cgroup.CgroupRoot;
 import io.kubepods.kernel.PosixFiles;
+import io.kubepods.report.AdviceReport;
+import io.kubepods.report.NodeReport;
+import io.kubepods.report.PodReport;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -37,7 +40,6 @@ import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
-import tools.jackson.databind.JsonNode;
 
 /** The command line. Invalid input gives one message on stderr and exit code 1. */
 @Command(
@@ -242,11 +244,12 @@ public final class Commands implements Callable<Integer> {
                     Explain.Output output)
             throws Exception {
         Logging.configure(Level.WARN, options.logFormat);
-        JsonNode found = options.readsFiles()
+        PodReport found = options.readsFiles()
                 ? Explain.byItself(launcher, config(Level.WARN), pod)
-                : Explain.ask(
+                : AgentClient.ask(
                         options.listenAddress,
                         "/api/v1/explain?pod=" + URLEncoder.encode(pod, UTF_8),
+                        PodReport.class,
                         Explain.READ_FILES_INSTEAD);
         Explain.print(found, output, out);
         return 0;
@@ -264,7 +267,11 @@ public final class Commands implements Callable<Integer> {
         if (options.readsFiles()) {
             Top.byItself(launcher, config(Level.WARN), once, out);
         } else {
-            Top.show(() -> Explain.ask(options.listenAddress, "/api/v1/node", Explain.READ_FILES_INSTEAD), once, out);
+            Top.show(
+                    () -> AgentClient.ask(
+                            options.listenAddress, "/api/v1/node", NodeReport.class, Explain.READ_FILES_INSTEAD),
+                    once,
+                    out);
         }
         return 0;
     }
@@ -283,7 +290,8 @@ public final class Commands implements Callable<Integer> {
         if (options.readsFiles()) {
             throw new IOException("Only a running agent knows what containers need. " + SEE_PAGE);
         }
-        out.print(AdviceText.of(Explain.ask(options.listenAddress, "/api/v1/advice", SEE_PAGE)));
+        out.print(
+                AdviceText.of(AgentClient.ask(options.listenAddress, "/api/v1/advice", AdviceReport.class, SEE_PAGE)));
         return 0;
     }
 

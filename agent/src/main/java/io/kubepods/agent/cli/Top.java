@@ -1,12 +1,11 @@
 package io.kubepods.agent.cli;
 
-import io.kubepods.agent.view.NodeJson;
 import io.kubepods.agent.view.TopText;
 import io.kubepods.kernel.TerminalSize;
+import io.kubepods.report.NodeReport;
 import io.kubepods.sampler.NodeSampler;
 import java.io.PrintStream;
 import java.util.concurrent.Callable;
-import tools.jackson.databind.JsonNode;
 
 /** The {@code top} command: shows the node in a terminal, updated every second. Without a terminal it prints once. */
 final class Top {
@@ -22,15 +21,15 @@ final class Top {
             node.awaitNames();
             node.tick();
             Explain.settle(sampler);
-            Callable<JsonNode> view = () -> {
+            Callable<NodeReport> view = () -> {
                 node.tick();
-                return NodeJson.json(sampler);
+                return sampler.nodeReport();
             };
             show(view, once, out);
         }
     }
 
-    static void show(Callable<JsonNode> view, boolean once, PrintStream out) throws Exception {
+    static void show(Callable<NodeReport> view, boolean once, PrintStream out) throws Exception {
         TerminalSize size = TerminalSize.ofStandardOutput();
         if (once || size == null) {
             out.print(TopText.of(view.call(), size == null ? TopText.UNLIMITED : size.columns(), Integer.MAX_VALUE));

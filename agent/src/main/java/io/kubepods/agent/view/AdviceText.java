@@ -1,13 +1,16 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.node.LimitUse;
+import io.kubepods.advice.ResourceSetting.Change;
+import io.kubepods.report.AdviceReport;
+import io.kubepods.report.AdviceReport.Container;
+import io.kubepods.report.AdviceReport.Setting;
+import io.kubepods.report.AdviceReport.Share;
+import io.kubepods.report.PodReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.Objects;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Recommended requests and limits as text.
@@ -19,15 +22,16 @@ import tools.jackson.databind.JsonNode;
  * </pre>
  */
 public final class AdviceText {
+    record Group(String heading, Change change, List<Container> containers) {}
+
     private AdviceText() {}
 
-    /** @param node the answer of {@link AdviceApi} */
-    public static String of(JsonNode node) {
+    public static String of(AdviceReport node) {
         StringBuilder text = new StringBuilder();
-        groups(
-                node,
-                heading -> text.append(heading + ":\n"),
-                (container, changes) -> container(container, changes, text));
+        for (Group group : groups(node)) {
+            text.append(group.heading() + ":\n");
+            group.containers().forEach(each -> container(each, each.changes(group.change()), text));
+        }
         String shares = requestedShares(node);
         return text.append(shares.isEmpty() ? "" : shares + "\n")
                 .append(unobserved(node))
@@ -35,109 +39,91 @@ public final class AdviceText {
                 .toString();
     }
 
-    /** Passes on the containers with settings that should be raised, and then those with settings to lower. Each group has a heading. */
-    static void groups(JsonNode node, Consumer<String> heading, BiConsumer<JsonNode, List<JsonNode>> each) {
-        group(node, "raise", heading, each);
-        group(node, "lower", heading, each);
-    }
-
-    private static void group(
-            JsonNode node, String change, Consumer<String> heading, BiConsumer<JsonNode, List<JsonNode>> each) {
-        List<JsonNode> found =
-                new ArrayList<>(node.path("containers").valueStream().toList());
-        found.removeIf(container -> changes(container, change).isEmpty());
-        if (found.isEmpty()) {
-            return;
-        }
-        boolean isOne = found.size() == 1;
-        String count = found.size() + (isOne ? " container " : " containers ");
-        if (change.equals("raise")) {
-            heading.accept(count + (isOne ? "needs more than it has" : "need more than they have"));
-        } else {
-            heading.accept(count + (isOne ? "requests more than it needs" : "request more than they need") + ": "
-                    + HumanUnits.cores(node, "surplusCores") + " CPU and "
-                    + HumanUnits.bytes(node, "surplusBytes") + " memory together");
-            found.sort(
-                    Comparator.comparing(container -> -container.path("savings").asDouble(0)));
-        }
-        found.forEach(container -> each.accept(container, changes(container, change)));
-    }
-
-    /** The settings that should be raised or lowered, those of the pod last. */
-    private static List<JsonNode> changes(JsonNode container, String change) {
-        return Stream.of("settings", "podSettings")
-                .flatMap(settings -> container.path(settings).valueStream())
-                .filter(setting -> setting.path("change").asString("").equals(change))
+    /** The containers with settings to raise, and then those with settings to lower. Empty groups are left out. */
+    static List<Group> groups(AdviceReport node) {
+        return Stream.of(group(node, Change.RAISE), group(node, Change.LOWER))
+                .filter(group -> !group.containers().isEmpty())
                 .toList();
     }
 
-    static String change(JsonNode setting) {
-        return setting.path("setting").asString() + " " + setting.path("now").asString("none") + " → "
-                + setting.path("recommended").asString();
+    private static Group group(AdviceReport node, Change change) {
+        List<Container> found = new ArrayList<>(node.containers());
+        found.removeIf(container -> container.changes(change).isEmpty());
+        boolean isOne = found.size() == 1;
+        String count = found.size() + (isOne ? " container " : " containers ");
+        if (change == Change.RAISE) {
+            return new Group(count + (isOne ? "needs more than it has" : "need more than they have"), change, found);
+        }
+        found.sort(Comparator.comparing(container -> -container.savings()));
+        String heading = count + (isOne ? "requests more than it needs" : "request more than they need") + ": "
+                + HumanUnits.cores(node.surplusCores()) + " CPU and " + HumanUnits.bytes(node.surplusBytes())
+                + " memory together";
+        return new Group(heading, change, found);
+    }
+
+    static String change(Setting setting) {
+        return setting.setting() + " " + Objects.toString(setting.now(), "none") + " → " + setting.recommended();
     }
 
     /** Says how full the node would be with the recommended requests; "" if that is unknown or nothing changes. */
-    static String requestedShares(JsonNode node) {
-        JsonNode cpu = node.path("requestedShares").path("cpu");
-        JsonNode memory = node.path("requestedShares").path("memory");
-        if (cpu.isMissingNode()
-                || memory.isMissingNode()
-                || (cpu.path("now").equals(cpu.path("recommended"))
-                        && memory.path("now").equals(memory.path("recommended")))) {
+    static String requestedShares(AdviceReport node) {
+        AdviceReport.Shares shares = node.requestedShares();
+        Share cpu = shares == null ? null : shares.cpu();
+        Share memory = shares == null ? null : shares.memory();
+        if (cpu == null || memory == null || (cpu.now() == cpu.recommended() && memory.now() == memory.recommended())) {
             return "";
         }
-        boolean hasRoom = cpu.path("recommended").asDouble() <= 1
-                && memory.path("recommended").asDouble() <= 1;
+        boolean hasRoom = cpu.recommended() <= 1 && memory.recommended() <= 1;
         return "With all of these values, the pods request " + share(cpu, "the node's CPU") + " and "
                 + share(memory, "its memory") + (hasRoom ? "." : ": more than the node has.");
     }
 
-    private static String share(JsonNode resource, String of) {
-        return LimitUse.percent(resource.path("recommended").asDouble()) + " of " + of + " (now "
-                + LimitUse.percent(resource.path("now").asDouble()) + ")";
+    private static String share(Share resource, String of) {
+        return HumanUnits.percent(resource.recommended()) + " of " + of + " (now " + HumanUnits.percent(resource.now())
+                + ")";
     }
 
     /** Says about how many containers nothing is known; "" if there are none. */
-    static String unobserved(JsonNode node) {
-        int unobserved = node.path("unobserved").asInt(0);
+    static String unobserved(AdviceReport node) {
+        long unobserved = node.unobserved();
         return unobserved == 0
                 ? ""
                 : unobserved + (unobserved == 1 ? " container has" : " containers have")
                         + " no recommendation yet. It takes ten minutes without a restart. ";
     }
 
-    private static void container(JsonNode container, List<JsonNode> changes, StringBuilder text) {
-        text.append("  " + TopText.plain(ExplainText.containerPath(container)) + "\n");
-        for (JsonNode setting : changes) {
-            String reason = setting.path("reason").asString();
+    private static void container(Container container, List<Setting> changes, StringBuilder text) {
+        text.append("  " + TopText.plain(container.podPath() + "/" + container.container()) + "\n");
+        for (Setting setting : changes) {
+            String reason = Sentences.of(setting.reason());
             text.append("    " + change(setting) + ": " + reason + "\n");
         }
     }
 
     /** A block to copy into a manifest, with a reason in each line. A limit that the spec does not have is only a comment. */
-    static List<String> block(JsonNode container) {
+    static List<String> block(PodReport.Recommended container) {
         List<String> lines = new ArrayList<>();
-        int minutes = container.path("observedMinutes").asInt(0);
+        Integer minutes = container.observedMinutes();
         lines.add(
-                minutes == 0
+                minutes == null
                         ? "  Recommended after its OOM kill:"
                         : "  Recommended from the last " + minutes + " minutes:");
         lines.add("  resources:");
         String before = "";
-        for (JsonNode setting : container.path("settings")) {
-            String[] name = setting.path("setting").asString().split("\\.", -1);
+        for (Setting setting : container.settings()) {
+            String[] name = setting.setting().split("\\.", -1);
             if (!name[0].equals(before)) {
                 lines.add("    " + name[0] + ":");
                 before = name[0];
             }
-            String value = setting.path("recommended").asString();
-            String now = setting.path("now").asString("");
-            String reason = setting.path("reason").asString();
-            boolean isGood = !setting.has("change") && !now.isEmpty();
+            String value = setting.recommended();
+            String now = Objects.toString(setting.now(), "");
+            String reason = Sentences.of(setting.reason());
+            boolean isGood = setting.change() == null && !now.isEmpty();
             boolean isOptional = now.isEmpty() && name[0].equals("limits");
             String comment;
             if (isGood) {
-                String need = setting.path("need").asString();
+                String need = setting.need();
                 comment = reason.isEmpty() ? "as now" : "as now; needs " + need + ": " + reason;
             } else if (isOptional) {
                 comment = "only if you want a limit; " + reason;
@@ -149,7 +135,7 @@ public final class AdviceText {
                     (isOptional ? "# " : "") + name[1] + ": " + (value.matches("\\d+") ? '"' + value + '"' : value),
                     comment));
         }
-        container.path("notes").forEach(note -> lines.add("  " + note.asString()));
+        container.notes().forEach(note -> lines.add("  " + Sentences.of(note)));
         return lines;
     }
 }

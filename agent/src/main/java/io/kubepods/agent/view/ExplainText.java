@@ -1,10 +1,15 @@
 package io.kubepods.agent.view;
 
+import io.kubepods.audit.Audit;
+import io.kubepods.kubelet.Resize;
+import io.kubepods.report.PodReport;
+import io.kubepods.report.Reason;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import tools.jackson.databind.JsonNode;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The explanation of one pod as text.
@@ -20,19 +25,12 @@ import tools.jackson.databind.JsonNode;
  * </pre>
  */
 public final class ExplainText {
-    private static final Map<String, String> VERDICTS = Map.of(
-            "as_asked", "as asked",
-            "differs", "differs",
-            "drift", "DRIFT",
-            "resizing", "resize in progress",
-            "not_there", "not supported by this kernel",
-            "unknown", "spec unknown");
 
     private final StringBuilder text = new StringBuilder();
 
     private ExplainText() {}
 
-    public static String of(JsonNode pod) {
+    public static String of(PodReport pod) {
         ExplainText text = new ExplainText();
         text.title(pod);
         text.trouble(pod);
@@ -42,137 +40,119 @@ public final class ExplainText {
     }
 
     /** The blocks of {@code resources} to copy; "" if no container was observed long enough. */
-    static String recommendations(JsonNode pod) {
+    static String recommendations(PodReport pod) {
         ExplainText text = new ExplainText();
         text.recommended(pod);
         return text.text.toString().strip();
     }
 
     /** Without what {@link PodPage} shows in another way. */
-    static String details(JsonNode pod) {
+    static String details(PodReport pod) {
         ExplainText text = new ExplainText();
         text.title(pod);
         text.spec(pod);
         return text.text.toString();
     }
 
-    private void title(JsonNode pod) {
-        JsonNode qos = pod.path("qos");
-        String qosClass = value(qos, "class").isEmpty() ? value(qos, "status") : value(qos, "class");
-        line(podPath(pod) + "  uid " + value(pod, "uid") + "  "
-                + (qosClass.isEmpty() ? value(qos, "directory") : qosClass));
+    private void title(PodReport pod) {
+        PodReport.Qos qos = pod.qos();
+        String qosClass = Stream.of(qos.computed(), qos.status(), qos.directory())
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse("");
+        line(pod.podPath() + "  uid " + pod.uid() + "  " + qosClass);
     }
 
-    /** The pod's name as users type it. */
-    static String podPath(JsonNode pod) {
-        return podPath(value(pod, "namespace"), value(pod, "pod"));
-    }
-
-    /** @param namespace "" until the API has named the pod */
-    static String podPath(String namespace, String pod) {
-        return namespace.isEmpty() ? pod : namespace + "/" + pod;
-    }
-
-    /** The container's name with its pod, as users type it. */
-    static String containerPath(JsonNode container) {
-        return podPath(container) + "/" + value(container, "container");
-    }
-
-    private void trouble(JsonNode pod) {
+    private void trouble(PodReport pod) {
         limits(pod).forEach(this::line);
-        for (JsonNode oom : pod.path("ooms")) {
-            line(value(oom, "time") + " " + value(oom, "sentence"));
+        for (PodReport.Oom oom : pod.ooms()) {
+            line(oom.time() + " " + Sentences.of(oom.sentence()));
         }
     }
 
     /** Says what holds the pod back, and which containers were restarted or are not running. */
-    static List<String> limits(JsonNode pod) {
+    static List<String> limits(PodReport pod) {
         List<String> sentences = new ArrayList<>();
-        pod.path("limits").forEach(limit -> sentences.add(limit.asString()));
-        if (pod.has("unattributedMemory")) {
-            sentences.add(value(pod, "unattributedMemory"));
+        pod.limits().forEach(limit -> sentences.add(Sentences.of(limit)));
+        if (pod.unattributedMemory() != null) {
+            sentences.add(Sentences.of(pod.unattributedMemory()));
         }
-        for (JsonNode container : pod.path("restarts")) {
-            int count = container.path("restarts").asInt(0);
-            boolean isRunning = container.path("running").asBoolean(true);
-            sentences.add("Container " + value(container, "container") + (isRunning ? "" : " is not running")
+        for (PodReport.Restarts container : pod.restarts()) {
+            int count = container.restarts();
+            boolean isRunning = container.running() == null || container.running();
+            sentences.add("Container " + container.container() + (isRunning ? "" : " is not running")
                     + (isRunning || count == 0 ? "" : " and")
                     + (count == 0 ? "" : " was restarted " + (count == 1 ? "once" : count + " times")) + ".");
         }
         return sentences;
     }
 
-    private void spec(JsonNode pod) {
-        JsonNode qos = pod.path("qos");
-        if (pod.has("specUnknown")) {
-            line(value(pod, "specUnknown"));
+    private void spec(PodReport pod) {
+        PodReport.Qos qos = pod.qos();
+        if (pod.specUnknown() != null) {
+            line(Sentences.of(pod.specUnknown()));
         }
-        if (!value(qos, "why").isEmpty()) {
-            line(value(qos, "why"));
+        if (qos.why() != null) {
+            line(Sentences.of(qos.why()));
         }
-        mismatch(qos, "status", "The API server reports QoS class");
-        mismatch(qos, "directory", "The pod's cgroup belongs to QoS class");
-        for (JsonNode refused : pod.path("refused")) {
-            line(refused.asString());
-        }
-        String resize = value(pod, "resize");
-        if (resize.equals("pending") || resize.equals("in_progress")) {
-            line("A resize is " + (resize.equals("pending") ? "pending" : "in progress")
+        mismatch(qos.computed(), qos.status(), "The API server reports QoS class");
+        mismatch(qos.computed(), qos.directory(), "The pod's cgroup belongs to QoS class");
+        pod.refused().forEach(this::line);
+        if (pod.resize().isUnderWay()) {
+            line("A resize is " + (pod.resize() == Resize.PENDING ? "pending" : "in progress")
                     + ": files may differ from the spec until it is done.");
         }
         line(
-                pod.has("evictionRank")
-                        ? "When memory is short: evicted as number " + value(pod, "evictionRank") + " of "
-                                + value(pod, "evictionRanks") + "."
+                pod.evictionRank() != null
+                        ? "When memory is short: evicted as number " + pod.evictionRank() + " of " + pod.evictionRanks()
+                                + "."
                         : "When memory is short: not evicted, or unknown.");
         line("");
         line("Pod");
-        files(pod.path("files"));
-        for (JsonNode container : pod.path("containers")) {
+        files(pod.files());
+        for (PodReport.Container container : pod.containers()) {
             line("");
-            line("Container " + value(container, "container"));
-            files(container.path("files"));
-            if (!value(container, "oomScoreAdj").isEmpty()) {
-                line("  oom_score_adj " + value(container, "oomScoreAdj"));
+            line("Container " + container.container());
+            files(container.files());
+            if (container.oomScoreAdj() != null) {
+                line("  oom_score_adj " + Sentences.of(container.oomScoreAdj()));
             }
-            if (container.has("oomRank")) {
-                line("  When the node is out of memory: killed as number " + value(container, "oomRank") + " of "
-                        + value(container, "oomRanks") + ".");
+            if (container.oomRank() != null) {
+                line("  When the node is out of memory: killed as number " + container.oomRank() + " of "
+                        + container.oomRanks() + ".");
             }
-            for (JsonNode finding : container.path("findings")) {
-                line("  Finding " + value(finding, "finding") + ": " + value(finding, "sentence"));
+            for (PodReport.Found finding : container.findings()) {
+                line("  Finding " + finding.finding().label() + ": " + Sentences.of(finding.sentence()));
             }
         }
     }
 
-    private void recommended(JsonNode pod) {
-        for (JsonNode container : pod.path("recommended")) {
+    private void recommended(PodReport pod) {
+        for (PodReport.Recommended container : pod.recommended()) {
             line("");
-            line("Container " + value(container, "container"));
+            line("Container " + container.container());
             AdviceText.block(container).forEach(this::line);
         }
     }
 
-    private void mismatch(JsonNode qos, String which, String words) {
-        String other = value(qos, which);
-        String own = value(qos, "class");
-        if (!own.isEmpty() && !other.isEmpty() && !own.equals(other)) {
+    private void mismatch(@Nullable String own, @Nullable String other, String words) {
+        if (own != null && other != null && !own.equals(other)) {
             line(words + " " + other + ", which does not match the spec.");
         }
     }
 
-    private void files(JsonNode files) {
+    private void files(List<PodReport.FileCheck> files) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("FILE", "ASKED", "EXPECTED", "KERNEL SAYS", "VERDICT"));
-        List<JsonNode> differencesFirst = new ArrayList<>(files.valueStream().toList());
+        List<PodReport.FileCheck> differencesFirst = new ArrayList<>(files);
         differencesFirst.sort(Comparator.comparing(file -> !isDifferent(file)));
-        for (JsonNode file : differencesFirst) {
+        for (PodReport.FileCheck file : differencesFirst) {
             rows.add(List.of(
-                    value(file, "file"),
-                    dash(value(file, "asked")),
-                    dash(value(file, "expected")),
-                    dash(value(file, "kernel")),
-                    verdict(file)));
+                    file.file().fileName(),
+                    dash(file.asked()),
+                    dash(file.expected()),
+                    Objects.toString(file.kernel(), "-"),
+                    AuditSentences.verdict(file)));
         }
         StringBuilder format = new StringBuilder();
         for (int i = 0; i < rows.get(0).size(); i++) {
@@ -186,23 +166,12 @@ public final class ExplainText {
         rows.forEach(row -> line(String.format(format.toString(), row.toArray()).stripTrailing()));
     }
 
-    private static boolean isDifferent(JsonNode file) {
-        return value(file, "verdict").equals("drift") || value(file, "verdict").equals("differs");
+    private static boolean isDifferent(PodReport.FileCheck file) {
+        return file.verdict() == Audit.Verdict.DRIFT || file.verdict() == Audit.Verdict.DIFFERS;
     }
 
-    private static String verdict(JsonNode file) {
-        boolean isOfProcess = value(file, "file").equals("oom_score_adj");
-        return isOfProcess && value(file, "verdict").equals("not_there")
-                ? "no visible process"
-                : VERDICTS.getOrDefault(value(file, "verdict"), value(file, "verdict"));
-    }
-
-    private static String dash(String text) {
-        return text.isEmpty() ? "-" : text;
-    }
-
-    private static String value(JsonNode node, String field) {
-        return node.path(field).asString("");
+    private static String dash(@Nullable Reason<?> reason) {
+        return reason == null ? "-" : Sentences.of(reason);
     }
 
     private void line(String line) {

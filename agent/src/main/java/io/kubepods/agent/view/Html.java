@@ -1,86 +1,42 @@
 package io.kubepods.agent.view;
 
+import gg.jte.html.HtmlInterceptor;
+import gg.jte.html.HtmlTemplateOutput;
+import gg.jte.html.OwaspHtmlTemplateOutput;
+import gg.jte.output.StringOutput;
 import io.kubepods.agent.http.Response;
-import io.kubepods.oom.OomIncident;
+import io.kubepods.report.PodName;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import tools.jackson.databind.JsonNode;
+import java.util.Map;
 
-/** The common parts of all pages: the head, a Content-Security-Policy that allows only own resources, and escaping. */
+/** Renders the templates of {@code src/main/jte}, with a Content-Security-Policy that allows only own resources. */
 final class Html {
     private static final String POLICY = "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self';"
             + " img-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
-    private final StringBuilder text = new StringBuilder(16_384);
-
-    Html(String title) {
-        raw("<!doctype html><html lang=\"en\"><head><meta charset=\"utf-8\">"
-                + "<meta name=\"viewport\" content=\"width=device-width\"><title>");
-        text(title);
-        raw("</title><link rel=\"icon\" href=\"/icon.svg\"><link rel=\"stylesheet\" href=\"/node.css\">"
-                + "<script src=\"/node.js\" defer></script></head><body>");
+    /** The method that the build generates from a template. It escapes every value. */
+    interface Template<T> {
+        void render(HtmlTemplateOutput out, HtmlInterceptor interceptor, T model);
     }
 
-    /** Appends markup, unescaped. */
-    Html raw(String markup) {
-        text.append(markup);
-        return this;
-    }
+    private Html() {}
 
-    /** Appends escaped text. */
-    Html text(String anything) {
-        for (int i = 0; i < anything.length(); i++) {
-            char c = anything.charAt(i);
-            switch (c) {
-                case '&' -> text.append("&amp;");
-                case '<' -> text.append("&lt;");
-                case '>' -> text.append("&gt;");
-                case '"' -> text.append("&quot;");
-                case '\'' -> text.append("&#39;");
-                default -> text.append(c);
-            }
-        }
-        return this;
-    }
-
-    /** Appends an element with escaped text. */
-    Html element(String tag, String anything) {
-        return raw("<" + tag + ">").text(anything).raw("</" + tag + ">");
-    }
-
-    /** Appends a link to the page of a pod. */
-    Html linkToPod(JsonNode pod) {
-        String name = ExplainText.podPath(pod);
-        String parameter = URLEncoder.encode(name, StandardCharsets.UTF_8);
-        return raw("<a href=\"/pod?name=" + parameter + "\">").text(name).raw("</a> ");
-    }
-
-    /**
-     * Appends a list of OOMs with a heading, unless there are none.
-     *
-     * @param node the answer of {@link NodeJson}, which has the time
-     */
-    Html ooms(String heading, List<OomIncident> ooms, JsonNode node) {
-        if (ooms.isEmpty()) {
-            return this;
-        }
-        Instant now = Instant.parse(node.path("time").asString());
-        raw("<section>").element("h2", heading).raw("<ul>");
-        for (OomIncident oom : ooms) {
-            String ago = Trouble.text(Duration.between(oom.time(), now)) + " ago";
-            raw("<li>").element("time", ago).text(" " + oom.sentence()).raw("</li>");
-        }
-        return raw("</ul></section>");
-    }
-
-    /** Ends the page and its element {@code main}. */
-    Response toResponse(int status) {
-        byte[] page = text.append("</main></body></html>").toString().getBytes(StandardCharsets.UTF_8);
-        return new Response(status, "text/html; charset=utf-8", java.util.Map.of(), out -> out.write(page))
+    @SuppressWarnings("NullAway") // jte's interceptor is optional
+    static <T> Response render(int status, Template<T> template, T model) {
+        StringOutput html = new StringOutput();
+        template.render(new OwaspHtmlTemplateOutput(html), null, model);
+        byte[] page = html.toString().getBytes(StandardCharsets.UTF_8);
+        return new Response(status, "text/html; charset=utf-8", Map.of(), out -> out.write(page))
                 .with("Content-Security-Policy", POLICY)
                 .with("Referrer-Policy", "no-referrer");
+    }
+
+    static String urlEncoded(String value) {
+        return URLEncoder.encode(value, StandardCharsets.UTF_8);
+    }
+
+    static String link(PodName pod) {
+        return "/pod?name=" + urlEncoded(pod.podPath());
     }
 }

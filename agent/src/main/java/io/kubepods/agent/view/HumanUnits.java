@@ -1,8 +1,8 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.node.LimitUse;
+import java.time.Duration;
 import java.util.Locale;
-import tools.jackson.databind.JsonNode;
+import org.jspecify.annotations.Nullable;
 
 /** Formats values for people: three digits and a unit. Unknown values become "". */
 final class HumanUnits {
@@ -13,19 +13,11 @@ final class HumanUnits {
 
     private HumanUnits() {}
 
-    static String bytes(JsonNode object, String field) {
-        return bytes(object.path(field).asLong(-1));
-    }
-
-    static String cores(JsonNode object, String field) {
-        return cores(object.path(field).asDouble(Double.NaN));
-    }
-
-    static String bytes(long bytes) {
-        if (bytes < 0) {
+    static String bytes(@Nullable Long bytes) {
+        if (bytes == null || bytes < 0) {
             return "";
         }
-        double amount = bytes;
+        double amount = bytes.doubleValue();
         int unit = 0;
         while (amount >= UNIT - 0.5 && unit < UNITS.length - 1) {
             amount /= UNIT;
@@ -34,12 +26,19 @@ final class HumanUnits {
         return unit == 0 ? bytes + " B" : digits(amount) + " " + UNITS[unit];
     }
 
-    static String cores(double cores) {
-        return Double.isNaN(cores) ? "" : cores >= 1 ? digits(cores) : Math.round(cores * 1_000) + "m";
+    static String cores(@Nullable Double cores) {
+        return cores == null || cores.isNaN() ? "" : cores >= 1 ? digits(cores) : Math.round(cores * 1_000) + "m";
     }
 
-    static String share(double share) {
-        return Double.isNaN(share) ? "" : LimitUse.percent(share);
+    static String percent(@Nullable Double share) {
+        return share == null ? "" : String.format(Locale.ROOT, "%.0f %%", 100 * share);
+    }
+
+    /** Formats a time in its largest unit. It is negative if the clock was set back. */
+    static String duration(Duration time) {
+        return time.toHours() > 0
+                ? time.toHours() + " h"
+                : time.toMinutes() > 0 ? time.toMinutes() + " min" : Math.max(0, time.toSeconds()) + " s";
     }
 
     private static String digits(double amount) {

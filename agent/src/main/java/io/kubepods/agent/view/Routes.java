@@ -3,12 +3,16 @@ package io.kubepods.agent.view;
 import io.kubepods.agent.http.Request;
 import io.kubepods.agent.http.Response;
 import io.kubepods.agent.http.Route;
-import io.kubepods.oom.OomIncident;
+import io.kubepods.report.IncidentReport;
+import io.kubepods.report.NodeReport;
+import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The pages and the JSON API. */
 public final class Routes {
@@ -29,10 +33,10 @@ public final class Routes {
 
     public Map<String, Route> byPath() {
         return Map.ofEntries(
-                Map.entry("/api/v1/node", request -> NodeJson.of(NodeJson.json(sampler))),
-                Map.entry("/api/v1/oom", request -> OomApi.of(sampler.ooms())),
+                Map.entry("/api/v1/node", request -> json(200, sampler.nodeReport())),
+                Map.entry("/api/v1/oom", request -> json(200, incidents())),
                 Map.entry("/api/v1/explain", this::explain),
-                Map.entry("/api/v1/advice", request -> NodeJson.of(advice())),
+                Map.entry("/api/v1/advice", request -> json(200, sampler.adviceReport())),
                 Map.entry("/", this::page),
                 Map.entry("/pod", this::pod),
                 Map.entry("/node.css", asset("node.css", "text/css")),
@@ -40,19 +44,37 @@ public final class Routes {
                 Map.entry("/icon.svg", asset("icon.svg", "image/svg+xml")));
     }
 
-    private ObjectNode advice() {
-        return sampler.sample(model -> AdviceApi.json(model, sampler.ooms(), sampler::pod));
+    private static Response json(int status, Record body) {
+        return new Response(status, "application/json", Map.of(), out -> out.write(ReportJson.write(body)));
+    }
+
+    private IncidentReport incidents() {
+        return IncidentReport.of(sampler.ooms());
+    }
+
+    private PodReport podReport(String name) {
+        return sampler.sampleConnectionsToo(model -> PodSearch.explain(model, sampler.ooms(), name));
     }
 
     /** {@code ?view=advice} shows recommended requests and limits. */
     private Response page(Request request) {
         return request.query().getOrDefault("view", List.of()).contains("advice")
-                ? AdvicePage.of(advice())
-                : NodePage.of(NodeJson.json(sampler), sampler.ooms(), request, nodeName, version, metricsPath);
+                ? Html.render(200, JteAdviceGenerated::render, sampler.adviceReport())
+                : new NodePage(sampler.nodeReport(), incidents(), NodeQuery.of(request), nodeName, version, metricsPath)
+                        .render();
     }
 
+    /** {@code ?pod=NAMESPACE/NAME[/CONTAINER]}. */
     private Response explain(Request request) {
-        return sampler.sampleConnectionsToo(model -> ExplainApi.answer(model, sampler.ooms(), request));
+        List<String> names = request.query().getOrDefault("pod", List.of());
+        if (names.size() != 1) {
+            return json(400, new ApiError("Name one pod, like ?pod=shop/order-api.", null));
+        }
+        try {
+            return json(200, podReport(names.get(0)));
+        } catch (PodSearch.NotFoundException e) {
+            return json(404, e.body);
+        }
     }
 
     /** {@code ?name=shop/order-api}. */
@@ -61,13 +83,28 @@ public final class Routes {
         if (name.isEmpty()) {
             return Response.text(400, "Add the name of a pod: /pod?name=shop/order-api");
         }
-        return sampler.sampleConnectionsToo(model -> {
-            List<OomIncident> ooms = sampler.ooms();
-            return PodPage.of(NodeJson.json(model, sampler), ooms, name, ExplainApi.explain(model, ooms, name));
-        });
+        NodeReport node = sampler.nodeReport();
+        try {
+            return new PodPage(node, incidents(), podReport(name)).render();
+        } catch (PodSearch.NotFoundException e) {
+            return new PodPage(node, incidents(), name, null, e.body.error()).render();
+        }
     }
 
     private static Route asset(String name, String contentType) {
-        return Route.immediate(request -> NodePage.asset(name, contentType));
+        return Route.immediate(request -> file(name, contentType));
+    }
+
+    /** Serves a static file from the jar. */
+    private static Response file(String name, String contentType) {
+        try (InputStream in = Routes.class.getResourceAsStream(name)) {
+            if (in == null) {
+                throw new IllegalStateException("the jar has no " + name);
+            }
+            byte[] bytes = in.readAllBytes();
+            return Response.of(contentType, out -> out.write(bytes));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

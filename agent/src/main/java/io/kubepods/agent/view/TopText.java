@@ -1,10 +1,12 @@
 package io.kubepods.agent.view;
 
+import io.kubepods.report.ContainerReport;
+import io.kubepods.report.NodeReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Formats {@code /api/v1/node} for a terminal, with as many containers as fit. In a narrow terminal, the reasons are below the containers.
@@ -29,20 +31,19 @@ public final class TopText {
      * @param columns width of the terminal; no line is longer
      * @param rows height of the terminal
      */
-    public static String of(JsonNode node, int columns, int rows) {
-        List<JsonNode> containers = node.path("containers").valueStream().toList();
-        long inTrouble = containers.stream()
-                .filter(container -> container.path("trouble").asInt(0) > 0)
-                .count();
-        JsonNode memory = node.path("memory");
-        String time = node.path("time").asString("").replaceFirst(".*T(.{8}).*", "$1"); // without the date
+    public static String of(NodeReport node, int columns, int rows) {
+        List<ContainerReport> containers = node.containers();
+        long inTrouble =
+                containers.stream().filter(container -> container.trouble() > 0).count();
+        NodeReport.Memory memory = node.memory();
+        String time = node.time().toString().replaceFirst(".*T(.{8}).*", "$1"); // without the date
         String summary = containers.size() + (containers.size() == 1 ? " container, " : " containers, ") + inTrouble
                 + " in trouble · memory available "
-                + HumanUnits.bytes(memory, "availableBytes") + " of "
-                + HumanUnits.bytes(memory, "totalBytes") + untilEviction(memory) + " · " + time + " UTC";
+                + HumanUnits.bytes(memory.availableBytes()) + " of "
+                + HumanUnits.bytes(memory.totalBytes()) + untilEviction(memory) + " · " + time + " UTC";
         List<String> lines = new ArrayList<>(wrapped(summary, columns).lines().toList());
         int longest = containers.stream()
-                .mapToInt(container -> ExplainText.containerPath(container).length())
+                .mapToInt(container -> container.path().length())
                 .max()
                 .orElse(0);
         boolean isNarrow = columns - NUMBERS - longest < LEAST_REASONS;
@@ -52,7 +53,7 @@ public final class TopText {
         lines.add(line(name, "CONTAINER", "THROT", "WORST", "CPU/LIMIT", "MEMORY/LIMIT", "OOMS")
                 + (isNarrow ? "" : "  TROUBLE"));
         int shown = 0;
-        for (JsonNode container : containers) {
+        for (ContainerReport container : containers) {
             String reasons = wrapped(reasons(container), columns - margin.length() + 1);
             String text = row(name, container) + afterNumbers + reasons.replace("\n", margin);
             List<String> added = text.stripTrailing().lines().toList();
@@ -80,32 +81,31 @@ public final class TopText {
     }
 
     /** Pods may be evicted although the node has memory available, because all pods together have a limit. */
-    private static String untilEviction(JsonNode memory) {
-        long bytes = memory.path("untilEvictionBytes").asLong(-1);
-        if (bytes < 0 || memory.path("evictionThresholdBytes").asLong(0) == 0) {
+    private static String untilEviction(NodeReport.Memory memory) {
+        Long bytes = memory.untilEvictionBytes();
+        Long threshold = memory.evictionThresholdBytes();
+        if (bytes == null || threshold == null || threshold == 0) {
             return "";
         }
         return bytes == 0 ? ", eviction is due" : ", " + HumanUnits.bytes(bytes) + " until eviction";
     }
 
-    private static String row(int name, JsonNode container) {
-        JsonNode cpu = container.path("cpu");
-        JsonNode memory = container.path("memory");
+    private static String row(int name, ContainerReport container) {
+        ContainerReport.Cpu cpu = container.cpu();
+        ContainerReport.Memory memory = container.memory();
         return line(
                 name,
-                shortened(plain(ExplainText.containerPath(container)), name),
-                HumanUnits.share(NodeJson.throttled(container, "throttledRatio")),
-                HumanUnits.share(NodeJson.throttled(container, "throttledRatioWorst")),
-                of(HumanUnits.cores(cpu, "cores"), HumanUnits.cores(cpu, "limitCores")),
-                of(HumanUnits.bytes(memory, "workingSetBytes"), HumanUnits.bytes(memory, "limitBytes")),
-                container.path("ooms").asString("0"));
+                shortened(plain(container.path()), name),
+                HumanUnits.percent(container.throttled()),
+                HumanUnits.percent(container.throttledWorst()),
+                of(HumanUnits.cores(cpu.cores()), HumanUnits.cores(cpu.limitCores())),
+                of(HumanUnits.bytes(memory.workingSetBytes()), HumanUnits.bytes(memory.limitBytes())),
+                Objects.toString(container.ooms(), "0"));
     }
 
-    private static String reasons(JsonNode container) {
-        return container
-                .path("reasons")
-                .valueStream()
-                .map(reason -> plain(reason.asString("")))
+    private static String reasons(ContainerReport container) {
+        return container.reasons().stream()
+                .map(reason -> plain(Sentences.of(reason)))
                 .collect(Collectors.joining("; "));
     }
 

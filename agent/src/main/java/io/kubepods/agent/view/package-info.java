@@ -1,4 +1,4 @@
-/** What users see of the node: the web page, {@code top} and {@code explain}, and their JSON. */
+/** Renders core's reports as JSON, text and HTML, and has their sentences. */
 @NullMarked
 package io.kubepods.agent.view;
 

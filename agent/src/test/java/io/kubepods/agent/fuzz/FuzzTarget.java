@@ -15,16 +15,20 @@ import io.kubepods.agent.pods.ApiResponses;
 import io.kubepods.agent.pods.PodsFile;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Fixtures;
-import io.kubepods.agent.view.ExplainApi;
 import io.kubepods.agent.view.ExplainText;
-import io.kubepods.agent.view.OomApi;
+import io.kubepods.agent.view.OomSentences;
+import io.kubepods.agent.view.PodSearch;
+import io.kubepods.agent.view.ReportJson;
 import io.kubepods.cgroup.CgroupName;
 import io.kubepods.kernel.Errno;
 import io.kubepods.kernel.KernelFiles;
 import io.kubepods.kernel.PosixFiles;
+import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.OomState;
+import io.kubepods.report.IncidentReport;
+import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -42,7 +46,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Code that reads untrusted bytes, and the checks that must hold for any input. */
 enum FuzzTarget {
@@ -138,9 +141,9 @@ enum FuzzTarget {
                     sampler.tick();
                 }
                 for (OomIncident incident : sampler.ooms()) {
-                    isOneLine(incident.sentence());
+                    isOneLine(OomSentences.of(incident));
                 }
-                OomApi.of(sampler.ooms());
+                ReportJson.write(IncidentReport.of(sampler.ooms()));
             }
         }
     },
@@ -219,11 +222,13 @@ enum FuzzTarget {
                     new NodeSampler(posix, posix, node.resolve("sys/fs/cgroup"), node.resolve("proc"), pods, () -> 1)) {
                 sampler.tick();
                 Exposition.parse(metrics(sampler));
-                List<ObjectNode> explained = sampler.sample(model -> pods.all().stream()
-                        .map(pod -> ExplainApi.explain(model, List.of(), pod.namespace() + "/" + pod.name()))
-                        .toList());
-                for (ObjectNode each : explained) {
-                    check(each.has("error") || !ExplainText.of(each).isEmpty(), each::toString);
+                for (Pod pod : pods.all()) {
+                    String name = pod.namespace() + "/" + pod.name();
+                    try {
+                        PodReport report = sampler.sample(model -> PodSearch.explain(model, List.of(), name));
+                        check(!ExplainText.of(report).isEmpty(), report::toString);
+                    } catch (PodSearch.NotFoundException e) { // the pod has no cgroup
+                    }
                 }
             }
         }

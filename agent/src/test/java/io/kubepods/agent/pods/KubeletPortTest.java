@@ -138,7 +138,7 @@ class KubeletPortTest {
     private static void isAll(List<Expectation> expected, Map<String, String> one, Map<String, String> other, Pod pod) {
         for (Expectation each : expected) {
             String file = each.file().fileName();
-            if (each.file() == EnforcedFile.MEMORY_HIGH && each.asked().isEmpty()) {
+            if (each.file() == EnforcedFile.MEMORY_HIGH && each.asked() == null) {
                 continue; // without a request it depends on the version
             }
             assertEquals(

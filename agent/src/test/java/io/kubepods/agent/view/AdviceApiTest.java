@@ -10,6 +10,8 @@ import io.kubepods.agent.contract.Contract;
 import io.kubepods.agent.contract.JsonFields;
 import io.kubepods.agent.pods.PodsFile;
 import io.kubepods.kernel.PosixFiles;
+import io.kubepods.report.AdviceReport;
+import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +21,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.ObjectMapper;
 
 /** Recommended requests and limits as people see them. */
 @Tag("any-jdk")
@@ -102,11 +103,15 @@ class AdviceApiTest {
     }
 
     private String advice() {
-        return sampler.sample(model -> AdviceText.of(AdviceApi.json(model, sampler.ooms(), sampler::pod)));
+        AdviceReport report = sampler.adviceReport();
+        assertEquals(AdviceText.of(report), AdviceText.of(Rendered.readBack(report, AdviceReport.class)));
+        return AdviceText.of(report);
     }
 
     private String explain(String container) {
-        return sampler.sample(model -> ExplainText.of(ExplainApi.explain(model, sampler.ooms(), container)));
+        PodReport report = sampler.sample(model -> PodSearch.explain(model, sampler.ooms(), container));
+        assertEquals(ExplainText.of(report), ExplainText.of(Rendered.readBack(report, PodReport.class)));
+        return ExplainText.of(report);
     }
 
     @Test
@@ -257,10 +262,10 @@ class AdviceApiTest {
     /** They could move the cursor of a terminal. */
     @Test
     void replacesControlCharactersInNames() {
-        String text = AdviceText.of(new ObjectMapper().readTree("""
+        String text = AdviceText.of(ReportJson.read("""
             {"containers": [{"namespace": "shop", "pod": "order\\u001b[2J", "container": "api", "settings": [
               {"setting": "limits.cpu", "now": "1", "recommended": "2", "change": "raise", "reason": "more"}]}]}
-            """));
+            """, AdviceReport.class));
         assertEquals("  shop/order?[2J/api", text.lines().toList().get(1));
     }
 
@@ -291,11 +296,10 @@ class AdviceApiTest {
         run(700);
 
         Set<String> choices = Set.of("setting", "change");
-        new JsonFields(advice, Set.of(), choices)
-                .read(sampler.sample(model -> AdviceApi.json(model, sampler.ooms(), sampler::pod)));
+        new JsonFields(advice, Set.of(), choices).read(Rendered.json(sampler.adviceReport()));
         new JsonFields(explain, Set.of(), choices)
-                .read(sampler.sample(model ->
-                        ExplainApi.explain(model, sampler.ooms(), "order-0").retain("recommended")));
+                .read(sampler.sample(model -> Rendered.json(PodSearch.explain(model, sampler.ooms(), "order-0"))
+                        .retain("recommended")));
         advice.check();
         explain.check();
     }

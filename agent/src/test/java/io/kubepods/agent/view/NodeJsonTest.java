@@ -4,9 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.PlainNode;
 import io.kubepods.agent.pods.PodsFile;
-import io.kubepods.cgroup.Value;
 import io.kubepods.kernel.PosixFiles;
-import io.kubepods.kubelet.Quantities;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,27 +14,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 @Tag("any-jdk")
 class NodeJsonTest {
     private static final String UID = "00000000-0000-4000-8000-000000000001";
     private static final String ID = "c".repeat(64);
-
-    private static String amount(long value) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
-        NodeJson.put(json, "bytes", value);
-        return json.toString();
-    }
-
-    @Test
-    void whatIsNotKnownIsLeftOut() {
-        assertEquals("{}", amount(Quantities.ABSENT));
-        assertEquals("{}", amount(Value.ABSENT));
-        assertEquals("{}", amount(Value.MAX));
-        assertEquals("{\"bytes\":0}", amount(0));
-    }
 
     /** The node has neither /proc/meminfo nor the container's memory files, and one read gives no CPU usage. */
     @Test
@@ -51,7 +33,7 @@ class NodeJsonTest {
         PosixFiles posix = new PosixFiles();
         try (NodeSampler sampler = new NodeSampler(
                 posix, posix, node.cgroupfs, node.procfs, new PodsFile(pods, "", Set.of()), System::nanoTime)) {
-            JsonNode json = NodeJson.json(sampler);
+            JsonNode json = Rendered.json(sampler.nodeReport());
             assertEquals(
                     "{\"requestedBytes\":0,\"limitsBytes\":0}",
                     json.path("memory").toString());

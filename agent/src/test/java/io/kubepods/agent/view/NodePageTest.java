@@ -7,27 +7,32 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.http.Request;
 import io.kubepods.agent.http.Response;
-import io.kubepods.agent.view.ContainerTable.Order;
 import io.kubepods.audit.Finding;
 import io.kubepods.cgroup.Value;
 import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomIncident;
+import io.kubepods.report.ContainerOrder;
+import io.kubepods.report.ContainerReport;
+import io.kubepods.report.IncidentReport;
+import io.kubepods.report.NodeReport;
+import io.kubepods.report.PodReport;
+import io.kubepods.report.Trouble;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 @Tag("any-jdk")
@@ -35,31 +40,32 @@ class NodePageTest {
     private static final Instant NOW = Instant.parse("2026-03-01T10:00:00Z");
     private static final String HOSTILE = "<script>alert(1)</script>&\"'";
 
-    private static ObjectNode row(String namespace, String pod, String container, double throttled, long workingSet) {
-        ObjectNode row = JsonNodeFactory.instance.objectNode();
-        row.put("namespace", namespace).put("pod", pod).put("container", container);
-        ObjectNode cpu = row.putObject("cpu").put("cores", 0.1).put("limitCores", 0.2);
-        cpu.put("throttledRatio", throttled).put("throttledRatioWorst", throttled);
-        ArrayNode spans = cpu.putArray("throttledSpans");
-        spans.addNull();
-        for (int i = 1; i < 59; i++) {
-            spans.add(throttled > 0 ? 0.25 : 0);
-        }
-        ObjectNode memory = row.putObject("memory").put("usageBytes", workingSet + 20);
-        memory.put("workingSetBytes", workingSet).put("limitBytes", 1_000);
-        memory.put("anonBytes", workingSet)
-                .put("shmemBytes", 0)
-                .put("kernelBytes", 10)
-                .put("cacheBytes", 10);
-        row.put("ooms", 0);
-        Trouble trouble = Trouble.of(row, null, 0, NOW);
-        row.put("trouble", trouble.points());
-        trouble.reasons().forEach(row.putArray("reasons")::add);
-        row.putArray("findings").add(Finding.FRACTIONAL_CPU_LIMIT.label());
-        return row.put("oomRank", 1).put("evictionRank", 2);
+    private static ContainerReport row(
+            String namespace, String pod, String container, double throttled, long workingSet, Finding... findings) {
+        List<@Nullable Double> spans = new ArrayList<>(Collections.nCopies(59, throttled > 0 ? 0.25 : 0));
+        spans.set(0, null);
+        ContainerReport row = new ContainerReport(
+                namespace,
+                pod,
+                container,
+                "Burstable",
+                true,
+                0,
+                List.of(),
+                new ContainerReport.Cpu(0.1, 0.2, throttled, throttled, spans),
+                new ContainerReport.Memory(workingSet + 20, workingSet, 1_000L, workingSet, 0L, 10L, 10L),
+                new ContainerReport.PodLimits(null, null, null, null),
+                0L,
+                null,
+                List.of(),
+                List.of(),
+                List.of(findings),
+                1,
+                2);
+        return row.with(Trouble.of(row, 0, NOW));
     }
 
-    private static final List<OomIncident> OOMS = List.of(new OomIncident(
+    private static final IncidentReport OOMS = IncidentReport.of(List.of(new OomIncident(
             NOW.minusSeconds(5),
             "shop",
             "cart",
@@ -71,31 +77,22 @@ class NodePageTest {
             1 << 20,
             "its limits.memory",
             Value.ABSENT,
-            null));
+            null)));
 
-    private static ObjectNode node(long untilEviction, List<? extends JsonNode> rows) {
-        ObjectNode node = JsonNodeFactory.instance.objectNode();
-        node.put("time", NOW.toString()).put("kernel", "6.12");
-        ObjectNode memory = node.putObject("memory").put("totalBytes", 1 << 30).put("availableBytes", 1 << 29);
-        memory.put("evictionThresholdBytes", 100 << 20).put("untilEvictionBytes", untilEviction);
-        memory.put("requestedBytes", 5).put("limitsBytes", 6);
-        node.putArray("containers").addAll(Order.TROUBLE.of(List.copyOf(rows)));
-        return node;
+    private static NodeReport node(long untilEviction, List<ContainerReport> rows) {
+        NodeReport.Memory memory = new NodeReport.Memory(1L << 30, 1L << 29, 100L << 20, untilEviction, 5L, 6L);
+        return new NodeReport(NOW, "6.12", memory, ContainerOrder.TROUBLE.sort(rows));
     }
 
-    private static ObjectNode node(List<? extends JsonNode> rows) {
+    private static NodeReport node(List<ContainerReport> rows) {
         return node(412 << 20, rows);
     }
 
-    private static String page(JsonNode node, String... query) throws IOException {
+    private static String page(NodeReport node, String... query) throws IOException {
         Map<String, List<String>> parameters = query.length == 0 ? Map.of() : Map.of(query[0], List.of(query[1]));
-        return text(NodePage.of(node, OOMS, new Request("/", parameters, ""), "worker-1", "1.0", "/metrics"));
-    }
-
-    private static String text(Response response) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        response.body().writeTo(out);
-        return out.toString(UTF_8);
+        return Rendered.body(
+                new NodePage(node, OOMS, NodeQuery.of(new Request("/", parameters, "")), "worker-1", "1.0", "/metrics")
+                        .render());
     }
 
     /** Returns the containers' names in the order of the page. */
@@ -108,7 +105,7 @@ class NodePageTest {
         return names;
     }
 
-    private static final JsonNode THREE = node(List.of(
+    private static final NodeReport THREE = node(List.of(
             row("shop", "cart", "idle", 0, 100),
             row("data", "db", "full", 0, 950),
             row("shop", "web", "slow", 0.9, 200)));
@@ -119,7 +116,7 @@ class NodePageTest {
         assertEquals(List.of("full", "slow", "idle"), containers(page(THREE, "sort", "memory")));
         assertEquals(List.of("full", "idle", "slow"), containers(page(THREE, "sort", "name")));
         assertEquals(List.of("slow", "full", "idle"), containers(page(THREE, "sort", "nonsense")));
-        for (Order order : Order.values()) {
+        for (ContainerOrder order : ContainerOrder.values()) {
             assertEquals(
                     3,
                     containers(page(THREE, "sort", order.name().toLowerCase(java.util.Locale.ROOT)))
@@ -139,36 +136,41 @@ class NodePageTest {
 
     @Test
     void saysThatEvictionsAreDue() throws IOException {
-        JsonNode node = node(0, List.of());
+        NodeReport node = node(0, List.of());
 
         assertTrue(page(node).contains("<dt>Until eviction</dt><dd>none, eviction is due</dd>"));
     }
 
     @Test
     void namesNeverBecomeMarkup() throws IOException {
-        JsonNode node = node(List.of(row(HOSTILE, HOSTILE, HOSTILE, 0.5, 100)));
+        NodeReport node = node(List.of(row(HOSTILE, HOSTILE, HOSTILE, 0.5, 100, Finding.FRACTIONAL_CPU_LIMIT)));
         for (String page : List.of(
                 page(node),
                 page(node, "find", HOSTILE),
                 page(node, "namespace", HOSTILE),
                 page(node, "sort", HOSTILE),
-                text(PodPage.of(node, OOMS, HOSTILE, hostile())),
-                text(PodPage.of(
+                podPage(
                         node,
-                        OOMS,
-                        HOSTILE,
-                        JsonNodeFactory.instance.objectNode().put("error", HOSTILE))))) {
+                        Map.of(
+                                "namespace",
+                                HOSTILE,
+                                "pod",
+                                HOSTILE,
+                                "unattributedMemory",
+                                HOSTILE,
+                                "limits",
+                                List.of(HOSTILE))),
+                Rendered.html(new PodPage(node, OOMS, HOSTILE, null, HOSTILE).render()))) {
             assertFalse(page.contains("<script>"), page);
             assertFalse(page.contains("alert(1)</script>"), page);
             assertFalse(page.contains("&\"'"), page);
         }
     }
 
-    private static ObjectNode hostile() {
-        ObjectNode pod = JsonNodeFactory.instance.objectNode();
-        pod.put("namespace", HOSTILE).put("pod", HOSTILE).put("unattributedMemory", HOSTILE);
-        pod.putArray("limits").add(HOSTILE);
-        return pod;
+    private static String podPage(NodeReport node, Map<String, Object> fields) throws IOException {
+        ObjectNode json = JsonMapper.shared().valueToTree(fields);
+        json.put("resize", "none").putObject("qos");
+        return Rendered.html(new PodPage(node, OOMS, ReportJson.read(json.toString(), PodReport.class)).render());
     }
 
     @Test
@@ -178,13 +180,14 @@ class NodePageTest {
 
     @Test
     void aPodsPageStartsWithWhatHoldsItBack() throws IOException {
-        ObjectNode pod =
-                JsonNodeFactory.instance.objectNode().put("namespace", "shop").put("pod", "cart");
-        JsonNode node = node(List.of(row("shop", "cart", "cart", 0.9, 200), row("data", "db", "full", 0, 950)));
-        assertTrue(text(PodPage.of(node, OOMS, "cart", pod))
+
+        NodeReport node = node(List.of(
+                row("shop", "cart", "cart", 0.9, 200, Finding.FRACTIONAL_CPU_LIMIT),
+                row("data", "db", "full", 0, 950)));
+        assertTrue(podPage(node, Map.of("namespace", "shop", "pod", "cart"))
                 .contains("<main id=\"live\"><p>No limit holds this pod back now."));
-        pod.putArray("limits").add("Container cart is throttled: raise its limits.cpu.");
-        String page = text(PodPage.of(node, OOMS, "cart", pod));
+        List<String> limits = List.of("Container cart is throttled: raise its limits.cpu.");
+        String page = podPage(node, Map.of("namespace", "shop", "pod", "cart", "limits", limits));
         assertTrue(
                 page.contains("<main id=\"live\"><p class=\"trouble\">Container cart is throttled: raise its"
                         + " limits.cpu.</p>"),
@@ -199,17 +202,19 @@ class NodePageTest {
     /** Until the API has named it, it has only a uid. */
     @Test
     void thePageOfAPodWithoutANameHasItsContainers() throws IOException {
-        ObjectNode pod = JsonNodeFactory.instance.objectNode().put("pod", "0a1b2c3d");
-        String page = text(PodPage.of(node(List.of(row("", "0a1b2c3d", "cart", 0, 0))), OOMS, "0a1b2c3d", pod));
+
+        String page = podPage(node(List.of(row("", "0a1b2c3d", "cart", 0, 0))), Map.of("pod", "0a1b2c3d"));
         assertTrue(page.contains("<h1>0a1b2c3d</h1>") && page.contains("<b>cart</b>"), page);
     }
 
     @Test
     void allowsNothingFromElsewhere() throws IOException {
-        Response response = NodePage.of(THREE, OOMS, new Request("/", Map.of(), ""), "worker-1", "1.0", "/metrics");
+        Response response = new NodePage(
+                        THREE, OOMS, NodeQuery.of(new Request("/", Map.of(), "")), "worker-1", "1.0", "/metrics")
+                .render();
         assertTrue(String.valueOf(response.headers().get("Content-Security-Policy"))
                 .startsWith("default-src 'none';"));
-        String page = text(response);
+        String page = Rendered.body(response);
         assertFalse(page.contains("http://") || page.contains("https://") || page.contains("style="), page);
         assertFalse(page.matches("(?s).*<script(?! src=\"/node.js\" defer></script>).*"), page);
     }
@@ -230,7 +235,7 @@ class NodePageTest {
     /** 250 pods with three containers each, all with problems. */
     @Test
     void aFullNodesPageIsSmall() throws IOException {
-        JsonNode node = node(IntStream.range(0, 750)
+        NodeReport node = node(IntStream.range(0, 750)
                 .mapToObj(i -> row(
                         "namespace-" + i % 10,
                         "deployment-7c9d8b6f5d-" + 10_000 + i / 3,

@@ -7,10 +7,10 @@ import io.kubepods.agent.http.Request;
 import io.kubepods.agent.pods.PodsFile;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.kernel.PosixFiles;
+import io.kubepods.report.IncidentReport;
+import io.kubepods.report.NodeReport;
 import io.kubepods.sampler.NodeSampler;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
 class PodDriftTest {
     private static final Path NODE = Fixtures.node("worked-examples");
 
-    private static JsonNode node() throws IOException {
+    private static NodeReport node() throws IOException {
         PosixFiles posix = new PosixFiles();
         AtomicLong now = new AtomicLong();
         try (NodeSampler sampler = new NodeSampler(
@@ -36,15 +36,16 @@ class PodDriftTest {
                 NODE.resolve("proc"),
                 new PodsFile(NODE.resolve("pods.json"), "", Set.of()),
                 () -> now.addAndGet(100_000_000_000L))) {
-            NodeJson.json(sampler); // a second read confirms the difference
-            return NodeJson.json(sampler);
+            sampler.nodeReport(); // a second read confirms the difference
+            return sampler.nodeReport();
         }
     }
 
     @Test
     void isShownEverywhere() throws IOException {
-        JsonNode node = node();
-        JsonNode resized = StreamSupport.stream(node.path("containers").spliterator(), false)
+        NodeReport node = node();
+        JsonNode resized = StreamSupport.stream(
+                        Rendered.json(node).path("containers").spliterator(), false)
                 .filter(container -> container.path("pod").asString("").equals("resized"))
                 .findFirst()
                 .orElseThrow();
@@ -54,10 +55,8 @@ class PodDriftTest {
         String words = "drift of the pod: memory.max";
         String top = TopText.of(node, TopText.UNLIMITED, Integer.MAX_VALUE);
         assertTrue(top.lines().anyMatch(line -> line.startsWith("shop/resized/") && line.contains(words)), top);
-        ByteArrayOutputStream page = new ByteArrayOutputStream();
-        NodePage.of(node, List.of(), new Request("/", Map.of(), ""), "", "1.0", "/metrics")
-                .body()
-                .writeTo(page);
-        assertTrue(page.toString(StandardCharsets.UTF_8).contains("<span>" + words + "</span>"));
+        NodeQuery query = NodeQuery.of(new Request("/", Map.of(), ""));
+        NodePage page = new NodePage(node, IncidentReport.of(List.of()), query, "", "1.0", "/metrics");
+        assertTrue(Rendered.html(page.render()).contains("<span>" + words + "</span>"));
     }
 }

@@ -9,13 +9,13 @@ import io.kubepods.PlainNode;
 import io.kubepods.agent.http.Response;
 import io.kubepods.agent.pods.PodsFile;
 import io.kubepods.kernel.PosixFiles;
+import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.StreamSupport;
@@ -69,22 +69,16 @@ class StoppedContainerTest {
     }
 
     private List<String> top() {
-        JsonNode json = NodeJson.json(sampler);
+        JsonNode json = Rendered.json(sampler.nodeReport());
         return StreamSupport.stream(json.path("containers").spliterator(), false)
                 .map(row -> row.path("container").asString() + " " + row.path("running") + " " + row.path("ooms") + " "
                         + row.path("reasons"))
                 .toList();
     }
 
-    private String page() throws IOException {
-        Response page = sampler.sample(model -> PodPage.of(
-                NodeJson.json(model, sampler),
-                sampler.ooms(),
-                "shop/cache-0",
-                ExplainApi.explain(model, sampler.ooms(), "shop/cache-0")));
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        page.body().writeTo(out);
-        return page.status() + out.toString(StandardCharsets.UTF_8);
+    private String page() throws Exception {
+        Response page = Rendered.get(sampler, "/pod", Map.of("name", List.of("shop/cache-0")));
+        return page.status() + Rendered.html(page);
     }
 
     @Test
@@ -111,7 +105,7 @@ class StoppedContainerTest {
     }
 
     @Test
-    void isOnThePageOfItsPodWithTheRestarts() throws IOException {
+    void isOnThePageOfItsPodWithTheRestarts() throws Exception {
         String page = page();
         assertTrue(
                 page.contains("<p class=\"trouble\">Container cache is not running and was restarted 3 times.</p>"
@@ -122,7 +116,7 @@ class StoppedContainerTest {
 
     /** A Job's pod has no cgroup after its only container has failed. */
     @Test
-    void staysOnThePageIfThePodHasNoCgroup() throws IOException {
+    void staysOnThePageIfThePodHasNoCgroup() throws Exception {
         node.remove(podPath(UID));
         sampler.tick();
         String page = page();
@@ -133,10 +127,10 @@ class StoppedContainerTest {
 
     @Test
     void canBeExplained() {
-        JsonNode cache = sampler.sample(model -> ExplainApi.explain(model, sampler.ooms(), "shop/cache-0/cache"));
+        PodReport cache = sampler.sample(model -> PodSearch.explain(model, sampler.ooms(), "shop/cache-0/cache"));
         assertEquals(
                 "[{\"container\":\"cache\",\"restarts\":3,\"running\":false}]",
-                cache.path("restarts").toString());
+                Rendered.json(cache).path("restarts").toString());
         assertTrue(
                 ExplainText.of(cache).contains("\nContainer cache is not running and was restarted 3 times.\n"),
                 ExplainText.of(cache));

@@ -4,17 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.report.NodeReport;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
 
 @Tag("any-jdk")
 class TopTextTest {
-    private static final JsonNode NODE = new ObjectMapper().readTree("""
+    private static final NodeReport NODE = ReportJson.read("""
             {"time": "2026-03-01T10:00:00.123Z",
              "memory": {"totalBytes": 8589934592, "availableBytes": 4294967296},
              "containers": [
@@ -27,7 +26,7 @@ class TopTextTest {
                {"namespace": "a", "pod": "b", "container": "c", "trouble": 0, "reasons": [], "ooms": 0,
                 "cpu": {"limitCores": 1.5, "throttledRatio": 0}, "memory": {},
                 "podLimits": {"throttledRatio": 0.98}}]}
-            """);
+            """, NodeReport.class);
 
     @Test
     void showsContainersInTheirOrder() {
@@ -54,9 +53,10 @@ class TopTextTest {
         "0, 1048576, 'of 1.46 Gi · '",
     })
     void saysHowNearEvictionIs(long threshold, long until, String text) {
-        JsonNode node = new ObjectMapper().readTree("""
-                {"containers": [{}], "memory": {"totalBytes": 1567289344, "availableBytes": 383922176,
-                  "evictionThresholdBytes": %d, "untilEvictionBytes": %d}}""".formatted(threshold, until));
+        NodeReport node = ReportJson.read("""
+                {"time": "2026-03-01T10:00:00Z", "containers": [{}],
+                 "memory": {"totalBytes": 1567289344, "availableBytes": 383922176,
+                  "evictionThresholdBytes": %d, "untilEvictionBytes": %d}}""".formatted(threshold, until), NodeReport.class);
         String top = TopText.of(node, TopText.UNLIMITED, 1);
         assertTrue(top.contains(text), top);
         assertTrue(top.startsWith("1 container, 0 in trouble"), top);

@@ -3,84 +3,86 @@ package io.kubepods.agent.view;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.audit.EnforcedFile;
 import io.kubepods.audit.Finding;
 import io.kubepods.oom.OomCause;
-import io.kubepods.oom.OomIncident;
+import io.kubepods.report.ContainerReport;
+import io.kubepods.report.Trouble;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 class TroubleTest {
     private static final long NOW = 1_800_000_000_000L;
     private static final double NONE = Double.NaN;
 
-    /** As in {@link NodeJson}. */
+    private record Scored(int points, List<String> reasons) {}
+
+    /** NaN is unknown. */
     private record PodLimits(double throttled, double throttledWorst, double memory, double threads) {}
 
     private static final PodLimits UNKNOWN = new PodLimits(NONE, NONE, NONE, NONE);
 
-    private static Trouble trouble(
+    private static Scored trouble(
             double throttled,
             double worst,
             PodLimits pod,
             long workingSet,
             long limit,
-            @Nullable OomIncident lastOom,
-            List<String> drift,
-            List<String> podDrift,
+            ContainerReport.@Nullable LastOom lastOom,
+            List<EnforcedFile> drift,
+            List<EnforcedFile> podDrift,
             List<Finding> findings) {
-        ObjectNode row = JsonNodeFactory.instance.objectNode();
-        ObjectNode cpu = row.putObject("cpu");
-        NodeJson.put(cpu, "throttledRatio", throttled);
-        NodeJson.put(cpu, "throttledRatioWorst", worst);
-        ObjectNode memory = row.putObject("memory");
-        NodeJson.put(memory, "workingSetBytes", workingSet);
-        NodeJson.put(memory, "limitBytes", limit);
-        ObjectNode limits = row.putObject("podLimits");
-        NodeJson.put(limits, "throttledRatio", pod.throttled);
-        NodeJson.put(limits, "throttledRatioWorst", pod.throttledWorst);
-        NodeJson.put(limits, "memoryRatio", pod.memory);
-        NodeJson.put(limits, "threadsRatio", pod.threads);
-        drift.forEach(row.putArray("drift")::add);
-        podDrift.forEach(row.putArray("podDrift")::add);
-        findings.forEach(finding -> row.withArrayProperty("findings").add(finding.label()));
-        return Trouble.of(row, lastOom, 0, Instant.ofEpochMilli(NOW));
+        ContainerReport row = new ContainerReport(
+                "",
+                "",
+                "",
+                "",
+                true,
+                0,
+                List.of(),
+                new ContainerReport.Cpu(null, null, known(throttled), known(worst), List.of()),
+                new ContainerReport.Memory(
+                        null, workingSet < 0 ? null : workingSet, limit < 0 ? null : limit, null, null, null, null),
+                new ContainerReport.PodLimits(
+                        known(pod.throttled), known(pod.throttledWorst), known(pod.memory), known(pod.threads)),
+                null,
+                lastOom,
+                drift,
+                podDrift,
+                findings,
+                null,
+                null);
+        Trouble trouble = Trouble.of(row, 0, Instant.ofEpochMilli(NOW));
+        return new Scored(
+                trouble.points(),
+                trouble.symptoms().stream().map(SymptomSentences::of).toList());
     }
 
-    private static Trouble of(double throttled, double worst, long workingSet, long limit) {
+    private static @Nullable Double known(double value) {
+        return Double.isNaN(value) ? null : value;
+    }
+
+    private static Scored of(double throttled, double worst, long workingSet, long limit) {
         return trouble(throttled, worst, UNKNOWN, workingSet, limit, null, List.of(), List.of(), List.of());
     }
 
-    private static Trouble oom(long secondsAgo) {
+    private static Scored oom(long secondsAgo) {
         return trouble(NONE, NONE, UNKNOWN, -1, -1, incident(secondsAgo), List.of(), List.of(), List.of());
     }
 
-    private static @Nullable OomIncident incident(long secondsAgo) {
-        return new OomIncident(
-                Instant.ofEpochMilli(NOW).minusSeconds(secondsAgo),
-                "",
-                "",
-                "",
-                "",
-                "",
-                OomCause.POD_LIMIT,
-                1,
-                -1,
-                "",
-                -1,
-                null);
+    private static ContainerReport.LastOom incident(long secondsAgo) {
+        return new ContainerReport.LastOom(Instant.ofEpochMilli(NOW).minusSeconds(secondsAgo), OomCause.POD_LIMIT);
     }
 
     @Test
     void whatIsNotKnownIsNoTrouble() {
-        assertEquals(new Trouble(0, List.of()), of(NONE, NONE, -1, -1));
-        assertEquals(new Trouble(0, List.of()), of(0.04, 0.4, 89, 100));
-        assertEquals(new Trouble(0, List.of()), of(0, 0, 100, 0));
+        assertEquals(new Scored(0, List.of()), of(NONE, NONE, -1, -1));
+        assertEquals(new Scored(0, List.of()), of(0.04, 0.4, 89, 100));
+        assertEquals(new Scored(0, List.of()), of(0, 0, 100, 0));
     }
 
     @Test
@@ -106,8 +108,8 @@ class TroubleTest {
                                 -1,
                                 -1,
                                 null,
-                                List.of("cpu.max", "memory.max"),
-                                List.of("cpu.weight"),
+                                List.of(EnforcedFile.CPU_MAX, EnforcedFile.MEMORY_MAX),
+                                List.of(EnforcedFile.CPU_WEIGHT),
                                 List.of(Finding.FRACTIONAL_CPU_LIMIT))
                         .reasons());
     }
@@ -145,9 +147,9 @@ class TroubleTest {
                 35 + 54 + 54,
                 trouble(0, 0, pod, 1, 100, null, List.of(), List.of(), List.of())
                         .points());
-        List<String> file = List.of("cpu.max");
+        List<EnforcedFile> file = List.of(EnforcedFile.CPU_MAX);
         List<Finding> findings = List.of(Finding.FRACTIONAL_CPU_LIMIT, Finding.OOM_GROUP_RESET);
-        for (List<String> ofPod : List.of(file, List.<String>of())) {
+        for (List<EnforcedFile> ofPod : List.of(file, List.<EnforcedFile>of())) {
             assertEquals(
                     40 + 2 * 5,
                     trouble(NONE, NONE, UNKNOWN, -1, -1, null, file, ofPod, findings)
@@ -159,8 +161,7 @@ class TroubleTest {
     @Test
     void fullMemoryDoesNotCountNextToItsOom() {
         for (int[] expected : new int[][] {{599, 100}, {600, 57}}) {
-            Trouble both =
-                    trouble(NONE, NONE, UNKNOWN, 95, 100, incident(expected[0]), List.of(), List.of(), List.of());
+            Scored both = trouble(NONE, NONE, UNKNOWN, 95, 100, incident(expected[0]), List.of(), List.of(), List.of());
             assertEquals(expected[1], both.points());
             assertEquals(2, both.reasons().size());
         }
@@ -201,5 +202,10 @@ class TroubleTest {
     @CsvSource({"0, 0m", "0.0004, 0m", "0.2, 200m", "1, 1.00", "12.34, 12.3", "NaN, ''"})
     void coresForPeople(double cores, String text) {
         assertEquals(text, HumanUnits.cores(cores));
+    }
+
+    @Test
+    void sharesForPeople() {
+        assertEquals("94 %", HumanUnits.percent(0.943));
     }
 }

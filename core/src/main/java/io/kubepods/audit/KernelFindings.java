@@ -1,10 +1,6 @@
-package io.kubepods.node;
+package io.kubepods.audit;
 
-import io.kubepods.audit.Audit;
 import io.kubepods.audit.Audit.Verdict;
-import io.kubepods.audit.EnforcedFile;
-import io.kubepods.audit.Finding;
-import io.kubepods.audit.NodeFacts;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupSample;
@@ -24,12 +20,12 @@ final class KernelFindings {
      * @param overcommitted true if the pods' memory limits exceed the node's memory
      * @param recursive true if cgroups pass their memory protection on to their children
      */
-    static void update(ContainerState container, NodeFacts node, boolean overcommitted, boolean recursive) {
-        container.set(Finding.OOM_GROUP_RESET, isGroupReset(container.audit()));
-        container.set(Finding.STALE_MEMORY_QOS, isStale(container, node));
-        container.set(Finding.MEMORY_PROTECTION_BROKEN, isProtectionBroken(container, recursive));
-        container.set(Finding.MEMORY_MIN_EQUALS_MAX, isMinMax(container));
-        container.set(Finding.LIMIT_FAR_ABOVE_REQUEST, overcommitted && container.hasFarLimit);
+    static void update(AuditedContainer container, NodeFacts node, boolean overcommitted, boolean recursive) {
+        container.audit().set(Finding.OOM_GROUP_RESET, isGroupReset(container.audit()));
+        container.audit().set(Finding.STALE_MEMORY_QOS, isStale(container, node));
+        container.audit().set(Finding.MEMORY_PROTECTION_BROKEN, isProtectionBroken(container, recursive));
+        container.audit().set(Finding.MEMORY_MIN_EQUALS_MAX, isMinMax(container));
+        container.audit().set(Finding.LIMIT_FAR_ABOVE_REQUEST, overcommitted && container.audit().hasFarLimit);
     }
 
     private static boolean isGroupReset(Audit audit) {
@@ -37,7 +33,7 @@ final class KernelFindings {
                 && audit.value(EnforcedFile.MEMORY_OOM_GROUP) == 0;
     }
 
-    private static boolean isStale(ContainerState container, NodeFacts node) {
+    private static boolean isStale(AuditedContainer container, NodeFacts node) {
         KubeletConfig config = node.config();
         if (config == null || config.memoryQos()) {
             return false;
@@ -56,7 +52,7 @@ final class KernelFindings {
      * A cgroup is never protected by more than its parents are. The root needs no protection. If protection is passed on, a cgroup can be
      * protected by more than its own files say, except directly below the root.
      */
-    private static boolean isProtectionBroken(ContainerState container, boolean recursive) {
+    private static boolean isProtectionBroken(AuditedContainer container, boolean recursive) {
         long min = container.audit().value(EnforcedFile.MEMORY_MIN);
         long low = container.audit().value(EnforcedFile.MEMORY_LOW);
         if (!isPositive(min) && !isPositive(low)) {
@@ -80,7 +76,7 @@ final class KernelFindings {
         return isPositive(own) && above != Value.ABSENT && above < own;
     }
 
-    private static boolean isMinMax(ContainerState container) {
+    private static boolean isMinMax(AuditedContainer container) {
         long max = container.audit().value(EnforcedFile.MEMORY_MAX);
         CgroupSample sample = container.cgroup().sample();
         long cache = sample.memoryStat(MemoryStat.ACTIVE_FILE) + sample.memoryStat(MemoryStat.INACTIVE_FILE);

@@ -1,9 +1,11 @@
-package io.kubepods.oom;
+package io.kubepods.agent.view;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.cgroup.Value;
+import io.kubepods.oom.OomCause;
+import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.log.OomKill;
 import io.kubepods.oom.log.OomKill.Role;
 import io.kubepods.oom.log.OomKill.Scope;
@@ -16,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The sentences that describe an OOM. */
-class OomIncidentTest {
+class OomSentencesTest {
     private static final long MEBI = 1 << 20;
 
     private static OomKill victim(String command, @Nullable OomMemory memory) {
@@ -56,32 +58,23 @@ class OomIncidentTest {
                         + " spec.resources.limits.memory, or find out what fills the memory."
                         + " The kernel killed process 4711 (java, anon 4Mi, oom_score_adj 985) and at least 2 others."
                         + " Memory usage was 8Mi, anon 4Mi, file 2Mi, including shmem 1Mi, kernel 200Ki.",
-                incident(
-                                "order-api-0",
-                                "api",
-                                OomCause.POD_LIMIT,
-                                4,
-                                8 * MEBI,
-                                "spec.resources.limits.memory",
-                                Value.ABSENT,
-                                victim("java", memory))
-                        .sentence());
+                OomSentences.of(incident(
+                        "order-api-0",
+                        "api",
+                        OomCause.POD_LIMIT,
+                        4,
+                        8 * MEBI,
+                        "spec.resources.limits.memory",
+                        Value.ABSENT,
+                        victim("java", memory))));
     }
 
     /** runc's and youki's own first process is still in the container. */
     @ParameterizedTest
     @ValueSource(strings = {"runc:[2:INIT]", "runc:[1:CHILD]", "youki:[2:INIT]"})
     void saysThatTheContainerCouldNotStart(String command) {
-        String sentence = incident(
-                        "order-api-0",
-                        "api",
-                        OomCause.CONTAINER_LIMIT,
-                        1,
-                        MEBI,
-                        "",
-                        Value.ABSENT,
-                        victim(command, null))
-                .sentence();
+        String sentence = OomSentences.of(incident(
+                "order-api-0", "api", OomCause.CONTAINER_LIMIT, 1, MEBI, "", Value.ABSENT, victim(command, null)));
         assertEquals(
                 "The kernel killed process 4711 (" + command
                         + ", anon 4Mi, oom_score_adj 985). The container could not start within its memory limit.",
@@ -109,16 +102,14 @@ class OomIncidentTest {
             })
     void namesTheLimitAndWhatToChange(OomCause cause, String source, @Nullable Long unattributed, String reason) {
         long bytes = unattributed == null ? Value.ABSENT : unattributed;
-        assertEquals(
-                reason,
-                incident("p", "c", cause, 1, 64 * MEBI, source, bytes, null).reason());
+        assertEquals(reason, OomSentences.reason(incident("p", "c", cause, 1, 64 * MEBI, source, bytes, null)));
     }
 
     /** The kubelet computes it from the node's memory, so it is never a round number. */
     @Test
     void roundsTheLimitOfAllPods() {
-        String reason = incident("p", "c", OomCause.NODE_ALLOCATABLE, 1, 1121404L << 10, "", Value.ABSENT, null)
-                .reason();
+        String reason = OomSentences.reason(
+                incident("p", "c", OomCause.NODE_ALLOCATABLE, 1, 1121404L << 10, "", Value.ABSENT, null));
         assertTrue(reason.startsWith("all pods together reached their memory limit of 1.07Gi;"), reason);
     }
 
@@ -128,8 +119,7 @@ class OomIncidentTest {
     void countsTheKilledProcesses(long kills, String text) {
         assertEquals(
                 "OOM kill in a deleted pod: cause unknown." + text,
-                incident("", "", OomCause.UNKNOWN, kills, Value.ABSENT, "", Value.ABSENT, null)
-                        .sentence());
+                OomSentences.of(incident("", "", OomCause.UNKNOWN, kills, Value.ABSENT, "", Value.ABSENT, null)));
     }
 
     @Test
@@ -138,15 +128,21 @@ class OomIncidentTest {
                 "OOM kill in shop/order-api-0 (container unknown): the node ran out of memory; raise the pods'"
                         + " requests.memory to what they use, so that fewer pods are scheduled to the node. The kernel"
                         + " killed process 4711 (java, anon 4Mi, oom_score_adj 985).",
-                incident(
-                                "order-api-0",
-                                "",
-                                OomCause.NODE,
-                                Value.ABSENT,
-                                Value.ABSENT,
-                                "",
-                                Value.ABSENT,
-                                victim("java", null))
-                        .sentence());
+                OomSentences.of(incident(
+                        "order-api-0",
+                        "",
+                        OomCause.NODE,
+                        Value.ABSENT,
+                        Value.ABSENT,
+                        "",
+                        Value.ABSENT,
+                        victim("java", null))));
+    }
+
+    @Test
+    void leavesOutAnUnknownLimit() {
+        assertEquals(
+                "a cgroup inside the container reached its own memory limit; raise that limit, not the container's",
+                OomSentences.reason(incident("p", "c", OomCause.INNER_LIMIT, 1, Value.ABSENT, "", Value.ABSENT, null)));
     }
 }

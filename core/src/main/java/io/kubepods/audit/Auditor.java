@@ -1,10 +1,5 @@
-package io.kubepods.node;
+package io.kubepods.audit;
 
-import io.kubepods.audit.Audit;
-import io.kubepods.audit.EnforcedFile;
-import io.kubepods.audit.Expected;
-import io.kubepods.audit.NodeFacts;
-import io.kubepods.audit.SpecFindings;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupEvents;
 import io.kubepods.cgroup.CgroupFile;
@@ -13,6 +8,7 @@ import io.kubepods.cgroup.CgroupSample;
 import io.kubepods.cgroup.Value;
 import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.kubelet.Cpu.WeightFormula;
+import io.kubepods.kubelet.NodeStatus;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.QosClass;
@@ -24,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares the kernel's files of this node's containers, pods and slices with their specs, each time all files were read.
  */
-final class Auditor {
-    static final long CONFIRMED_AFTER_NANOS = 1_000_000_000L;
+public final class Auditor {
+    public static final long CONFIRMED_AFTER_NANOS = 1_000_000_000L;
 
     private NodeFacts facts = new NodeFacts(null, 0, 0, 0, 1, false);
     private NodeFacts factsWithQuotas = facts.withQuotas();
@@ -52,72 +48,58 @@ final class Auditor {
     private long newestWeight;
 
     /** @param hasRecursiveProtection true if cgroups pass their memory protection on to their children */
-    Auditor(boolean hasRecursiveProtection) {
+    public Auditor(boolean hasRecursiveProtection) {
         this.hasRecursiveProtection = hasRecursiveProtection;
     }
 
     /** How the container runtime converts CPU shares to cpu.weight. */
-    String cpuWeightConversion() {
+    public String cpuWeightConversion() {
         return formula == null ? "unknown" : formula.name().toLowerCase(Locale.ROOT);
     }
 
-    /** @param pending CPU requests of the Burstable pods without a cgroup, in thousandths of a core */
-    void check(List<PodState> pods, long pending, Slices slices, NodeState node, long now) {
+    /** @param memoryLimits the sum of the pods' limits, in bytes */
+    public void checkPods(List<? extends AuditedPod> pods, NodeFacts node, long memoryLimits, long now) {
         updateFacts(pods, node);
-        overcommitted = facts.memory() > 0 && node.totals().limits().memoryBytes() > facts.memory();
+        overcommitted = facts.memory() > 0 && memoryLimits > facts.memory();
         newestWeight = 0;
         for (int i = 0; i < pods.size(); i++) {
-            PodState pod = pods.get(i);
+            AuditedPod pod = pods.get(i);
             check(pod, now);
-            for (int j = 0; j < pod.containers.size(); j++) {
-                check(pod.containers.get(j), now);
-            }
-        }
-        Cgroup kubepods = slices.ownTree();
-        for (SliceState slice : slices.shown()) {
-            Cgroup cgroup = slice.cgroup();
-            if (cgroup == kubepods || (cgroup.parent() == kubepods && cgroup.role() == CgroupName.Role.QOS)) {
-                check(slice.audit(), cgroup, node, pods, pending, now);
+            for (int j = 0; j < pod.containers().size(); j++) {
+                check(pod.containers().get(j), now);
             }
         }
     }
 
     /** Derives from the node's containers how its kubelet and its runtime are configured. */
-    private void updateFacts(List<PodState> pods, NodeState node) {
+    private void updateFacts(List<? extends AuditedPod> pods, NodeFacts node) {
         newestGroupKill = 0;
         newestQuota = 0;
         for (int i = 0; i < pods.size(); i++) {
-            PodState pod = pods.get(i);
+            AuditedPod pod = pods.get(i);
             Cgroup cgroup = pod.cgroup();
             if (cgroup != null && pod.hasQuota()) {
-                pod.hadQuota = true;
+                pod.audit().hadQuota = true;
                 newestQuota = Math.max(newestQuota, cgroup.id());
             }
-            for (int j = 0; j < pod.containers.size(); j++) {
-                ContainerState container = pod.containers.get(j);
+            for (int j = 0; j < pod.containers().size(); j++) {
+                AuditedContainer container = pod.containers().get(j);
                 if (container.isNamed()) {
                     long id = container.cgroup().id();
                     if (container.cpuMax().hasQuota()) {
-                        container.hadQuota = true;
+                        container.audit().hadQuota = true;
                         newestQuota = Math.max(newestQuota, id);
                     }
                     if (container.oomGroup() == 1) {
-                        container.hadGroupKill = true;
+                        container.audit().hadGroupKill = true;
                         newestGroupKill = Math.max(newestGroupKill, id);
                     }
                 }
             }
         }
-        NodeFacts now = new NodeFacts(
-                node.status().config(),
-                node.status().kubeletMinor(),
-                node.memory().total(),
-                node.memory().swap(),
-                node.pageSize(),
-                false);
-        if (!now.equals(facts)) {
-            facts = now;
-            factsWithQuotas = now.withQuotas();
+        if (!node.equals(facts)) {
+            facts = node;
+            factsWithQuotas = node.withQuotas();
         }
     }
 
@@ -126,7 +108,7 @@ final class Auditor {
         return cgroup.id() < newestQuota;
     }
 
-    private static boolean isDocker(ContainerState container) {
+    private static boolean isDocker(AuditedContainer container) {
         Pod.Container named = container.container();
         return named != null && named.runtime().equals("docker");
     }
@@ -138,13 +120,13 @@ final class Auditor {
         return isLinear == isQuadratic ? null : isLinear ? WeightFormula.LINEAR : WeightFormula.QUADRATIC;
     }
 
-    private void check(PodState pod, long now) {
+    private void check(AuditedPod pod, long now) {
         Cgroup cgroup = pod.cgroup();
         PodSpec spec = pod.spec();
         if (cgroup == null || !spec.isKnown()) {
             pod.audit().forget();
         } else {
-            NodeFacts known = pod.hadQuota || isBeforeQuota(cgroup) ? factsWithQuotas : facts;
+            NodeFacts known = pod.audit().hadQuota || isBeforeQuota(cgroup) ? factsWithQuotas : facts;
             if (pod.audit().isOutdated(spec, known, false)) {
                 pod.audit().expect(Expected.of(spec, known), spec.resize().isUnderWay());
             }
@@ -165,32 +147,32 @@ final class Auditor {
         audit.check(EnforcedFile.MEMORY_OOM_GROUP, sample.single(CgroupFile.MEMORY_OOM_GROUP), now);
     }
 
-    private void check(ContainerState container, long now) {
+    private void check(AuditedContainer container, long now) {
         Audit audit = container.audit();
         PodSpec spec = container.pod().spec();
         // gVisor and virtual machines run the whole pod in the sandbox and leave the containers' cgroups empty.
         boolean isEmpty = container.cgroup().sample().cgroupEvents(CgroupEvents.POPULATED) == 0;
         if (!spec.isKnown() || isEmpty || !container.isNamed() || !container.isCurrent()) {
             audit.forget();
-            container.findings.clear();
+            audit.findings.clear();
             checkFiles(container, now);
             return;
         }
-        boolean groupKills = container.hadGroupKill || container.cgroup().id() < newestGroupKill;
-        boolean hasQuotas = container.hadQuota || container.pod().hasQuota() || isBeforeQuota(container.cgroup());
+        boolean groupKills = audit.hadGroupKill || container.cgroup().id() < newestGroupKill;
+        boolean hasQuotas = audit.hadQuota || container.pod().hasQuota() || isBeforeQuota(container.cgroup());
         NodeFacts known = hasQuotas ? factsWithQuotas : facts;
         if (audit.isOutdated(spec, known, groupKills)) {
             ContainerSpec asked = spec.container(container.name());
-            container.shares = Expected.shares(spec, asked);
-            container.hasFarLimit = !spec.resize().isUnderWay() && KernelFindings.isLimitFarAboveRequest(asked);
-            container.findings.clear();
-            container.findings.addAll(SpecFindings.of(spec, asked));
+            audit.shares = Expected.shares(spec, asked);
+            audit.hasFarLimit = !spec.resize().isUnderWay() && KernelFindings.isLimitFarAboveRequest(asked);
+            audit.findings.clear();
+            audit.findings.addAll(SpecFindings.of(spec, asked));
             audit.expect(
                     Expected.of(spec, asked, known, groupKills, !isDocker(container)),
                     spec.resize().isUnderWay());
         }
         long weight = checkFiles(container, now);
-        WeightFormula found = container.cgroup().id() > newestWeight ? weightFormulaOf(container.shares, weight) : null;
+        WeightFormula found = container.cgroup().id() > newestWeight ? weightFormulaOf(audit.shares, weight) : null;
         if (found != null) {
             newestWeight = container.cgroup().id();
             formula = found;
@@ -199,7 +181,7 @@ final class Auditor {
     }
 
     /** Compares the files of a container with the expected values. Returns cpu.weight. */
-    private static long checkFiles(ContainerState container, long now) {
+    private static long checkFiles(AuditedContainer container, long now) {
         Audit audit = container.audit();
         audit.check(container.cpuMax(), now);
         long weight = container
@@ -218,10 +200,16 @@ final class Auditor {
         return weight;
     }
 
-    private void check(Audit audit, Cgroup slice, NodeState node, List<PodState> pods, long pending, long now) {
+    /**
+     * Call after {@link #checkPods}.
+     *
+     * @param pending CPU requests of the Burstable pods without a cgroup, in thousandths of a core
+     */
+    public void checkSlice(
+            Audit audit, Cgroup slice, NodeStatus status, List<? extends AuditedPod> pods, long pending, long now) {
         if (slice.role() == CgroupName.Role.KUBEPODS) {
-            if (audit.isOutdated(node.status(), facts, false)) {
-                audit.expect(Expected.ofKubepods(node.status(), facts), false);
+            if (audit.isOutdated(status, facts, false)) {
+                audit.expect(Expected.ofKubepods(status, facts), false);
             }
         } else if (slice.name().qos() == QosClass.BESTEFFORT) {
             if (audit.isOutdated(slice, facts, false)) {
@@ -234,11 +222,11 @@ final class Auditor {
     }
 
     /** Expects nothing if the spec of one of its pods is unknown. */
-    private void expectOfBurstable(Audit audit, Cgroup slice, List<PodState> pods, long pending) {
+    private void expectOfBurstable(Audit audit, Cgroup slice, List<? extends AuditedPod> pods, long pending) {
         long least = 0;
         long most = pending;
         for (int i = 0; i < pods.size(); i++) {
-            PodState pod = pods.get(i);
+            AuditedPod pod = pods.get(i);
             Cgroup cgroup = pod.cgroup();
             if (cgroup != null && cgroup.parent() == slice) {
                 PodSpec spec = pod.spec();

@@ -1,12 +1,12 @@
-package io.kubepods.node;
+package io.kubepods.advice;
 
-import io.kubepods.advice.Advice;
+import io.kubepods.advice.Basis.Kind;
 import io.kubepods.cgroup.Value;
 import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSpec;
+import io.kubepods.kubelet.QosClass;
 import io.kubepods.kubelet.Quantities;
-import io.kubepods.kubelet.QuantityText;
 import io.kubepods.kubelet.Resources;
 import io.kubepods.procfs.AdaptiveRuntime;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param settings one for each line of {@code resources}. Those that are not known yet, or that the pod's own resources replace, are missing.
  * @param podSettings those of the pod's own resources that must rise too
  * @param observedMinutes at most 60; 0 if the container was OOM-killed before it could be observed
- * @param notes what else changes with these values, in sentences
+ * @param notes what else changes with these values
  */
 public record Recommendation(
         String namespace,
@@ -32,7 +32,7 @@ public record Recommendation(
         List<ResourceSetting> settings,
         List<ResourceSetting> podSettings,
         int observedMinutes,
-        List<String> notes) {
+        List<SideEffect> notes) {
     /** One core is worth as much as this memory. Clouds rent out general machines in this proportion. */
     private static final long BYTES_PER_CORE = 4L << 30;
 
@@ -43,7 +43,7 @@ public record Recommendation(
     private static final long LEAST_NEW_MEMORY_LIMIT = 12 << 20;
 
     private static final String OF_POD = "spec.resources.";
-    private static final String THROTTLED = "at least, because it is throttled now";
+    private static final Basis THROTTLED = new Basis(Kind.THROTTLED);
 
     public String name() {
         return namespace + "/" + pod + "/" + container;
@@ -67,7 +67,7 @@ public record Recommendation(
                 limit,
                 limit + Math.max(limit / 5, MIN_RAISE_AFTER_OOM),
                 true,
-                "at least, because it was OOM-killed. Look again after the change"));
+                new Basis(Kind.OOM_KILL)));
         return new Recommendation(
                 pod.namespace(),
                 pod.name(),
@@ -89,7 +89,7 @@ public record Recommendation(
             all.add(other.need() > setting.need() ? other : setting);
         }
         List<ResourceSetting> ofPod = highest(Stream.concat(podSettings.stream(), afterOom.podSettings.stream()));
-        List<String> allNotes = Stream.concat(notes.stream(), afterOom.notes.stream())
+        List<SideEffect> allNotes = Stream.concat(notes.stream(), afterOom.notes.stream())
                 .distinct()
                 .toList();
         return new Recommendation(namespace, pod, container, List.copyOf(all), ofPod, observedMinutes, allNotes);
@@ -97,21 +97,19 @@ public record Recommendation(
 
     /** Keeps a value, so that the settings can replace those of the spec as a whole. */
     private static ResourceSetting asNow(String name, long now) {
-        return new ResourceSetting(name, now, now, false, "");
+        return new ResourceSetting(name, now, now, false, new Basis(Kind.UNCHANGED));
     }
 
     /** Returns null until the container was observed long enough. */
-    public static @Nullable Recommendation of(ContainerState container) {
+    public static @Nullable Recommendation of(ObservedContainer container, List<ObservedContainer> othersOfPod) {
         List<ResourceSetting> settings = settings(container);
         if (settings.isEmpty()) {
             return null;
         }
-        PodSpec spec = container.pod().spec();
+        PodSpec spec = container.spec();
         // If several containers should request more, the pod must allow it for all of them.
-        List<ResourceSetting> ofOthers = container.pod().containers.stream()
-                .filter(other -> other != container && !other.isSandbox() && other.isNamed())
-                .flatMap(other -> settings(other).stream())
-                .toList();
+        List<ResourceSetting> ofOthers =
+                othersOfPod.stream().flatMap(other -> settings(other).stream()).toList();
         List<ResourceSetting> podSettings = podSettings(container.name(), settings, spec, ofOthers);
         long ofPod = spec.podLevel().limits().rounded().cpuMillis();
         if (container.isHeldByPod() && ofPod != Quantities.ABSENT) {
@@ -124,27 +122,27 @@ public record Recommendation(
                     ofPod,
                     Math.max(requested, roundUp(ofPod * 6 / 5)),
                     true,
-                    "at least, because it throttles the container now");
+                    new Basis(Kind.THROTTLED_BY_POD));
             podSettings = highest(Stream.concat(Stream.of(higher), podSettings.stream()));
         }
         return new Recommendation(
-                container.pod().namespace(),
-                container.pod().name(),
+                container.namespace(),
+                container.pod(),
                 container.name(),
                 settings,
                 podSettings,
                 container.advice().observedMinutes(),
-                notes(settings, container.pod().qosClass(), AdaptiveRuntime.of(container.init())));
+                notes(settings, container.qosClass(), container.runtime()));
     }
 
     /** Returns an empty list until the container was observed long enough. */
-    private static List<ResourceSetting> settings(ContainerState container) {
+    private static List<ResourceSetting> settings(ObservedContainer container) {
         Advice advice = container.advice();
         long memory = advice.memoryLimitBytes();
         if (Double.isNaN(advice.cpuRequestCores()) || memory == Value.ABSENT) {
             return List.of();
         }
-        PodSpec spec = container.pod().spec();
+        PodSpec spec = container.spec();
         Quantities requests = spec.container(container.name()).requests();
         Quantities limits = spec.container(container.name()).limits();
         ResourceSetting cpuLimit = cpuLimit(container, limits.cpuMillis());
@@ -155,13 +153,13 @@ public record Recommendation(
                 newMemoryLimit(advice, limits.memoryBytes(), memoryRequest),
                 advice.isMemoryLowerBound(),
                 advice.isMemoryLowerBound()
-                        ? "at least, because it waits for memory now"
+                        ? new Basis(Kind.MEMORY_PRESSURE)
                         : advice.peakMemoryBytes() > advice.memoryRequestBytes()
-                                ? "its highest peak needed " + QuantityText.measured(advice.peakMemoryBytes())
-                                : "the highest need and at least a tenth more");
+                                ? new Basis(Kind.MEMORY_PEAK, advice.peakMemoryBytes())
+                                : new Basis(Kind.MEMORY_NEED));
         List<ResourceSetting> settings = new ArrayList<>();
         // With fewer or other than whole cores, it could lose CPUs of its own.
-        boolean keepsCpus = container.pod().qosClass().equals("Guaranteed")
+        boolean keepsCpus = container.qosClass().equals("Guaranteed")
                 && requests.cpuMillis() > 0
                 && requests.cpuMillis() % MILLIS == 0;
         settings.add(new ResourceSetting(
@@ -171,15 +169,13 @@ public record Recommendation(
                         within(cpuLimit, roundUp(millis(advice.cpuRequestCores()))),
                         keepsCpus ? requests.cpuMillis() : 0),
                 false,
-                advice.isCpuLowerBound()
-                        ? THROTTLED
-                        : "enough for 95 % of the time" + busiest("minute", advice.highestMinuteCores())));
+                advice.isCpuLowerBound() ? THROTTLED : busiest(Kind.USUAL_CPU, advice.highestMinuteCores())));
         settings.add(new ResourceSetting(
                 "requests.memory",
                 requests.memoryBytes(),
                 within(memoryLimit, memoryRequest),
                 false,
-                "the highest working set" + besides(advice.unneededCacheBytes(), memory)));
+                workingSet(advice.unneededCacheBytes(), memory)));
         settings.add(cpuLimit);
         settings.add(memoryLimit);
         settings.removeIf(setting ->
@@ -188,16 +184,14 @@ public record Recommendation(
     }
 
     /** Keeps the limit if the need is unknown, or if only the pod's limit holds the container back. */
-    private static ResourceSetting cpuLimit(ContainerState container, long now) {
+    private static ResourceSetting cpuLimit(ObservedContainer container, long now) {
         Advice advice = container.advice();
         if (container.isHeldOnlyByPod() || Double.isNaN(advice.cpuLimitCores())) {
             return asNow("limits.cpu", now);
         }
         double need = now == Quantities.ABSENT ? advice.newCpuLimitCores() : advice.cpuLimitCores();
         boolean isThrottled = advice.isCpuLowerBound();
-        String reason = isThrottled
-                ? THROTTLED
-                : "throttles less than 1 % of periods" + busiest("100 ms", advice.highestPeriodCores());
+        Basis reason = isThrottled ? THROTTLED : busiest(Kind.CPU_BURSTS, advice.highestPeriodCores());
         return new ResourceSetting("limits.cpu", now, roundUp(millis(need)), isThrottled, reason);
     }
 
@@ -220,16 +214,12 @@ public record Recommendation(
         return setting.in(pod.requests().replacedBy(pod.limits())) != Quantities.ABSENT;
     }
 
-    private static String busiest(String time, double cores) {
-        return Double.isNaN(cores)
-                ? ""
-                : "; the busiest " + time + " took " + QuantityText.milliCpu(Math.round(cores * MILLIS));
+    private static Basis busiest(Kind kind, double cores) {
+        return new Basis(kind, Double.isNaN(cores) ? Value.ABSENT : Math.round(cores * MILLIS));
     }
 
-    private static String besides(long cache, long need) {
-        return cache < MUCH_CACHE * need
-                ? ""
-                : "; another " + QuantityText.measured(cache) + " are page cache that it does not need";
+    private static Basis workingSet(long cache, long need) {
+        return new Basis(Kind.WORKING_SET, cache < MUCH_CACHE * need ? Value.ABSENT : cache);
     }
 
     /** The API server rejects a pod whose containers request more than the pod, or have a higher limit. */
@@ -241,7 +231,7 @@ public record Recommendation(
             long ofPod = setting.in(setting.isLimit() ? pod.limits() : pod.requests());
             long least = setting.isLimit() ? setting.recommended() : requestOfAll(container, setting, spec, ofOthers);
             if (ofPod != Quantities.ABSENT && least > ofPod && setting.recommended() > setting.now()) {
-                String reason = setting.isLimit() ? "no container may have more" : "its containers request that much";
+                Basis reason = new Basis(setting.isLimit() ? Kind.HIGHEST_CONTAINER_LIMIT : Kind.SUM_OF_REQUESTS);
                 podSettings.add(new ResourceSetting(OF_POD + setting.name(), ofPod, least, true, reason));
             }
         }
@@ -256,18 +246,17 @@ public record Recommendation(
         return List.copyOf(byName.values());
     }
 
-    private static List<String> notes(
+    private static List<SideEffect> notes(
             List<ResourceSetting> settings, String qosClass, @Nullable AdaptiveRuntime runtime) {
-        List<String> notes = new ArrayList<>();
+        List<SideEffect> notes = new ArrayList<>();
         if (qosClass.equals("Guaranteed")
                 && settings.stream().anyMatch(setting -> setting.recommended() != setting.now())) {
-            notes.add("The pod's QoS class would change from Guaranteed to Burstable. To keep it, set each container's"
-                    + " requests to its limits.");
+            notes.add(new SideEffect.BecomesBurstable(QosClass.GUARANTEED));
         } else if (qosClass.equals("BestEffort")) {
-            notes.add("The pod's QoS class would change from BestEffort to Burstable, so that it is evicted later.");
+            notes.add(new SideEffect.BecomesBurstable(QosClass.BESTEFFORT));
         }
         if (runtime != null) {
-            notes.add(runtime.sentence());
+            notes.add(new SideEffect.RuntimeAdapts(runtime));
         }
         return List.copyOf(notes);
     }

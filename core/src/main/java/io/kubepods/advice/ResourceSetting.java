@@ -1,8 +1,9 @@
-package io.kubepods.node;
+package io.kubepods.advice;
 
 import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.QuantityText;
 import io.kubepods.kubelet.ResourceAmounts;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request or a limit.
@@ -12,7 +13,12 @@ import io.kubepods.kubelet.ResourceAmounts;
  * @param need in the same unit, with a margin; {@link Quantities#ABSENT} if it is unknown and the spec has no value to keep
  * @param isHeldBack true if the current value holds the container back, so that it may need even more
  */
-public record ResourceSetting(String name, long now, long need, boolean isHeldBack, String reason) {
+public record ResourceSetting(String name, long now, long need, boolean isHeldBack, Basis reason) {
+    public enum Change {
+        RAISE,
+        LOWER
+    }
+
     private static final int MILLIS = 1_000;
 
     /** A request may differ from the need by this share. */
@@ -61,14 +67,14 @@ public record ResourceSetting(String name, long now, long need, boolean isHeldBa
         return isHeldBack || (share > tolerance && (isLimit() || isWorthAChange(missing))) ? share : 0;
     }
 
-    /** {@code raise} or {@code lower}; "" if the value is good. Limits are never lowered: that saves nothing and may stop the container. */
-    public String change() {
-        return shortage() > 0 ? "raise" : surplus() > 0 ? "lower" : "";
+    /** Returns null if the value is good. Limits are never lowered: that saves nothing and may stop the container. */
+    public @Nullable Change change() {
+        return shortage() > 0 ? Change.RAISE : surplus() > 0 ? Change.LOWER : null;
     }
 
     /** The value to write into the spec: the current one if it is good. Above one core, a limit has whole cores (fractional_cpu_limit). */
     public long recommended() {
-        if (now != Quantities.ABSENT && change().isEmpty()) {
+        if (now != Quantities.ABSENT && change() == null) {
             return now;
         }
         return isCpu() && isLimit() && need > MILLIS ? (need + MILLIS - 1) / MILLIS * MILLIS : need;

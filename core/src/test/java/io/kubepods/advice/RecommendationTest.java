@@ -1,4 +1,4 @@
-package io.kubepods.node;
+package io.kubepods.advice;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -19,6 +19,8 @@ class RecommendationTest {
     })
     void cpuLimitsAboveOneCoreAreWhole(long now, long need, long recommended) {
         long current = now < 0 ? Quantities.ABSENT : now;
-        assertEquals(recommended, new ResourceSetting("limits.cpu", current, need, false, "").recommended());
+        assertEquals(
+                recommended,
+                new ResourceSetting("limits.cpu", current, need, false, new Basis(Basis.Kind.UNCHANGED)).recommended());
     }
 }

@@ -1,4 +1,4 @@
-package io.kubepods.node;
+package io.kubepods.report;
 
 import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.id;
@@ -6,6 +6,7 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.kubelet.PodMemoryLimit;
 import io.kubepods.kubelet.PodText;
 import io.kubepods.sampler.SampledNode;
 import java.nio.file.Path;
@@ -16,12 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Advice for a pod with the containers api and log, of which api is near its memory limit. */
-class LimitSentencesTest {
+class BottlenecksTest {
     private static final long MIB = 1L << 20;
-    private static final String FIND_OUT = ", or find out what fills the memory.";
-    private static final String OF_API =
-            "Container api has a working set at 95 % of its own memory limit of 100Mi: raise its limits.memory"
-                    + FIND_OUT;
+
+    private static final Bottleneck OF_API = new Bottleneck.ContainerMemory("api", 0.95, 100 * MIB);
 
     @TempDir
     Path directory;
@@ -44,26 +43,23 @@ class LimitSentencesTest {
         node.files.write(cgroup, "memory.max", limit * MIB + "\n");
     }
 
-    private List<String> sentences(String pod) {
+    private List<Bottleneck> bottlenecks(String pod) {
         node.spec(uid(1), "shop-0", PodText.pod(pod), Map.of(id(1), "api", id(2), "log"));
-        return node.sample(model -> SampledNode.limitSentences(model, "shop/shop-0"));
+        return node.sample(model -> SampledNode.bottlenecks(model, "shop/shop-0"));
     }
 
     @Test
-    void theSumOfTheContainersLimitsHasNoSentenceOfItsOwn() {
+    void theSumOfTheContainersLimitsIsNoBottleneckOfItsOwn() {
         memory(podPath(1), 184, 200);
-        assertEquals(List.of(OF_API), sentences("api mem=/100Mi; log mem=/100Mi"));
+        assertEquals(List.of(OF_API), bottlenecks("api mem=/100Mi; log mem=/100Mi"));
     }
 
     @Test
     void thePodHasALimitToo() {
         memory(podPath(1), 184, 190);
         assertEquals(
-                List.of(
-                        OF_API,
-                        "The pod's working set is at 97 % of its memory limit of 190Mi: raise"
-                                + " spec.resources.limits.memory" + FIND_OUT),
-                sentences("pod mem=/190Mi; api mem=/100Mi; log mem=/100Mi"));
+                List.of(OF_API, new Bottleneck.PodMemory(184 / 190.0, 190 * MIB, PodMemoryLimit.POD_LEVEL)),
+                bottlenecks("pod mem=/190Mi; api mem=/100Mi; log mem=/100Mi"));
     }
 
     /** The kubelet gives a container without a limit that of the whole pod. */
@@ -71,8 +67,7 @@ class LimitSentencesTest {
     void onlyThePodHasALimit() {
         memory(podPath(1), 96, 100);
         assertEquals(
-                List.of("The pod's working set is at 96 % of its memory limit of 100Mi: raise"
-                        + " spec.resources.limits.memory" + FIND_OUT),
-                sentences("pod mem=/100Mi; api; log"));
+                List.of(new Bottleneck.PodMemory(0.96, 100 * MIB, PodMemoryLimit.POD_LEVEL)),
+                bottlenecks("pod mem=/100Mi; api; log"));
     }
 }

@@ -1,0 +1,79 @@
+package io.kubepods.agent.view;
+
+import static io.kubepods.agent.view.HumanUnits.percent;
+
+import io.kubepods.kubelet.QuantityText;
+import io.kubepods.report.Bottleneck;
+import java.util.List;
+
+/** Says what holds a pod back, and what to change. */
+final class LimitSentences {
+    private LimitSentences() {}
+
+    static String of(Bottleneck bottleneck) {
+        if (bottleneck instanceof Bottleneck.ContainerCpu cpu) {
+            return "Container " + cpu.container() + " is throttled in " + percent(cpu.throttled())
+                    + " of periods by its own CPU limit of "
+                    + cores(cpu.limitCores())
+                    + ": raise its limits.cpu, or let it run fewer threads at once.";
+        }
+        if (bottleneck instanceof Bottleneck.PodCpu cpu) {
+            return (cpu.containers().size() == 1 ? "Container " : "Containers ") + listed(cpu.containers())
+                    + (cpu.containers().size() == 1 ? " is" : " are") + " throttled in " + percent(cpu.throttled())
+                    + " of periods by the pod's CPU limit of "
+                    + cores(cpu.limitCores()) + ": "
+                    + (cpu.isPodLevel()
+                            ? "raise spec.resources.limits.cpu."
+                            : "raise the containers' limits.cpu, whose sum it is.");
+        }
+        if (bottleneck instanceof Bottleneck.ContainerMemory memory) {
+            return "Container " + memory.container() + " has a working set at " + percent(memory.share())
+                    + " of its own memory limit of " + QuantityText.bytes(memory.limitBytes())
+                    + ": raise its limits.memory, or find out what fills the memory.";
+        }
+        if (bottleneck instanceof Bottleneck.PodMemory memory) {
+            return "The pod's working set is at " + percent(memory.share())
+                    + " of its memory limit of " + QuantityText.bytes(memory.limitBytes()) + ": raise "
+                    + memory.source().setting()
+                    + ", or find out what fills the memory.";
+        }
+        if (bottleneck instanceof Bottleneck.LeftoverFiles files) {
+            return "Files of earlier containers in memory volumes take " + QuantityText.measured(files.bytes())
+                    + " of the pod's memory limit of " + QuantityText.bytes(files.limitBytes())
+                    + ": delete them, or raise " + files.source().setting() + ".";
+        }
+        if (bottleneck instanceof Bottleneck.Threads threads) {
+            return "The pod has " + threads.count() + " of at most " + threads.limit()
+                    + " threads: look for a leak, or raise podPidsLimit in the kubelet's configuration.";
+        }
+        if (bottleneck instanceof Bottleneck.IoWait io) {
+            return "Container " + io.container() + " waited for I/O in " + percent(io.share())
+                    + " of the last minute: "
+                    + (io.isMemoryShort()
+                            ? "its memory is short, so it reads the same files again and again. Raise its"
+                                    + " limits.memory."
+                            : "look at the disks and network file systems that it uses.");
+        }
+        if (bottleneck instanceof Bottleneck.ListenOverflows dropped) {
+            return "The kernel has dropped " + dropped.count() + (dropped.count() == 1 ? " attempt" : " attempts")
+                    + " to connect to the pod since it started, and clients had to try again, because"
+                    + " the program did not accept connections fast enough: let it accept them in a thread of"
+                    + " its own, or start more replicas.";
+        }
+        if (bottleneck instanceof Bottleneck.Retransmissions resent) {
+            return "The pod had to send " + percent(resent.share())
+                    + " of its TCP segments again since it started: look for lost packets on the way to its"
+                    + " clients and servers.";
+        }
+        throw Sentences.missing(bottleneck);
+    }
+
+    private static String cores(double cores) {
+        return QuantityText.milliCpu(Math.round(cores * 1_000));
+    }
+
+    private static String listed(List<String> names) {
+        int last = names.size() - 1;
+        return last == 0 ? names.get(0) : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+    }
+}

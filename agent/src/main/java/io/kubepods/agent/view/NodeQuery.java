@@ -1,0 +1,50 @@
+package io.kubepods.agent.view;
+
+import io.kubepods.agent.http.Request;
+import io.kubepods.report.ContainerOrder;
+import io.kubepods.report.ContainerReport;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The order and the filter of the node's page: {@code ?sort=…&namespace=…&find=…&all=1}. */
+record NodeQuery(ContainerOrder order, String namespace, String find, boolean isAll) {
+    static NodeQuery of(Request request) {
+        ContainerOrder order = Stream.of(ContainerOrder.values())
+                .filter(each -> each.name().equalsIgnoreCase(one(request, "sort")))
+                .findFirst()
+                .orElse(ContainerOrder.TROUBLE);
+        return new NodeQuery(
+                order,
+                one(request, "namespace"),
+                one(request, "find"),
+                !one(request, "all").isEmpty());
+    }
+
+    /** Returns the first value of a parameter, or "". */
+    private static String one(Request request, String name) {
+        List<String> all = request.query().getOrDefault(name, List.of());
+        return all.isEmpty() ? "" : all.get(0);
+    }
+
+    List<ContainerReport> select(List<ContainerReport> rows) {
+        return order.sort(rows).stream()
+                .filter(row -> namespace.isEmpty() || row.namespace().equals(namespace))
+                .filter(row -> row.path().contains(find))
+                .toList();
+    }
+
+    /** A link that keeps the filter. */
+    String link(ContainerOrder by, boolean all) {
+        return "?sort=" + label(by) + parameter("namespace", namespace) + parameter("find", find)
+                + (all ? "&all=1" : "");
+    }
+
+    static String label(ContainerOrder order) {
+        return order.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static String parameter(String name, String value) {
+        return value.isEmpty() ? "" : "&" + name + "=" + Html.urlEncoded(value);
+    }
+}

@@ -1,0 +1,3 @@
+@param String title
+@param String value
+<td data-is="${value.isEmpty() ? null : title}">${value}</td>

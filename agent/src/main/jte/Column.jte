@@ -1,0 +1,9 @@
+@param String title
+@param io.kubepods.report.ContainerOrder order
+@param NodeQuery query
+@if(query == null)
+  <th scope="col">${title}</th>
+@else
+  !{String sort = order == query.order() ? "descending" : null;}
+  <th scope="col" aria-sort="${sort}"><a href="${query.link(order, query.isAll())}">${title}</a></th>
+@endif

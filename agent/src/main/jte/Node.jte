@@ -1,0 +1,37 @@
+@param NodePage page
+!{var query = page.query();}
+!{var selected = query.select(page.node().containers());}
+!{var shown = page.shown(selected);}
+@template.Layout(subject = page.nodeName(), body = @`
+  <header>
+    <h1>${page.nodeName().isEmpty() ? "kubepods-exporter" : page.nodeName()}</h1>
+    <p>
+      kubepods-exporter ${page.version()} · Linux ${page.node().kernel()} ·
+      <a href="${page.metricsPath()}">metrics</a> · <a href="/api/v1/node">JSON</a> ·
+      <a href="/?view=advice">recommended resources</a>
+    </p>
+  </header>
+  <form role="search">
+    <label>Namespace <select name="namespace">
+      <option value="">all</option>
+      @for(String name : page.namespaces())
+        <option selected="${name.equals(query.namespace())}">${name}</option>
+      @endfor
+    </select></label>
+    <label>Name <input name="find" type="search" value="${query.find()}"></label>
+    <input type="hidden" name="sort" value="${NodeQuery.label(query.order())}">
+    <button>Filter</button> <span id="state"></span>
+  </form>
+  <main id="live">
+    <dl id="summary">
+      @for(var fact : page.summary(selected).entrySet())
+        <div><dt>${fact.getKey()}</dt><dd>${fact.getValue().isBlank() ? "unknown" : fact.getValue()}</dd></div>
+      @endfor
+    </dl>
+    @template.Ooms("Last OOMs", page.lastOoms(), page.node().time())
+    @template.Table(shown, query)
+    @if(shown.size() < selected.size())
+      <p><a href="${query.link(query.order(), true)}">All ${selected.size()} containers</a></p>
+    @endif
+  </main>
+`)

@@ -1,0 +1,6 @@
+@param String title
+@param gg.jte.Content main
+@template.Layout(subject = title, body = @`
+  <header><h1>${title}</h1><p><a href="/">all containers</a></p></header>
+  <main id="live">${main}</main>
+`)

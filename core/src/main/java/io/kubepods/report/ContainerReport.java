@@ -1,0 +1,130 @@
+package io.kubepods.report;
+
+import io.kubepods.audit.EnforcedFile;
+import io.kubepods.audit.Finding;
+import io.kubepods.node.LimitUse;
+import io.kubepods.oom.OomCause;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One container in a {@link NodeReport}.
+ *
+ * @param trouble the points of its {@link Trouble}
+ * @param ooms OOM events since the agent first saw the container's name
+ */
+public record ContainerReport(
+        String namespace,
+        String pod,
+        String container,
+        String qosClass,
+        boolean running,
+        int trouble,
+        List<Reason<Symptom>> reasons,
+        Cpu cpu,
+        Memory memory,
+        PodLimits podLimits,
+        @Nullable Long ooms,
+        @Nullable LastOom lastOom,
+        List<EnforcedFile> drift,
+        List<EnforcedFile> podDrift,
+        List<Finding> findings,
+        @Nullable Integer oomRank,
+        @Nullable Integer evictionRank)
+        implements PodName {
+    /**
+     * @param limitCores the lowest CPU limit of the container and its ancestors
+     * @param throttledRatio the share of the last minute's periods
+     * @param throttledRatioWorst the share in the worst second of that minute
+     * @param throttledSpans the share for each 10 s of the last ten minutes, oldest first, by the container's or its pod's limit
+     */
+    public record Cpu(
+            @Nullable Double cores,
+            @Nullable Double limitCores,
+            @Nullable Double throttledRatio,
+            @Nullable Double throttledRatioWorst,
+            List<@Nullable Double> throttledSpans) {
+        static final Cpu UNKNOWN = new Cpu(null, null, null, null, List.of());
+    }
+
+    /** @param cacheBytes page cache without shmem */
+    public record Memory(
+            @Nullable Long usageBytes,
+            @Nullable Long workingSetBytes,
+            @Nullable Long limitBytes,
+            @Nullable Long anonBytes,
+            @Nullable Long shmemBytes,
+            @Nullable Long kernelBytes,
+            @Nullable Long cacheBytes) {
+        static final Memory UNKNOWN = new Memory(null, null, null, null, null, null, null);
+
+        /** The working set divided by the limit. */
+        @Nullable
+        Double ratio() {
+            return workingSetBytes == null || limitBytes == null
+                    ? null
+                    : Known.number(LimitUse.share(workingSetBytes, limitBytes));
+        }
+    }
+
+    public record PodLimits(
+            @Nullable Double throttledRatio,
+            @Nullable Double throttledRatioWorst,
+            @Nullable Double memoryRatio,
+            @Nullable Double threadsRatio) {
+        static final PodLimits UNKNOWN = new PodLimits(null, null, null, null);
+    }
+
+    public record LastOom(Instant time, OomCause cause) {}
+
+    public ContainerReport {
+        cpu = Objects.requireNonNullElse(cpu, Cpu.UNKNOWN);
+        memory = Objects.requireNonNullElse(memory, Memory.UNKNOWN);
+        podLimits = Objects.requireNonNullElse(podLimits, PodLimits.UNKNOWN);
+    }
+
+    public String path() {
+        return podPath() + "/" + container;
+    }
+
+    /** The share of periods in which its own limit or its pod's held it back, whichever is larger. */
+    public @Nullable Double throttled() {
+        return larger(cpu.throttledRatio, podLimits.throttledRatio);
+    }
+
+    public @Nullable Double throttledWorst() {
+        return larger(cpu.throttledRatioWorst, podLimits.throttledRatioWorst);
+    }
+
+    @Nullable
+    Double memoryRatio() {
+        return larger(memory.ratio(), podLimits.memoryRatio);
+    }
+
+    private static @Nullable Double larger(@Nullable Double a, @Nullable Double b) {
+        return a == null || (b != null && b > a) ? b : a;
+    }
+
+    public ContainerReport with(Trouble found) {
+        return new ContainerReport(
+                namespace,
+                pod,
+                container,
+                qosClass,
+                running,
+                found.points(),
+                Reason.all(found.symptoms()),
+                cpu,
+                memory,
+                podLimits,
+                ooms,
+                lastOom,
+                drift,
+                podDrift,
+                findings,
+                oomRank,
+                evictionRank);
+    }
+}

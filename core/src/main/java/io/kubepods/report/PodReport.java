@@ -1,0 +1,91 @@
+package io.kubepods.report;
+
+import io.kubepods.advice.SideEffect;
+import io.kubepods.audit.Accepted;
+import io.kubepods.audit.Asked;
+import io.kubepods.audit.Audit;
+import io.kubepods.audit.EnforcedFile;
+import io.kubepods.audit.Finding;
+import io.kubepods.kubelet.OomScoreReason;
+import io.kubepods.kubelet.QosReason;
+import io.kubepods.kubelet.Resize;
+import io.kubepods.oom.OomCause;
+import io.kubepods.oom.OomIncident;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One pod: what holds it back, its spec compared with the kernel's files, and recommended resources.
+ *
+ * @param evictionRanks the number of pods that have a rank
+ * @param refused the messages of the pod's source about invalid quantities
+ * @param ooms the last three, newest first
+ * @param restarts the containers that were restarted or are not running
+ */
+public record PodReport(
+        String namespace,
+        String pod,
+        String uid,
+        Resize resize,
+        Qos qos,
+        @Nullable Integer evictionRank,
+        @Nullable Long evictionRanks,
+        List<Reason<Bottleneck>> limits,
+        List<String> refused,
+        List<Oom> ooms,
+        List<FileCheck> files,
+        List<Container> containers,
+        @Nullable Reason<MissingSpec> specUnknown,
+        List<Restarts> restarts,
+        @Nullable Long unattributedMemoryBytes,
+        @Nullable Reason<Bottleneck> unattributedMemory,
+        List<Recommended> recommended)
+        implements PodName {
+    /** The QoS class by the spec, by the pod's status and by its cgroup's directory, as the API spells it. */
+    public record Qos(
+            @Nullable String computed,
+            @Nullable Reason<QosReason> why,
+            @Nullable String status,
+            @Nullable String directory) {}
+
+    public record Oom(Instant time, OomCause cause, Reason<OomIncident> sentence) {}
+
+    /** @param kernel the content of the file */
+    public record FileCheck(
+            EnforcedFile file,
+            @Nullable Reason<Asked> asked,
+            @Nullable Reason<Accepted> expected,
+            @Nullable String kernel,
+            Audit.Verdict verdict) {}
+
+    /** @param oomRanks the number of containers that have a rank */
+    public record Container(
+            String container,
+            List<FileCheck> files,
+            @Nullable Reason<OomScoreReason> oomScoreAdj,
+            @Nullable Integer oomRank,
+            @Nullable Long oomRanks,
+            List<Found> findings) {}
+
+    public record Found(Finding finding, Reason<Finding> sentence) {}
+
+    /** @param sourceProblem the error message of the pods' source; null if the source works but does not have the pod */
+    public record MissingSpec(@Nullable String sourceProblem) {}
+
+    /** @param running false if the container should run and does not, otherwise null */
+    public record Restarts(
+            String container, int restarts, @Nullable Boolean running) {}
+
+    /** @param observedMinutes null if the container was OOM-killed before it could be observed */
+    public record Recommended(
+            String container,
+            @Nullable Integer observedMinutes,
+            List<AdviceReport.Setting> settings,
+            List<Reason<SideEffect>> notes) {}
+
+    public PodReport {
+        Objects.requireNonNull(qos);
+    }
+}
