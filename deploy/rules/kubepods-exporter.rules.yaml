@@ -150,6 +150,21 @@ groups:
       description: "OOMs in the last 15 minutes: {{ $value | printf `%.0f` }}. Each may have killed several processes."
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
 
+  # Waits, because an OOM may get its pod a minute later.
+  - alert: KubepodsOomInUnknownPod
+    expr: |
+      max without (slice, cause) (kubepods_slice_oom_last_timestamp_seconds{slice="kubepods", cause="unknown"}) > time() - 900
+      unless on (cluster, instance) (
+        max_over_time(kubepods_container_oom_last_timestamp_seconds{cause="unknown"}[15m])
+        or max_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause="unknown"}[15m])
+      ) > time() - 900
+    for: 2m
+    labels: {severity: warning}
+    annotations:
+      summary: An unknown pod on {{ $labels.instance }} ran out of memory.
+      description: The pod was deleted before the agent could read it, and the kernel log does not name it.
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoominunknownpod
+
   - alert: KubepodsNodeOom
     expr: |
       sum without (slice) (

@@ -404,6 +404,22 @@ tests:
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoomvictim"
         summary: "Pod shop/p was OOM-killed because memory was short on n1 (node)."
   - {alertname: KubepodsNodeOomVictim, eval_time: 35m, exp_alerts: []}
+- name: "KubepodsOomInUnknownPod: only the slice has it on n1, a pod too on n2"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_slice_oom_last_timestamp_seconds{instance="n1", slice="kubepods", cause="unknown"}', values: '_x20 1190x30'}
+  - {series: 'kubepods_slice_oom_last_timestamp_seconds{instance="n2", slice="kubepods", cause="unknown"}', values: '_x20 1190x30'}
+  - {series: 'kubepods_pod_unattributed_oom_last_timestamp_seconds{instance="n2", namespace="shop", pod="p", cause="unknown"}', values: '_x21 1190x4 stale'}
+  alert_rule_test:
+  - alertname: KubepodsOomInUnknownPod
+    eval_time: 34m
+    exp_alerts:
+    - exp_labels: {instance: n1, severity: warning}
+      exp_annotations:
+        description: "The pod was deleted before the agent could read it, and the kernel log does not name it."
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoominunknownpod"
+        summary: "An unknown pod on n1 ran out of memory."
+  - {alertname: KubepodsOomInUnknownPod, eval_time: 35m, exp_alerts: []}
 - name: "KubepodsNodeOom: node_allocatable"
   interval: 1m
   input_series:

@@ -91,6 +91,10 @@ public final class Cgroup {
         return leftOut > 0 || isCapped;
     }
 
+    public boolean hasAbandonedChildren() {
+        return abandoned.length > 0;
+    }
+
     public CgroupName name() {
         return name;
     }

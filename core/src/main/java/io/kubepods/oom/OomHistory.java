@@ -36,14 +36,11 @@ public final class OomHistory {
     /** The API names a container shortly after its start. An incident without a name is reported after 10 s at most. */
     private static final long NAME_WAIT_NANOS = 10_000_000_000L;
 
-    /** After a longer time without an agent, a kill that is not in the log may be too old for an alert. */
-    private static final long LONG_DOWNTIME_NANOS = 3_600_000_000_000L;
-
     /** The first tick must reach the end of the log, where the kills of the downtime are. This is enough for the largest logs in use. */
     private static final int READS_IN_FIRST_TICK = 100;
 
     private final LogClock clock;
-    private boolean wasDownForLong;
+    private long downtimeNanos;
     private final Deque<Report> reports = new ArrayDeque<>();
     private final List<OomIncident> incidents = new ArrayList<>();
     private final List<NewIncident> newIncidents = new ArrayList<>();
@@ -124,15 +121,17 @@ public final class OomHistory {
         if (!reports.isEmpty()) {
             return reports.getFirst().victim().sequence() - 1;
         }
-        return log == null ? logPosition : log.position();
+        // Without the log, this agent counts kills whose reports the next one must not take for new ones.
+        return log == null ? OomLogReader.FROM_THE_BEGINNING : log.position();
     }
 
     OomState.Clock saveClock() {
         return reports.isEmpty() ? clock.save() : clock.saveAsOf(reports.getFirst().nanos);
     }
 
-    boolean wasDownForLong() {
-        return wasDownForLong;
+    /** The time between the saved state and this agent's start; {@link Long#MAX_VALUE} if the state does not say. */
+    long downtimeNanos() {
+        return downtimeNanos;
     }
 
     /** Adds a kill to the last report if it is of the same OOM: the lines of a group kill may come in two reads. */
@@ -286,6 +285,6 @@ public final class OomHistory {
         if (state.clock() != null) {
             clock.restore(state.clock());
         }
-        wasDownForLong = clock.sinceRead(nanos) > LONG_DOWNTIME_NANOS;
+        downtimeNanos = state.clock() == null ? Long.MAX_VALUE : clock.sinceRead(nanos);
     }
 }

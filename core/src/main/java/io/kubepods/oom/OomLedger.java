@@ -39,6 +39,12 @@ public final class OomLedger {
     /** A container may look like a sandbox in its first ticks. */
     private static final int TICKS_TO_START = 3;
 
+    /** After a longer time without an agent, a kill that is not in the log may be too old for an alert. */
+    private static final long LONG_DOWNTIME_NANOS = 3_600_000_000_000L;
+
+    /** A whole pod hardly comes and goes in this time, which is also the longest tick. */
+    private static final long SHORT_DOWNTIME_NANOS = 10_000_000_000L;
+
     private final IdentityHashMap<Cgroup, CgroupOomCounters> countersOf = new IdentityHashMap<>();
     /** Slices, pods and containers, parents first. */
     private final List<CgroupOomCounters> all = new ArrayList<>();
@@ -293,9 +299,20 @@ public final class OomLedger {
                 counters.kills.recorded = counters.kills.now;
             }
             if (counters.isComplete) {
-                attribution.assignToRemoved(counters, source);
+                attribution.assignToRemoved(counters, source, mayHaveUnseenPods(counters));
             }
         }
+    }
+
+    /** True while the kills of the downtime are recorded. */
+    private boolean isAfterRestart() {
+        return saved != null && ticks <= 1;
+    }
+
+    private boolean mayHaveUnseenPods(CgroupOomCounters parent) {
+        return parent.pod == null
+                && isAfterRestart()
+                && (history.downtimeNanos() > SHORT_DOWNTIME_NANOS || parent.cgroup.hasAbandonedChildren());
     }
 
     private void recordKills(CgroupOomCounters container) {
@@ -319,12 +336,14 @@ public final class OomLedger {
         long incidents = container.incidents(kills, groupKills);
         for (long i = 0; i < incidents; i++) {
             Report report = pod == null ? null : history.takeReport(pod.uid, container.containerId());
-            boolean afterRestart = saved != null && ticks <= 1;
+            boolean afterRestart = isAfterRestart();
             OomLimit limit = OomLimit.of(container, report, afterRestart);
             long ofReport = report == null ? Value.ABSENT : report.kills().size();
             OomIncident incident =
                     history.add(container, limit, incidents == 1 && kills > 0 ? kills : ofReport, report);
-            Instant time = report == null && afterRestart && history.wasDownForLong() ? null : incident.time();
+            Instant time = report == null && afterRestart && history.downtimeNanos() > LONG_DOWNTIME_NANOS
+                    ? null
+                    : incident.time();
             counts.addIncident(limit.cause(), time);
             for (CgroupOomCounters at = container.parent; at != null; at = at.parent) {
                 if (at.pod == null) {

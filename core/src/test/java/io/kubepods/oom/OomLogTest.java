@@ -338,4 +338,19 @@ class OomLogTest {
 
         assertEquals(4_701, Objects.requireNonNull(only().victim()).pid());
     }
+
+    @Test
+    void skipsReportsOfKillsThatAnAgentWithoutTheLogHasCounted() {
+        killAndReport(1, 1);
+        oom.restart();
+        oom.settle();
+        restart();
+        oom.ownLimit(containerPath(1, 1), 1);
+        report(containerPath(1, 1), containerPath(1, 1), 58, "");
+        oom.settle();
+
+        assertEquals(
+                58,
+                Objects.requireNonNull(oom.node.sampler.ooms().get(0).victim()).pid());
+    }
 }

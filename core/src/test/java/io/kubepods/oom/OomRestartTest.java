@@ -299,4 +299,18 @@ class OomRestartTest {
         assertEquals("2 container_limit=1", shown("shop-0/api"));
         assertEquals(Map.of(), oom.lastOoms());
     }
+
+    /** In an upgrade, the previous agent's own pod is such a deleted one. */
+    @Test
+    void aDeletedPodDoesNotGetTheOomOfAnUnseenOne() {
+        oom.twoContainers("max");
+        oom.ownLimit(oom.container(2, 3, "max", MEBI_20), 1);
+        oom.remove(podPath(1));
+        oom.remove(podPath(2));
+        oom.node.now += Duration.ofSeconds(30).toNanos();
+        oom.restart();
+        oom.settle();
+
+        assertEquals(Map.of("kubepods", "2 unknown=1", "burstable", "2 unknown=1"), oom.shown());
+    }
 }

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.authentication.UserInfo;
 import io.fabric8.kubernetes.api.model.authentication.UserInfoBuilder;
 import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuilder;
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kubepods.agent.http.Authenticator;
 import io.kubepods.agent.http.Response;
@@ -14,6 +15,7 @@ import io.kubepods.agent.kube.ApiClient;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -148,10 +150,20 @@ final class KubernetesAuthenticator implements Authenticator {
             return mayGet(user, path) || mayGet(user, PREFIX + path);
         }
         return mayGet(user, PREFIX + path)
-                || (!path.startsWith("/api/") && mayGet(user, path) && !mayGet(STRANGER, path));
+                || (!path.startsWith("/api/") && mayGet(user, path) && isRefusedToStrangers(path));
+    }
+
+    /** An authorizer that has failed proves nothing. */
+    private boolean isRefusedToStrangers(String path) throws IOException {
+        SubjectAccessReviewStatus status = reviewAccess(STRANGER, path);
+        return Boolean.FALSE.equals(status.getAllowed()) && status.getEvaluationError() == null;
     }
 
     private boolean mayGet(UserInfo user, String path) throws IOException {
+        return Boolean.TRUE.equals(reviewAccess(user, path).getAllowed());
+    }
+
+    private SubjectAccessReviewStatus reviewAccess(UserInfo user, String path) throws IOException {
         SubjectAccessReview review = new SubjectAccessReviewBuilder()
                 .withNewSpec()
                 .withUser(user.getUsername())
@@ -165,8 +177,7 @@ final class KubernetesAuthenticator implements Authenticator {
                 "authorization.k8s.io",
                 "subjectaccessreviews",
                 api -> api.authorization().v1().subjectAccessReview().create(review));
-        return answer.getStatus() != null
-                && Boolean.TRUE.equals(answer.getStatus().getAllowed());
+        return Objects.requireNonNullElseGet(answer.getStatus(), SubjectAccessReviewStatus::new);
     }
 
     private <T> T create(String group, String resource, Function<KubernetesClient, T> call) throws IOException {
