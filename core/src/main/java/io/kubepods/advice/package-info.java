@@ -1,4 +1,7 @@
-/** Recommended requests and limits of one container: numbers in, values out. {@link io.kubepods.advice.Advice} is the entry point. */
+/**
+ * Recommended requests and limits of one container: numbers in, values out.
+ * {@link io.kubepods.advice.Advice} observes, {@link io.kubepods.advice.Recommendation} decides.
+ */
 @NullMarked
 package io.kubepods.advice;
 
