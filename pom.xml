@@ -61,7 +61,7 @@
     <!-- The profiles kernel-lab and prometheus set these three. -->
     <unit.tests.skip>false</unit.tests.skip>
     <unit.tests>**/*Test.java</unit.tests>
-    <unit.tests.forks>2</unit.tests.forks>
+    <unit.tests.forks>3</unit.tests.forks><!-- many tests wait for ticks and servers -->
     <packaged.tests>**/*JarIT.java</packaged.tests>
     <packaged.tests.required>false</packaged.tests.required>
     <packaged.tests.parallel>false</packaged.tests.parallel>

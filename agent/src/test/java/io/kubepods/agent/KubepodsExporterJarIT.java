@@ -36,6 +36,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +65,7 @@ class KubepodsExporterJarIT {
     }
 
     @Test
+    @Tag("stress")
     void theDemoServesEveryFamily() throws Exception {
         try (RunningJar demo = RunningJar.startWith("-Dkubepods.advice.seconds=10", "--demo")) {
             Wait.until("every family", () -> missing(demo).isEmpty()); // throttling needs a second tick
@@ -134,7 +136,7 @@ class KubepodsExporterJarIT {
         assertEquals(0, process.waitFor());
         assertEquals("", errors);
         assertEquals(
-                Files.readAllLines(KUBEADM.resolve("metrics.prom")).stream()
+                Files.readAllLines(Fixtures.golden(KUBEADM, "metrics.prom")).stream()
                         .filter(line -> !line.contains("kubepods_agent_"))
                         .toList(),
                 printed.lines().toList());

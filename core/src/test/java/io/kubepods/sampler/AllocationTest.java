@@ -15,6 +15,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -119,6 +120,7 @@ class AllocationTest {
 
     /** All of them are throttled in every tick. */
     @Test
+    @Tag("stress")
     void aTickWithAThousandThrottledContainersAllocatesNothing() {
         pods(PODS, 334);
         byte[] text = """

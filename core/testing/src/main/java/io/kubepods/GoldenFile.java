@@ -16,6 +16,12 @@ public final class GoldenFile {
         if (UPDATE) {
             Files.writeString(file, generated);
         }
-        assertEquals(Files.readString(file), generated, file + " differs; -Dgolden.update rewrites it");
+        String[] expected = Files.readString(file).split("\n", -1);
+        String[] actual = generated.split("\n", -1);
+        String hint = " of " + file + " (-Dgolden.update rewrites it)";
+        for (int i = 0; i < Math.min(expected.length, actual.length); i++) {
+            assertEquals(expected[i], actual[i], "line " + (i + 1) + hint);
+        }
+        assertEquals(expected.length, actual.length, "lines" + hint);
     }
 }

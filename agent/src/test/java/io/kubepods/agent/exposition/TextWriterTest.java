@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -276,6 +277,7 @@ class TextWriterTest {
     }
 
     @Test
+    @Tag("stress")
     void numbersAreThoseOfTheJdk() throws IOException {
         Random random = Seed.random(getClass());
         List<Double> numbers = new ArrayList<>(List.of(

@@ -10,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.cert.CertificateFactory;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,6 +68,7 @@ public class PrivateKeysTest {
     }
 
     @Test
+    @Tag("stress")
     void aByteThatIsWrongIsAnotherKeyOrNone() throws Exception {
         Pem whole = pem("server.key");
         PublicKey certified = publicKey("server");

@@ -153,6 +153,7 @@ class SmallHeapTest {
                 heap,
                 "-Xmn4m",
                 "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-cp",
                 System.getProperty("java.class.path"),

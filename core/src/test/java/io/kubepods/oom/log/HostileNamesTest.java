@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.kubepods.Seed;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -132,6 +133,7 @@ class HostileNamesTest {
 
     /** No name of a container may make a kill appear in another container, or at another's limit. */
     @Test
+    @Tag("stress")
     void randomNames() {
         Random random = Seed.random(getClass());
         String[] pieces = {
