@@ -1,7 +1,7 @@
 package io.kubepods.agent;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasReturnType.Predicates.rawReturnType;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tools.jackson.core.TreeNode;
 
 /** Checks the dependencies between the packages of both modules. */
 @Tag("any-jdk")
@@ -117,13 +116,14 @@ class ArchitectureTest {
 
     @Test
     void viewsAndCommandsUseNoJsonTrees() {
+        String trees = ".*\\.jackson\\..*Node(Factory)?";
         noClasses()
                 .that()
                 .resideInAnyPackage("io.kubepods.agent.view..", "io.kubepods.agent.cli..")
                 .should()
-                .dependOnClassesThat(assignableTo(TreeNode.class))
+                .dependOnClassesThat(nameMatching(trees))
                 .orShould()
-                .callMethodWhere(target(rawReturnType(assignableTo(TreeNode.class))))
+                .callMethodWhere(target(rawReturnType(nameMatching(trees))))
                 .check(OURS);
     }
 
