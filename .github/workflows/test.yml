@@ -41,6 +41,8 @@ jobs:
           java-version: |
             25
             17
+      - uses: actions/setup-node@v4
+        with: {node-version: 20}
       - uses: mamba-org/setup-micromamba@v2
         with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
       - uses: actions/cache@v4
