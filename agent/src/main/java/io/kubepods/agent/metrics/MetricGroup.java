@@ -26,7 +26,7 @@ public enum MetricGroup {
     }
 
     /** @param family name without {@code _total} */
-    boolean has(String family) {
+    public boolean has(String family) {
         return families.matcher(family).matches();
     }
 

@@ -3,6 +3,7 @@ package io.kubepods.agent.benchmark;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.agent.metrics.MetricGroup;
 import io.kubepods.agent.support.BenchmarkNode;
 import io.kubepods.agent.support.RunningJar;
 import java.io.IOException;
@@ -67,7 +68,7 @@ class NodeBenchmark {
         boolean staysAwake = Boolean.parseBoolean(System.getProperty("benchmark.awake", "true"));
         try (AwakeCpus awake = staysAwake ? new AwakeCpus() : null) {
             String jvm = (jvm() + classesIn(classes) + " " + System.getProperty("benchmark.jvm", "")).strip();
-            for (String pods : System.getProperty("benchmark.pods", "110,250").split(",", -1)) {
+            for (String pods : System.getProperty("benchmark.pods", "250").split(",", -1)) {
                 measure(Integer.parseInt(pods), jvm);
             }
         } finally {
@@ -115,6 +116,7 @@ class NodeBenchmark {
                     runs.add(start(jvm() + " " + OTHER + " " + flags + "-other"));
                 }
                 printRows(pods, runs);
+                printGroups(runs.get(0).jar);
             } finally {
                 runs.forEach(run -> run.jar.stop());
                 server.destroy();
@@ -152,6 +154,21 @@ class NodeBenchmark {
             run.windows.sort(Comparator.comparing(used -> used.get(ALL)));
             List<Scrape> scrapes = scrapeEvery(1, SCRAPES, List.of(run));
             System.out.println(text(pods, run.windows.get(WINDOWS / 2), run.firstSeconds, scrapes, memory.remove(0)));
+        }
+    }
+
+    private static void printGroups(RunningJar jar) throws IOException {
+        for (String path : List.of("/metrics", "/metrics/cadvisor")) {
+            List<String> families = jar.get(path)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .map(line -> line.replaceFirst("(_total|_bucket|_count|_sum)?[{ ].*", ""))
+                    .toList();
+            System.out.println(path + " has " + families.size() + " series: "
+                    + Stream.of(MetricGroup.values())
+                            .map(group -> group.label() + " "
+                                    + families.stream().filter(group::has).count())
+                            .toList());
         }
     }
 
