@@ -51,6 +51,8 @@
 
     <!-- The profile quick leaves them out. -->
     <compiler.checks>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.kubepods -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,org.openjdk.jmh.annotations.Param,picocli.CommandLine.Mixin,picocli.CommandLine.Spec -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</compiler.checks>
+    <!-- Test code gets them only in the profile stress, because they take half a minute. -->
+    <test.compiler.checks>-Xdiags:compact</test.compiler.checks>
     <!-- Arguments of the JVM that runs the tests; the profile jdk22 sets it. -->
     <test.jvm.args></test.jvm.args>
     <!-- As in the image. Most tests also end before the optimizing compiler pays off. -->
@@ -255,10 +257,11 @@
               <!-- The next two are what Error Prone needs of javac: whole classes at a time, and flow analysis even after an error. -->
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <!-- EnumOrdinal is off: enums are tables here (one row a kernel file, one a metric), and arrays go by the row. MissingSummary is off: a @param line may say all.
-                   ExcludedFieldAnnotations and CustomInitializerAnnotations: fields that JUnit, JMH or picocli always fill. -->
-              <arg>${compiler.checks}</arg>
             </compilerArgs>
+            <!-- EnumOrdinal is off: enums are tables here (one row a kernel file, one a metric), and arrays go by the row. MissingSummary is off: a @param line may say all.
+                 ExcludedFieldAnnotations and CustomInitializerAnnotations: fields that JUnit, JMH or picocli always fill. -->
+            <compilerArgument>${compiler.checks}</compilerArgument>
+            <testCompilerArgument>${test.compiler.checks}</testCompilerArgument>
             <annotationProcessorPaths>
               <path>
                 <groupId>com.google.errorprone</groupId>
@@ -387,7 +390,7 @@
         <compiler.checks>-Xdiags:compact</compiler.checks>
       </properties>
     </profile>
-    <!-- ./mvnw -Pstress verify: also the long tests, which have the tag stress. A test that -Dtest names always runs. -->
+    <!-- ./mvnw -Pstress verify: also the long tests, which have the tag stress, and Error Prone for test code. A test that -Dtest names always runs. -->
     <profile>
       <id>stress</id>
       <activation>
@@ -397,6 +400,7 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <test.compiler.checks>${compiler.checks}</test.compiler.checks>
       </properties>
     </profile>
     <!-- ./mvnw -Pfuzz test: what meets bytes from outside. -->

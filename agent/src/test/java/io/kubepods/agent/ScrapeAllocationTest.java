@@ -13,11 +13,13 @@ import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Measures the garbage of a scrape in the text formats. It was 2 bytes for each series when this test was written. */
+@Tag("stress")
 class ScrapeAllocationTest {
     private static final int PODS = 60;
     private static final int BYTES_OF_A_SERIES = 20;

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * -- net -> ../1/net
  * }</pre>
  *
- * <p>Directories are created in the order of the archive. On a tmpfs, that is also the order of their inodes, the cgroups' ids.
+ * <p>Directories are created in the order of the archive. On a tmpfs, that is also the order of their inodes, the cgroups' ids, and they
+ * are listed in the opposite order. Both decide between equal ranks. Packing sorts them by name.
  */
 public final class NodeArchive {
     private static final String DIRECTORY = "== /";

@@ -28,6 +28,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Two minutes of the demo, seen every second. */
 @Tag("any-jdk")
+@Tag("stress")
 class DemoRunTest {
     private static final int STEPS = 120;
 
