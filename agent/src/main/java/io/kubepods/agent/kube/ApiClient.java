@@ -26,6 +26,7 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -131,6 +132,15 @@ public final class ApiClient implements RequestSender, AutoCloseable {
                             rule,
                             "");
                 }
+            }
+            // The parsers' messages would quote the response.
+            if (cause instanceof JacksonException
+                    || cause instanceof YamlEngineException
+                    || cause instanceof IllegalArgumentException) {
+                throw new ApiException(
+                        Reason.MALFORMED,
+                        "the response is not the expected JSON object (is this the API server, or a proxy or login page?)",
+                        e);
             }
             throw failed(cause == null ? e : cause, timeout);
         }

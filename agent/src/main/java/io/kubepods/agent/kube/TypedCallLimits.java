@@ -1,5 +1,7 @@
 package io.kubepods.agent.kube;
 
+import io.fabric8.kubernetes.api.model.StatusBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
@@ -10,6 +12,7 @@ import io.kubepods.agent.kube.ApiException.Reason;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -51,5 +54,18 @@ final class TypedCallLimits implements Interceptor {
                         return null;
                     });
         }
+    }
+
+    /** fabric8 takes the status from the body, where a proxy may have another code. Credentials must be renewed after every 401. */
+    @Override
+    public CompletableFuture<Boolean> afterFailure(BasicBuilder builder, HttpResponse<?> response, RequestTags tags) {
+        if (response.code() == 401 && response.body() instanceof AsyncBody body) {
+            body.cancel();
+            throw new KubernetesClientException(new StatusBuilder()
+                    .withCode(401)
+                    .withMessage("Unauthorized")
+                    .build());
+        }
+        return CompletableFuture.completedFuture(false);
     }
 }

@@ -115,13 +115,24 @@ class ApiClientTest {
     void typedCallsEndWithOneClearLine() throws Exception {
         try (TestApiServer server = new TestApiServer(Files.createDirectory(directory.resolve("account")))) {
             ApiClient client = new ApiClient(server.inCluster(), System::nanoTime);
+            String notJson =
+                    "the response is not the expected JSON object (is this the API server, or a proxy or login page?)";
             Map.of(
                             new StubResponse(
-                                            404, "{\"kind\":\"Status\",\"code\":404,\"message\":\"not found\"}", false),
-                                    "404 not found",
-                            new StubResponse(502, "<html>", false), "502 Bad Gateway",
-                            new StubResponse(200, "", false), "the response is empty",
-                            new StubResponse(500, " ".repeat(3 << 20), false), "the response has more than 2 MiB")
+                                    404, "{\"kind\":\"Status\",\"code\":404,\"message\":\"not found\"}", false),
+                            "404 not found",
+                            new StubResponse(401, "{\"code\":16}", true),
+                            "401 Unauthorized",
+                            new StubResponse(200, "<html>", false),
+                            notJson,
+                            new StubResponse(200, "<p>a: b: c", false),
+                            notJson,
+                            new StubResponse(502, "<html>", false),
+                            "502 Bad Gateway",
+                            new StubResponse(200, "", false),
+                            "the response is empty",
+                            new StubResponse(500, " ".repeat(3 << 20), false),
+                            "the response has more than 2 MiB")
                     .forEach((response, message) -> {
                         server.respondWith(RequestKind.NODE, response);
                         assertEquals(
@@ -136,7 +147,7 @@ class ApiClientTest {
                                                                 .require()))
                                         .getMessage());
                     });
-            assertEquals(4, server.requests().size(), "fabric8 does not repeat them");
+            assertEquals(7, server.requests().size(), "fabric8 does not repeat them");
         }
     }
 }
