@@ -72,7 +72,7 @@ final class KernelLab {
             try (RunningJar agent = RunningJar.startWith(
                     "-Xlog:disable -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ArchiveClassesAtExit=" + archive,
                     "--path.cgroupfs=" + NODE.resolve("sys/fs/cgroup"),
-                    "--path.procfs=" + NODE.resolve("proc"),
+                    "--state.file=" + RESULTS.resolve("state.json"),
                     "--pods.file=" + NODE.resolve("pods.yaml"))) {
                 for (String path : List.of("/metrics", "/metrics/cadvisor", "/api/v1/oom")) {
                     agent.get(path);
