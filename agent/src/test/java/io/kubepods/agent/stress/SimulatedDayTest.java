@@ -30,6 +30,7 @@ class SimulatedDayTest {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx48m",
                         "-XX:+UseSerialGC",
+                        "-XX:MarkSweepDeadRatio=0", // or garbage would count as used heap
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+ExitOnOutOfMemoryError",
                         "-cp",
