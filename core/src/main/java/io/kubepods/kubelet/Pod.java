@@ -110,6 +110,7 @@ public record Pod(String uid, String namespace, String name, Map<String, Contain
      * @param runtime the prefix of its id: containerd, cri-o, docker; "" if it has none
      * @param startedAt null if unknown
      * @param restarts of this name in the pod; 0 if unknown
+     * @param exit null if this instance has not ended
      */
     public record Container(
             String name,
@@ -118,11 +119,23 @@ public record Pod(String uid, String namespace, String name, Map<String, Contain
             String imageId,
             String runtime,
             @Nullable Instant startedAt,
-            int restarts) {
+            int restarts,
+            @Nullable ContainerExit exit) {
+        /** An instance that has not ended. */
+        public Container(
+                String name,
+                boolean current,
+                String image,
+                String imageId,
+                String runtime,
+                @Nullable Instant startedAt,
+                int restarts) {
+            this(name, current, image, imageId, runtime, startedAt, restarts, null);
+        }
 
         /** Returns a copy that is no longer the current instance. */
         public Container past() {
-            return current ? new Container(name, false, image, imageId, runtime, startedAt, restarts) : this;
+            return current ? new Container(name, false, image, imageId, runtime, startedAt, restarts, exit) : this;
         }
     }
 }

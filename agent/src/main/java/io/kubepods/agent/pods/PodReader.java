@@ -4,6 +4,7 @@ import static io.kubepods.agent.kube.KubernetesJson.find;
 import static io.kubepods.agent.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
+import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodResources;
 import io.kubepods.kubelet.PodSpec;
@@ -137,9 +138,15 @@ final class PodReader {
                         id.substring(0, Math.max(0, id.indexOf("://"))),
                         // While a container waits for its restart, the status still has the old id.
                         startedAt == null && known != null ? known.startedAt() : startedAt,
-                        status.path("restartCount").asInt(0)));
+                        status.path("restartCount").asInt(0),
+                        known == null || state.has("startedAt") ? exit(state) : known.exit()));
     }
 
+    private static @Nullable ContainerExit exit(JsonNode state) {
+        return state.path("exitCode").isInt()
+                ? new ContainerExit(state.path("exitCode").asInt(), text(state, "reason"), instant(state, "finishedAt"))
+                : null;
+    }
     /** Some runtimes report the image's id here if the image is pinned by digest. Then imageID has its name. */
     private static String image(JsonNode status) {
         String image = text(status, "image");

@@ -1,0 +1,19 @@
+package io.kubepods.kubelet;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How an instance of a container ended, according to the pod's status ({@code terminated}).
+ *
+ * @param code 128 plus the signal's number if a signal ended it. A program can also exit with such a code by itself.
+ * @param reason from the container runtime: Completed, Error, OOMKilled, StartError, …; "" if there is none
+ * @param finishedAt rounded down to a second; null if unknown
+ */
+public record ContainerExit(
+        int code, String reason, @Nullable Instant finishedAt) {
+    /** The runtime says so if any process of the container was OOM-killed, even long before the container ended. */
+    public boolean isOomKilled() {
+        return reason.equals("OOMKilled");
+    }
+}
