@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.kubepods.PlainNode;
 import io.kubepods.Seed;
-import io.kubepods.agent.exposition.Scrape;
+import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.kube.ApiClient;
 import io.kubepods.agent.kube.TestApiServer;
 import io.kubepods.agent.kube.Wait;
@@ -21,9 +21,6 @@ import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.sampler.NodeSampler;
-import io.prometheus.metrics.expositionformats.ExpositionFormats;
-import io.prometheus.metrics.model.snapshots.MetricSnapshot;
-import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -222,9 +219,7 @@ class PodChurnTest {
 
     private List<Sample> collect() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        List<MetricSnapshot> all = new ArrayList<>();
-        metrics.collect(new Scrape(Set.of(), all::add));
-        ExpositionFormats.init().getPrometheusTextFormatWriter().write(out, new MetricSnapshots(all));
+        Format.TEXT.write(metrics, out);
         return Exposition.parse(out.toString(UTF_8));
     }
 
