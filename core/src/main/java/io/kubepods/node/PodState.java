@@ -1,5 +1,6 @@
 package io.kubepods.node;
 
+import io.kubepods.advice.Recommendation;
 import io.kubepods.audit.Audit;
 import io.kubepods.audit.AuditedPod;
 import io.kubepods.audit.Auditor;
@@ -43,6 +44,8 @@ public final class PodState implements AuditedPod {
     private static final double ROUNDED_UP_CORES = 0.01 + 1e-6;
 
     int evictionRank;
+
+    private List<Recommendation> recommendations = List.of();
 
     PodState(String uid) {
         this.uid = uid;
@@ -214,6 +217,15 @@ public final class PodState implements AuditedPod {
     @Override
     public Audit audit() {
         return audit;
+    }
+
+    /** The recommendations for its containers, also for those that do not run now. */
+    public List<Recommendation> recommendations() {
+        return recommendations;
+    }
+
+    public void setRecommendations(List<Recommendation> recommendations) {
+        this.recommendations = recommendations;
     }
 
     public ThrottleWindow throttle() {
