@@ -23,10 +23,13 @@ public final class CgroupReader {
     private static final CgroupFile[] FILES = CgroupFile.values();
     private static final long NO_COUNT = -1;
 
+    /** io.stat has about 100 bytes for each disk, so this is enough for 10,000 volumes. */
+    private static final int MAX_TEXT_BYTES = 1 << 20;
+
     private final KernelFiles files;
     private final ErrorCounts readErrors;
     private final ErrorCounts malformed;
-    private final byte[] text = new byte[64 * 1024];
+    private byte[] text = new byte[64 * 1024];
     /** Has the files that never stay open, which are the same objects for all cgroups. */
     private final CgroupSample shared = new CgroupSample();
 
@@ -182,6 +185,10 @@ public final class CgroupReader {
         long begin = System.nanoTime();
         int length = files.read(file, 0, text);
         if (length == -Errno.ENODEV) {
+            length = files.read(file, 0, text);
+        }
+        while (length == -Errno.EFBIG && which == CgroupFile.IO_STAT && text.length < MAX_TEXT_BYTES) {
+            text = new byte[2 * text.length];
             length = files.read(file, 0, text);
         }
         nanos[which.ordinal()] += System.nanoTime() - begin;

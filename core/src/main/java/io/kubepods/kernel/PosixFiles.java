@@ -33,8 +33,8 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
 
     private static final int BUFFER = 64 * 1024;
 
-    private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER).order(ByteOrder.nativeOrder());
-    private final long address = Pointer.nativeValue(Native.getDirectBufferPointer(buffer));
+    private ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER).order(ByteOrder.nativeOrder());
+    private long address = Pointer.nativeValue(Native.getDirectBufferPointer(buffer));
     private final byte[] entries = new byte[BUFFER];
     private byte[] path = new byte[512];
     private final int limit;
@@ -214,7 +214,11 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
     }
 
     private int pread(KernelFile file, long offset, byte[] into) {
-        int room = Math.min(into.length, BUFFER);
+        int room = into.length;
+        if (room > buffer.capacity()) {
+            buffer = ByteBuffer.allocateDirect(room).order(ByteOrder.nativeOrder());
+            address = Pointer.nativeValue(Native.getDirectBufferPointer(buffer));
+        }
         long length;
         do {
             length = Libc.pread(file.descriptor, address, room, offset);

@@ -169,12 +169,13 @@ class PosixFilesTest {
     }
 
     @Test
-    void aFileLongerThanTheBounceBufferIsNotAValue() throws IOException {
+    void readsAsMuchAsTheCallerHasRoomFor() throws IOException {
         PosixFiles posix = new PosixFiles(PLENTY);
-        KernelFile file = written("huge", "x".repeat(64 * 1024), Use.RARELY);
-        assertEquals(-Errno.EFBIG, posix.read(file, 0, new byte[128 * 1024]));
-        Files.writeString(directory.resolve("huge"), "x".repeat(64 * 1024 - 1));
-        assertEquals(64 * 1024 - 1, posix.read(file, 0, new byte[128 * 1024]));
+        KernelFile file = written("huge", "x".repeat(100_000) + "y", Use.RARELY);
+        assertEquals(-Errno.EFBIG, posix.read(file, 0, new byte[64 * 1024]));
+        byte[] text = new byte[128 * 1024];
+        assertEquals(100_001, posix.read(file, 0, text));
+        assertEquals('y', text[100_000]);
     }
 
     @Test
