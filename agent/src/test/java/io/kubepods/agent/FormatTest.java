@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.exposition.MetricSource;
-import io.kubepods.agent.exposition.Scrape;
-import io.kubepods.agent.http.Request;
 import io.kubepods.agent.metrics.CadvisorMetrics;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
@@ -18,9 +16,6 @@ import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.OpenMetrics;
 import io.kubepods.agent.support.ProtobufExposition;
-import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
-import io.prometheus.metrics.model.snapshots.MetricSnapshot;
-import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,10 +27,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
@@ -81,44 +74,20 @@ class FormatTest {
         return out.toByteArray();
     }
 
-    /** The Accept header of a Prometheus with native histograms. */
     @Test
-    void withoutRoomForProtobufTheNextFormatIsServed() throws Exception {
-        try (Node node = new Node(Fixtures.config(Fixtures.node("kubeadm")))) {
-            Request request =
-                    new Request("/metrics", Map.of(), PROTOBUF + ";q=0.6," + OPEN_METRICS + ";q=0.5,*/*;q=0.1");
-            NodeMetrics metrics = new NodeMetrics(node.sampler);
-            assertEquals(
-                    Format.PROTOBUF.contentType(),
-                    Format.answer(request, metrics, false).contentType());
-            assertEquals(
-                    Format.OPEN_METRICS.contentType(),
-                    Format.answer(request, metrics, true).contentType());
-            Request protobufOnly = new Request("/metrics", Map.of(), PROTOBUF);
-            assertEquals(
-                    Format.TEXT.contentType(),
-                    Format.answer(protobufOnly, metrics, true).contentType());
-        }
-    }
+    void onlyHistogramsHaveCreatedSeries() throws Exception {
+        try (Agent agent = Agent.start(Fixtures.config(Fixtures.node("kubeadm")))) {
+            List<String> names = OpenMetrics.parse(string(get(agent, "/metrics", OPEN_METRICS))).samples().stream()
+                    .map(Sample::name)
+                    .toList();
 
-    /** Ignores the order of a family's series. */
-    @ParameterizedTest
-    @ValueSource(strings = {"kubeadm", "worked-examples", "odd", "crio-crun", "empty"})
-    void theLinesAreTheLibrarys(String node) throws Exception {
-        try (Node opened = new Node(Fixtures.config(Fixtures.node(node)), () -> 1)) {
-            opened.awaitNames();
-            CadvisorMetrics cadvisor = new CadvisorMetrics(opened.sampler, InstantSource.fixed(Instant.EPOCH));
-            for (MetricSource metrics : List.of(new NodeMetrics(opened.sampler), cadvisor)) {
-                ByteArrayOutputStream own = new ByteArrayOutputStream();
-                Format.TEXT.write(metrics, own);
-                ByteArrayOutputStream library = new ByteArrayOutputStream();
-                List<MetricSnapshot> all = new ArrayList<>();
-                metrics.collect(new Scrape(Set.of(), all::add));
-                PrometheusTextFormatWriter.create().write(library, new MetricSnapshots(all));
-                assertEquals(
-                        string(library.toByteArray()).lines().sorted().toList(),
-                        string(own.toByteArray()).lines().sorted().toList());
-            }
+            assertTrue(names.containsAll(List.of("kubepods_agent_reads_total", "process_cpu_seconds_total")));
+            assertEquals(
+                    List.of(),
+                    names.stream()
+                            .filter(name ->
+                                    name.endsWith("_created") && !names.contains(name.replace("_created", "_bucket")))
+                            .toList());
         }
     }
 

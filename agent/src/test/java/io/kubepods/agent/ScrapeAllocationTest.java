@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Measures the garbage of a scrape in the text formats. It was 2 bytes for each series when this test was written. */
+/** Measures the garbage of a scrape. It was 2 bytes for each series of text when this test was written. */
 @Tag("stress")
 class ScrapeAllocationTest {
     private static final int PODS = 60;
@@ -39,13 +39,13 @@ class ScrapeAllocationTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"TEXT", "OPEN_METRICS"})
+    @EnumSource
     void aSteadyScrapeMakesHardlyAnythingForASeries(Format format) throws Exception {
         try (BenchmarkNode files = new BenchmarkNode(directory.resolve("node"), PODS);
                 Node node = new Node(Fixtures.config(files.directory()), () -> now)) {
             NodeMetrics metrics = new NodeMetrics(node.sampler);
             ByteArrayOutputStream text = new ByteArrayOutputStream();
-            format.write(metrics, text);
+            Format.TEXT.write(metrics, text);
             long series = text.toString(StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.startsWith("#"))

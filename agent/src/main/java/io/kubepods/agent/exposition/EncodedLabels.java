@@ -6,75 +6,94 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Labels of a subject or of a point, encoded once: {@code namespace="shop",pod="cart-0"}, sorted by name. */
-final class EncodedLabels {
-    static final EncodedLabels NONE = new EncodedLabels(Labels.EMPTY, null);
+/** Labels of a subject or of a point, encoded once and sorted by name: {@code namespace="shop",pod="cart-0",}. */
+public final class EncodedLabels {
+    static final EncodedLabels NONE = of(Labels.EMPTY);
 
     private final String[] names;
-    private final byte[] text;
-    private final int[] ends; // of each label, without the comma
+    private final byte[] bytes;
+    private final int[] ends; // of each label
+    private @Nullable EncodedLabels protobuf;
 
-    /** @param before other labels; their array of names is shared if it is equal */
-    EncodedLabels(Labels labels, @Nullable EncodedLabels before) {
-        String[] own = new String[labels.size()];
-        ends = new int[own.length];
+    private EncodedLabels(String[] names, IntFunction<byte[]> label) {
+        this.names = names;
+        ends = new int[names.length];
         ByteArrayOutputStream all = new ByteArrayOutputStream();
-        for (int i = 0; i < own.length; i++) {
-            if (i > 0) {
-                all.write(',');
-            }
-            own[i] = labels.getName(i);
-            all.writeBytes(label(own[i], labels.getValue(i)));
+        for (int i = 0; i < names.length; i++) {
+            all.writeBytes(label.apply(i));
             ends[i] = all.size();
         }
-        text = all.toByteArray();
-        names = before != null && Arrays.equals(before.names, own) ? before.names : own;
+        bytes = all.toByteArray();
     }
 
-    /** The label {@code le} of a histogram's bucket, which the library writes last. */
+    public static EncodedLabels of(Labels labels) {
+        return of(labels, null);
+    }
+
+    /** @param before other labels; their array of names is shared if it is equal */
+    static EncodedLabels of(Labels labels, @Nullable EncodedLabels before) {
+        String[] names = new String[labels.size()];
+        Arrays.setAll(names, labels::getName);
+        return new EncodedLabels(
+                before != null && Arrays.equals(before.names, names) ? before.names : names,
+                i -> text(names[i], labels.getValue(i)));
+    }
+
+    /** The label {@code le} of a histogram's bucket in the text formats. The library writes it last. */
     static EncodedLabels bucket(double bound) {
-        String text = Double.isInfinite(bound) ? "+Inf" : Double.toString(bound);
-        EncodedLabels le = new EncodedLabels(Labels.of("le", text), null);
-        le.names[0] = "\uffff";
-        return le;
+        String value = Double.isInfinite(bound) ? "+Inf" : Double.toString(bound);
+        return new EncodedLabels(new String[] {"\uffff"}, i -> text("le", value));
     }
 
-    /** {@code name="value"}. */
-    private static byte[] label(String name, String value) {
+    private static byte[] text(String name, String value) {
         String escaped = value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
-        return (name + "=\"" + escaped + '"').getBytes(UTF_8);
+        return (name + "=\"" + escaped + "\",").getBytes(UTF_8);
     }
 
-    /** Writes the labels in braces, merged with those of a point. */
-    void append(TextBuffer buffer, EncodedLabels point) throws IOException {
-        char separator = '{';
+    /** The same labels as fields of a protobuf message. They are made from the text, so that no strings need to be kept. */
+    EncodedLabels protobuf() {
+        EncodedLabels known = protobuf;
+        if (known == null) {
+            known = new EncodedLabels(names, i -> ProtobufFamily.label(names[i], value(i)));
+            protobuf = known;
+        }
+        return known;
+    }
+
+    private String value(int index) {
+        int from = begin(index) + names[index].length() + "=\"".length();
+        return new String(bytes, from, ends[index] - "\",".length() - from, UTF_8).translateEscapes();
+    }
+
+    private int begin(int index) {
+        return index == 0 ? 0 : ends[index - 1];
+    }
+
+    /** In bytes. */
+    int length() {
+        return bytes.length;
+    }
+
+    /** Writes the labels, merged with those of a point in the same encoding. */
+    void append(OutputBuffer buffer, EncodedLabels point) throws IOException {
         int next = 0;
         for (int i = 0; i < point.names.length; i++) {
             int before = next;
             while (next < names.length && names[next].compareTo(point.names[i]) < 0) {
                 next++;
             }
-            if (next > before) {
-                append(buffer, separator, before, next);
-                separator = ',';
-            }
-            point.append(buffer, separator, i, i + 1);
-            separator = ',';
+            append(buffer, before, next);
+            point.append(buffer, i, i + 1);
         }
-        if (next < names.length) {
-            append(buffer, separator, next, names.length);
-            separator = ',';
-        }
-        if (separator == ',') {
-            buffer.append('}');
-        }
+        append(buffer, next, names.length);
     }
 
-    private void append(TextBuffer buffer, char separator, int from, int to) throws IOException {
-        int begin = from == 0 ? 0 : ends[from - 1] + 1;
-        buffer.append(separator);
-        buffer.write(text, begin, ends[to - 1] - begin);
+    private void append(OutputBuffer buffer, int from, int to) throws IOException {
+        if (from < to) {
+            buffer.write(bytes, begin(from), ends[to - 1] - begin(from));
+        }
     }
 }

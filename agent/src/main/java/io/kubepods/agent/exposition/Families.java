@@ -37,13 +37,20 @@ public class Families<T> {
 
     /** Adds a family with labels of its own. */
     public Families<T> add(String name, String... labels) {
-        families.add(new Family<>(prefix + name, "", List.of(labels), new ArrayList<>(), new ArrayList<>(), null));
+        families.add(
+                new Family<>(prefix + name, "", List.of(labels), new ArrayList<>(), new ArrayList<>(), null, null));
         return this;
     }
 
     /** Adds a histogram. Subjects for which the function returns null have no series. */
     public Families<T> histogram(String name, Function<T, @Nullable TickHistogram> histogram) {
-        families.add(new Family<>(prefix + name, "", List.of(), List.of(), List.of(), histogram));
+        families.add(new Family<>(prefix + name, "", List.of(), List.of(), List.of(), histogram, null));
+        return this;
+    }
+
+    /** Adds a family in which each subject has a few of many label values. It takes memory only for the series that exist. */
+    public Families<T> sparse(String name, List<String> labels, Family.Sparse<T> series) {
+        families.add(new Family<>(prefix + name, "", labels, List.of(), List.of(), null, series));
         return this;
     }
 
@@ -56,7 +63,14 @@ public class Families<T> {
         Family<T> last = last();
         families.set(
                 families.size() - 1,
-                new Family<>(last.name(), text, last.labels(), last.points(), last.texts(), last.histogram()));
+                new Family<>(
+                        last.name(),
+                        text,
+                        last.labels(),
+                        last.points(),
+                        last.texts(),
+                        last.histogram(),
+                        last.sparse()));
         return this;
     }
 

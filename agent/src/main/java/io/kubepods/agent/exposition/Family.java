@@ -5,6 +5,7 @@ import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.Unit;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.ObjDoubleConsumer;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param points one for each combination of the labels' values, or a single one without a label
  * @param texts the labels of an info family, which hold its values; empty in other families
  * @param histogram only for a histogram, which has no points
+ * @param sparse only for a family whose label values differ between subjects, which has no points
  */
 public record Family<T>(
         String name,
@@ -23,7 +25,8 @@ public record Family<T>(
         List<String> labels,
         List<Point<T>> points,
         List<Text<T>> texts,
-        @Nullable Function<T, @Nullable TickHistogram> histogram) {
+        @Nullable Function<T, @Nullable TickHistogram> histogram,
+        @Nullable Sparse<T> sparse) {
 
     /**
      * The type of a family. Names of counters end in {@code _total}, and those of infos, whose value is always 1, in {@code _info}.
@@ -40,6 +43,12 @@ public record Family<T>(
 
     /** @param labelValues as many as the family has labels */
     public record Point<T>(List<String> labelValues, ToDoubleFunction<T> value) {}
+
+    /** Lists the series of a subject, each with its labels besides the subject's. Two calls in one scrape must list the same. */
+    @FunctionalInterface
+    public interface Sparse<T> {
+        void series(T subject, ObjDoubleConsumer<EncodedLabels> each);
+    }
 
     public Type type() {
         if (histogram != null) {

@@ -1,33 +1,36 @@
 package io.kubepods.agent.exposition;
 
+import io.prometheus.metrics.expositionformats.TextFormatUtil;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
-/** Receives the metrics of one scrape, and keeps the families that the client wants. */
+/** Receives the metrics of one scrape, and writes the families that the client wants. */
 public final class Scrape {
     /** Endings of series' names that are not part of the family's name. */
     private static final List<String> SUFFIXES =
             List.of("", "_total", "_info", "_bucket", "_count", "_sum", "_created");
 
+    private static final String OPEN_METRICS_END = "# EOF\n";
+
+    final Format format;
     private final Set<String> names;
-    private final @Nullable Consumer<MetricSnapshot> writer;
     private Predicate<String> leftOut = family -> false;
-    private final List<TextFamily> families = new ArrayList<>();
+    private final List<FamilyValues> families = new ArrayList<>();
     private final List<MetricSnapshot> snapshots = new ArrayList<>();
 
-    /**
-     * @param names of families or series; empty for all
-     * @param writer for a format that the library writes. It needs an object per series, and all of them together would not fit into
-     *     the heap. So each family is written before the next one is created. Null for the text formats.
-     */
-    public Scrape(Set<String> names, @Nullable Consumer<MetricSnapshot> writer) {
+    /** @param names of families or series; empty for all */
+    Scrape(Format format, Set<String> names) {
+        this.format = format;
         this.names = names;
-        this.writer = writer;
     }
 
     /** @param families tells by its name, without {@code _total}, if a family is left out */
@@ -45,32 +48,35 @@ public final class Scrape {
                 && (names.isEmpty() || SUFFIXES.stream().anyMatch(suffix -> names.contains(family + suffix)));
     }
 
-    /** True if families can be added as text, which takes less time and memory. */
-    boolean isText() {
-        return writer == null;
-    }
-
-    void add(TextFamily family) {
+    void add(FamilyValues family) {
         families.add(family);
     }
 
+    /** Adds a family that the Prometheus library writes. It takes objects for each series, so large families need a {@link Table}. */
     public void add(MetricSnapshot family) {
         if (wants(family.getMetadata().getPrometheusName())) {
-            if (writer == null) {
-                snapshots.add(family);
-            } else {
-                writer.accept(family);
-            }
+            snapshots.add(family);
         }
     }
 
-    /** The agent's own families, almost everything in the text formats. */
-    List<TextFamily> families() {
-        return families;
-    }
-
-    /** Families with exemplars, and those of other libraries. */
-    List<MetricSnapshot> snapshots() {
-        return snapshots;
+    /** Writes the families, sorted by name. Can be called only once. */
+    void writeTo(OutputStream out) throws IOException {
+        OutputBuffer buffer = new OutputBuffer(out);
+        String end = format == Format.OPEN_METRICS ? OPEN_METRICS_END : "";
+        families.sort(Comparator.comparing(FamilyValues::name));
+        Queue<FamilyValues> rest = new ArrayDeque<>(families);
+        for (MetricSnapshot snapshot : TextFormatUtil.mergeDuplicates(new MetricSnapshots(snapshots))) {
+            String name = snapshot.getMetadata().getPrometheusName();
+            while (!rest.isEmpty() && rest.element().name().compareTo(name) < 0) {
+                rest.remove().write(buffer, format);
+            }
+            format.library.write(buffer, new MetricSnapshots(snapshot));
+            buffer.removeLast(end.length());
+        }
+        for (FamilyValues family : rest) {
+            family.write(buffer, format);
+        }
+        buffer.append(end);
+        buffer.end();
     }
 }

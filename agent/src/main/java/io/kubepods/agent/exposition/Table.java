@@ -1,24 +1,14 @@
 package io.kubepods.agent.exposition;
 
 import io.kubepods.throttling.TickHistogram;
-import io.prometheus.metrics.model.snapshots.CounterSnapshot;
-import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Exemplar;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
-import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.InfoSnapshot;
-import io.prometheus.metrics.model.snapshots.InfoSnapshot.InfoDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
-import io.prometheus.metrics.model.snapshots.MetricMetadata;
-import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.ObjDoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Table<T> {
     private final List<Family<T>> families;
-    private final List<TextFamily.Template> templates;
+    private final List<FamilyValues.Template> templates;
     private final Function<T, Labels> labelsOf;
 
     /** A soft reference, because it holds containers that may be deleted before the next scrape, and there may be no next scrape. */
@@ -39,7 +29,7 @@ public final class Table<T> {
     /** The subjects of the latest scrape with their labels. */
     private static final class Subjects<T> {
         final List<T> source;
-        final List<Labelled<T>> byName;
+        final List<T> byName;
         /** One element for each info family, which has its own labels, and a last one for all other families. Created when needed. */
         final EncodedLabels[] @Nullable [] texts;
 
@@ -48,6 +38,7 @@ public final class Table<T> {
             byName = source.stream()
                     .map(subject -> new Labelled<>(subject, labelsOf.apply(subject)))
                     .sorted(Comparator.comparing(Labelled::labels))
+                    .map(Labelled::subject)
                     .toList();
             texts = new EncodedLabels[families + 1][];
         }
@@ -55,11 +46,11 @@ public final class Table<T> {
 
     public Table(List<Family<T>> families, Function<T, Labels> labelsOf) {
         this.families = families;
-        this.templates = families.stream().map(TextFamily.Template::new).toList();
+        this.templates = families.stream().map(FamilyValues.Template::new).toList();
         this.labelsOf = labelsOf;
     }
 
-    /** Returns an example event for a counter. */
+    /** Returns an example event for a counter, with labels and a time. */
     public interface Exemplars<T> {
         /** @param labelValue the value of the family's first label */
         @Nullable
@@ -80,34 +71,71 @@ public final class Table<T> {
         }
         for (int i = 0; i < families.size(); i++) {
             Family<T> family = families.get(i);
-            MetricMetadata metadata = templates.get(i).metadata;
-            Exemplars<T> own =
-                    family.type() != Family.Type.COUNTER || family.labels().isEmpty() ? null : exemplars;
-            if (!scrape.wants(metadata.getPrometheusName())) {
+            FamilyValues.Template template = templates.get(i);
+            if (!scrape.wants(template.name)) {
                 continue;
             }
-            if (!scrape.isText() || own != null) {
-                scrape.add(snapshot(family, metadata, labelled.byName, own));
+            if (family.sparse() != null) {
+                sparse(family.sparse(), template, labelled.byName, texts(i, labelled))
+                        .addTo(scrape);
                 continue;
             }
-            TextFamily text = new TextFamily(templates.get(i), texts(i, labelled));
-            addValues(family, labelled.byName, text);
-            text.addTo(scrape);
+            FamilyValues values = new FamilyValues(template, texts(i, labelled), null);
+            if (family.histogram() != null) {
+                addHistograms(family.histogram(), labelled.byName, scrape.format, values);
+            } else {
+                boolean hasExemplars = scrape.format != Format.TEXT
+                        && family.type() == Family.Type.COUNTER
+                        && !family.labels().isEmpty();
+                addPoints(family.points(), labelled.byName, hasExemplars ? exemplars : null, values);
+            }
+            values.addTo(scrape);
         }
     }
 
-    private static <T> void addValues(Family<T> family, List<Labelled<T>> byName, TextFamily text) {
-        Function<T, @Nullable TickHistogram> histograms = family.histogram();
-        List<Family.Point<T>> points = family.points();
-        for (Labelled<T> each : byName) {
-            T subject = each.subject;
-            if (histograms != null) {
-                Histograms.add(histograms.apply(subject), text);
-            }
+    private void addPoints(
+            List<Family.Point<T>> points, List<T> subjects, @Nullable Exemplars<T> exemplars, FamilyValues to) {
+        for (T subject : subjects) {
             for (int i = 0; i < points.size(); i++) {
-                text.add(points.get(i).value().applyAsDouble(subject));
+                Family.Point<T> point = points.get(i);
+                to.add(point.value().applyAsDouble(subject));
+                Exemplar exemplar = exemplars == null
+                        ? null
+                        : exemplars.of(subject, point.labelValues().get(0));
+                if (exemplar != null) {
+                    to.setExemplar(exemplar);
+                }
             }
         }
+    }
+
+    private void addHistograms(
+            Function<T, @Nullable TickHistogram> histograms, List<T> subjects, Format format, FamilyValues to) {
+        for (T subject : subjects) {
+            TickHistogram histogram = histograms.apply(subject);
+            Histograms.add(histogram, to);
+            if (histogram != null && format == Format.PROTOBUF) {
+                to.setHistogram(Histograms.protobuf(histogram));
+            }
+        }
+    }
+
+    private FamilyValues sparse(
+            Family.Sparse<T> family, FamilyValues.Template template, List<T> subjects, EncodedLabels[] labels) {
+        List<EncodedLabels> owners = new ArrayList<>(labels.length);
+        List<EncodedLabels> points = new ArrayList<>(labels.length);
+        ObjDoubleConsumer<EncodedLabels> addPoint = (point, value) -> points.add(point);
+        for (int i = 0; i < labels.length; i++) {
+            family.series(subjects.get(i), addPoint);
+            while (owners.size() < points.size()) {
+                owners.add(labels[i]);
+            }
+        }
+        FamilyValues values =
+                new FamilyValues(template, owners.toArray(EncodedLabels[]::new), points.toArray(EncodedLabels[]::new));
+        ObjDoubleConsumer<EncodedLabels> addValue = (point, value) -> values.add(value);
+        subjects.forEach(subject -> family.series(subject, addValue));
+        return values;
     }
 
     private EncodedLabels[] texts(int index, Subjects<T> labelled) {
@@ -118,70 +146,18 @@ public final class Table<T> {
             texts = new EncodedLabels[labelled.byName.size()];
             for (int i = 0; i < texts.length; i++) {
                 Labels labels = withTexts(family, labelled.byName.get(i));
-                texts[i] = new EncodedLabels(labels, i == 0 ? null : texts[i - 1]);
+                texts[i] = EncodedLabels.of(labels, i == 0 ? null : texts[i - 1]);
             }
             labelled.texts[place] = texts;
         }
         return texts;
     }
 
-    private static <T> Labels withTexts(Family<T> family, Labelled<T> subject) {
-        Labels all = subject.labels;
+    private Labels withTexts(Family<T> family, T subject) {
+        Labels all = labelsOf.apply(subject);
         for (Family.Text<T> text : family.texts()) {
-            String value = text.value().apply(subject.subject);
+            String value = text.value().apply(subject);
             all = value.isEmpty() ? all : all.add(text.label(), value);
-        }
-        return all;
-    }
-
-    private static <T> MetricSnapshot snapshot(
-            Family<T> family, MetricMetadata metadata, List<Labelled<T>> subjects, @Nullable Exemplars<T> exemplars) {
-        return switch (family.type()) {
-            case COUNTER -> new CounterSnapshot(metadata, series(family, subjects, exemplars, Table::counter));
-            case GAUGE -> new GaugeSnapshot(metadata, series(family, subjects, null, GaugeDataPointSnapshot::new));
-            case INFO ->
-                new InfoSnapshot(
-                        metadata,
-                        series(family, subjects, null, (value, labels, exemplar) -> new InfoDataPointSnapshot(labels)));
-            case HISTOGRAM -> new HistogramSnapshot(metadata, histograms(family, subjects));
-        };
-    }
-
-    private static CounterDataPointSnapshot counter(double value, Labels labels, @Nullable Exemplar exemplar) {
-        return new CounterDataPointSnapshot(value, labels, exemplar, 0);
-    }
-
-    private interface Series<S> {
-        S of(double value, Labels labels, @Nullable Exemplar exemplar);
-    }
-
-    /** Does not cache the labels, because those of all series would not fit into the heap. */
-    private static <T, S> List<S> series(
-            Family<T> family, List<Labelled<T>> subjects, @Nullable Exemplars<T> exemplars, Series<S> series) {
-        List<S> all = new ArrayList<>(subjects.size() * family.points().size());
-        for (Labelled<T> each : subjects) {
-            T subject = each.subject;
-            for (Family.Point<T> point : family.points()) {
-                double value = point.value().applyAsDouble(subject);
-                if (!Double.isNaN(value)) {
-                    Labels labels = withTexts(family, each).merge(Labels.of(family.labels(), point.labelValues()));
-                    Exemplar exemplar = exemplars == null
-                            ? null
-                            : exemplars.of(subject, point.labelValues().get(0));
-                    all.add(series.of(value, labels, exemplar));
-                }
-            }
-        }
-        return all;
-    }
-
-    private static <T> List<HistogramDataPointSnapshot> histograms(Family<T> family, List<Labelled<T>> subjects) {
-        List<HistogramDataPointSnapshot> all = new ArrayList<>();
-        for (Labelled<T> each : subjects) {
-            TickHistogram histogram = Objects.requireNonNull(family.histogram()).apply(each.subject);
-            if (histogram != null) {
-                all.add(Histograms.snapshot(histogram, each.labels));
-            }
         }
         return all;
     }

@@ -4,11 +4,11 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.ssl.SslContext;
@@ -52,6 +52,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
 
     private final Queue<IncomingRequest> received = new ArrayDeque<>();
     private @Nullable HttpRequest receiving;
+    private boolean isHead;
     private long bodyBytes;
     private Phase phase = Phase.IDLE;
     private @Nullable Future<?> deadline;
@@ -84,8 +85,9 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         if (message instanceof HttpRequest head) {
             receiving = head;
             bodyBytes = 0;
-            if (head.method().equals(HttpMethod.HEAD)) {
-                // Both get the same headers and compressed length. The codec has seen the HEAD and drops the body.
+            isHead = head.method().equals(HttpMethod.HEAD);
+            if (isHead) {
+                // Both get the same headers and compressed length.
                 head.setMethod(HttpMethod.GET);
             }
         }
@@ -99,7 +101,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         Response refusal = IncomingRequest.refusal(message, head, bodyBytes, limits);
         if (refusal != null || message instanceof LastHttpContent) {
             receiving = null;
-            received.add(new IncomingRequest(head, refusal));
+            received.add(new IncomingRequest(head, isHead, refusal));
             ctx.channel().config().setAutoRead(false);
             if (phase == Phase.IDLE || phase == Phase.RECEIVING) {
                 answerNext(ctx);
@@ -145,7 +147,8 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
             encoded.release();
             return;
         }
-        FullHttpResponse response = encoded.copy();
+        HttpResponse response = encoded.newHead();
+        Object body = request.isHead() ? LastHttpContent.EMPTY_LAST_CONTENT : encoded.newBody();
         encoded.release();
         HttpRequest head = request.head();
         boolean isKept = request.refusal() == null
@@ -156,7 +159,8 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         HttpUtil.setKeepAlive(response.headers(), head.protocolVersion(), isKept);
         enter(ctx, Phase.WRITING);
         connections.beginWrite(ctx.channel(), encoded);
-        ctx.writeAndFlush(response).addListener((ChannelFutureListener) written -> {
+        ctx.write(response);
+        ctx.writeAndFlush(body).addListener((ChannelFutureListener) written -> {
             connections.endWrite(ctx.channel());
             if (!written.isSuccess()) {
                 LOG.debug("{} did not receive its response", ctx.channel(), written.cause());

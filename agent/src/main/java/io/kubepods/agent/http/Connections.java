@@ -10,6 +10,7 @@ import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.stream.ChunkedWriteHandler;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -37,16 +38,13 @@ final class Connections extends ChannelInitializer<SocketChannel> {
     final Set<Channel> waiting = new LinkedHashSet<>();
 
     /** Connections that are receiving their response, the oldest first. */
-    private final Map<Channel, Write> writes = new LinkedHashMap<>();
+    private final Map<Channel, EncodedResponse> writes = new LinkedHashMap<>();
 
     /** The memory of all these responses. */
     private long pendingBytes;
 
     /** True if each connection must end after its current response. */
     boolean isClosing;
-
-    /** @param isEncrypted true if the connection has its own encrypted copy of the body */
-    private record Write(EncodedResponse response, boolean isEncrypted) {}
 
     Connections(RequestAuthorizer authorizer, ServerSecurity security, Limits limits, EventExecutor loop) {
         this.authorizer = authorizer;
@@ -72,7 +70,7 @@ final class Connections extends ChannelInitializer<SocketChannel> {
             handler.setHandshakeTimeoutMillis(limits.receive.toMillis());
             channel.pipeline().addLast(handler);
         }
-        channel.pipeline().addLast(new HttpServerCodec(config)).addLast(new Connection(this, tls));
+        channel.pipeline().addLast(new HttpServerCodec(config), new ChunkedWriteHandler(), new Connection(this, tls));
     }
 
     private boolean replaceOne() {
@@ -86,9 +84,8 @@ final class Connections extends ChannelInitializer<SocketChannel> {
 
     /** Call before a response is sent. If all pending responses need too much memory, the slowest clients lose theirs. */
     void beginWrite(Channel channel, EncodedResponse response) {
-        boolean isEncrypted = channel.pipeline().get(SslHandler.class) != null;
-        writes.put(channel, new Write(response, isEncrypted));
-        if (isEncrypted || response.share()) {
+        writes.put(channel, response);
+        if (response.share()) {
             pendingBytes += response.bytes;
         }
         while (pendingBytes > limits.underWayBytes && dropSlowest(channel)) {
@@ -98,9 +95,9 @@ final class Connections extends ChannelInitializer<SocketChannel> {
 
     /** Call when the client has received the response, or the connection has ended. */
     void endWrite(Channel channel) {
-        Write ended = writes.remove(channel);
-        if (ended != null && (ended.isEncrypted || ended.response.unshare())) {
-            pendingBytes -= ended.response.bytes;
+        EncodedResponse ended = writes.remove(channel);
+        if (ended != null && ended.unshare()) {
+            pendingBytes -= ended.bytes;
         }
     }
 

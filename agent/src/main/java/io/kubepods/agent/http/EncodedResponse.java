@@ -3,69 +3,72 @@ package io.kubepods.agent.http;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufOutputStream;
-import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.HttpChunkedInput;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
 /**
- * An encoded response. Clients that sent the same request at the same time share its body. Each connection gets its own {@link #copy} and
- * adds its headers. Each {@link #retain} needs a {@link #release}.
+ * An encoded response. Clients that sent the same request at the same time share its body. Each {@link #retain} needs a {@link #release}.
+ *
+ * <p>The body is compressed while the route writes it, and stored outside the heap. So a route never waits for a client. That holds for
+ * clients without gzip too, because the plain metrics of 900 pods have 100 MB: {@link BodyChunks} decompresses them as the client reads.
  */
 final class EncodedResponse {
-    // Enough for most responses. The buffer grows for larger ones.
-    private static final int INITIAL_BYTES = 16_384;
-
     /** A date in HTTP always has two digits for the day: {@code Thu, 03 Dec 2026 08:30:00 GMT}. */
     private static final int DATE_LENGTH = 29;
 
-    private final FullHttpResponse response;
-    /** The length of the body. */
+    private final HttpResponse head;
+    private final ByteBuf stored;
+    private final boolean decompresses;
+    /** The length of the body that the client receives. */
+    private final int length;
+    /** The memory of the stored body. */
     final int bytes;
 
     // The number of connections that have not received all of the shared body. Used by the loop.
     private int sharing;
 
-    private EncodedResponse(FullHttpResponse response) {
-        this.response = response;
-        this.bytes = response.content().readableBytes();
+    private EncodedResponse(Response response, ByteBuf stored, GzipBody body, boolean acceptsGzip) {
+        this.stored = stored;
+        bytes = stored.capacity();
+        decompresses = body.isCompressed && !acceptsGzip;
+        length = decompresses ? body.length() : stored.readableBytes();
+        head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()));
+        HttpHeaders headers = head.headers();
+        response.headers().forEach(headers::set);
+        if (body.isCompressed && acceptsGzip) {
+            headers.set(HttpHeaderNames.CONTENT_ENCODING, HttpHeaderValues.GZIP);
+        }
+        headers.set(HttpHeaderNames.CONTENT_TYPE, response.contentType())
+                .set(HttpHeaderNames.CONTENT_LENGTH, length)
+                .set(HttpHeaderNames.DATE, date(Instant.now()))
+                .set(HttpHeaderNames.VARY, "accept, accept-encoding")
+                .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
+                .set("x-content-type-options", "nosniff");
     }
 
-    /** Writes the body into one buffer. Before compression, it may have up to {@code maxBytes}. */
+    /** Writes and stores the body. Before compression, it may have up to {@code maxBytes}. */
     static EncodedResponse of(Response response, boolean acceptsGzip, ByteBufAllocator alloc, int maxBytes)
             throws IOException {
-        ByteBuf body = alloc.buffer(Math.min(INITIAL_BYTES, maxBytes), maxBytes);
+        ByteBuf stored = alloc.compositeDirectBuffer(Integer.MAX_VALUE); // grows without copying
         try {
-            OutputStream plain = new ByteBufOutputStream(body);
-            GzipBody gzip = acceptsGzip ? new GzipBody(plain, maxBytes) : null;
-            try (OutputStream out = gzip == null ? plain : gzip) {
-                response.body().writeTo(out);
+            GzipBody body = new GzipBody(new ByteBufOutputStream(stored), maxBytes);
+            try (body) {
+                response.body().writeTo(body);
             }
-            FullHttpResponse encoded = new DefaultFullHttpResponse(
-                    HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()), body);
-            HttpHeaders headers = encoded.headers();
-            response.headers().forEach(headers::set);
-            if (gzip != null && gzip.isCompressed) {
-                headers.set(HttpHeaderNames.CONTENT_ENCODING, HttpHeaderValues.GZIP);
-            }
-            headers.set(HttpHeaderNames.CONTENT_TYPE, response.contentType())
-                    .set(HttpHeaderNames.CONTENT_LENGTH, body.readableBytes())
-                    .set(HttpHeaderNames.DATE, date(Instant.now()))
-                    .set(HttpHeaderNames.VARY, "accept, accept-encoding")
-                    .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
-                    .set("x-content-type-options", "nosniff");
-            return new EncodedResponse(encoded);
+            return new EncodedResponse(response, stored, body, acceptsGzip);
         } catch (Throwable e) {
-            body.release();
+            stored.release();
             throw e;
         }
     }
@@ -79,7 +82,7 @@ final class EncodedResponse {
     /** Encodes one of the server's own responses, which have one line. */
     static EncodedResponse ofLine(Response line, ByteBufAllocator alloc) {
         try {
-            return of(line, false, alloc, INITIAL_BYTES);
+            return of(line, false, alloc, Integer.MAX_VALUE);
         } catch (IOException e) {
             throw new UncheckedIOException("writing to memory cannot fail", e);
         }
@@ -95,17 +98,23 @@ final class EncodedResponse {
         return --sharing == 0;
     }
 
-    /** Returns a copy for one connection, with its own headers and the shared body. */
-    FullHttpResponse copy() {
-        return response.replace(response.content().retainedDuplicate());
+    /** Returns the status and headers for one connection, which may add its own. */
+    HttpResponse newHead() {
+        return new DefaultHttpResponse(
+                head.protocolVersion(), head.status(), head.headers().copy());
+    }
+
+    /** Returns the body for one connection. Netty closes it. */
+    HttpChunkedInput newBody() {
+        return new HttpChunkedInput(new BodyChunks(stored, length, decompresses));
     }
 
     EncodedResponse retain() {
-        response.retain();
+        stored.retain();
         return this;
     }
 
     void release() {
-        response.release();
+        stored.release();
     }
 }

@@ -22,7 +22,7 @@ public final class GzipBody extends DeflaterOutputStream {
     private static final int FROM_BYTES = 1_400;
 
     /** No file name, no time, unknown system. */
-    private static final byte[] HEADER = {0x1f, (byte) 0x8b, Deflater.DEFLATED, 0, 0, 0, 0, 0, 0, (byte) 0xff};
+    static final byte[] HEADER = {0x1f, (byte) 0x8b, Deflater.DEFLATED, 0, 0, 0, 0, 0, 0, (byte) 0xff};
 
     /** A little less than 64 KiB, after which zlib moves its window. */
     private static final int PIECE_BYTES = 65_000;
@@ -71,6 +71,11 @@ public final class GzipBody extends DeflaterOutputStream {
             writeCompressed(bytes, offset, count);
         }
         grow(count);
+    }
+
+    /** The length before compression, in bytes. */
+    int length() {
+        return length;
     }
 
     private void grow(int count) throws IOException {

@@ -10,7 +10,8 @@ import io.netty.handler.codec.http.TooLongHttpLineException;
 import org.jspecify.annotations.Nullable;
 
 /** A request, complete or up to the part that made it invalid. */
-record IncomingRequest(HttpRequest head, @Nullable Response refusal) {
+record IncomingRequest(
+        HttpRequest head, boolean isHead, @Nullable Response refusal) {
 
     /** The error response, if the request is invalid or too long. */
     static @Nullable Response refusal(HttpObject part, HttpRequest head, long bodyBytes, Limits limits) {

@@ -15,8 +15,8 @@ final class Limits {
     int lineBytes = 4_096;
     int headBytes = 16_384; // all headers of a request
     int requestBytes = 16_384; // a request's body, which is read only to find the next request
-    int responseBytes = 128 << 20; // a response's body before compression
-    int underWayBytes = 32 << 20; // all responses that are being sent; a single one may be longer
+    int responseBytes = 1 << 30; // a response's body before compression; 900 pods need a tenth
+    int underWayBytes = 32 << 20; // all responses that are being sent, compressed; a single one may be longer
     Duration idle = Duration.ofMinutes(5); // without a request in progress
     Duration receive = Duration.ofSeconds(10); // from the first to the last byte of a request
     Duration write = Duration.ofSeconds(30); // for the client to receive a response

@@ -188,7 +188,7 @@ public final class AgentMetrics implements MetricSource, AutoCloseable {
         registry.getPrometheusRegistry().scrape().forEach(scrape::add);
     }
 
-    /** Unlike the node's metrics and like Micrometer's, they have no unit, and counters have the time of their creation. */
+    /** Unlike the node's metrics and like Micrometer's, they have no unit, and in protobuf counters have the time of their creation. */
     private MetricSnapshot snapshot(Family<Status> family, Status status) {
         MetricMetadata metadata = new MetricMetadata(family.name().replaceFirst("_total$", ""), family.help());
         List<CounterDataPointSnapshot> counters = new ArrayList<>();

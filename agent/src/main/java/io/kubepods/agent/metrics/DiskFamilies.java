@@ -1,15 +1,20 @@
 package io.kubepods.agent.metrics;
 
+import io.kubepods.agent.exposition.EncodedLabels;
 import io.kubepods.agent.exposition.Families;
+import io.kubepods.agent.exposition.Family;
 import io.kubepods.agent.exposition.MetricUnits;
 import io.kubepods.cgroup.IoStat;
+import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Disk access by cgroup and disk, with cAdvisor's names. The families have one point for each disk that any cgroup has used, so they
- * change with the node's disks. A disk without a name has no series.
+ * Disk access by cgroup and disk, with cAdvisor's names. A disk without a name has no series.
  *
  * <pre>
  * container_fs_writes_bytes_total{container="api",device="/dev/sda",id="/kubepods.slice/…",…} 2.097152E7
@@ -20,39 +25,29 @@ import java.util.Map;
  */
 final class DiskFamilies {
     /** RAM disks, loop devices and CD drives (Documentation/admin-guide/devices.txt). A loop device's data is also counted for the disk below. */
-    private static final int[] MAJORS_LEFT_OUT = {1, 7, 11};
+    private static final Set<Integer> MAJORS_LEFT_OUT = Set.of(1, 7, 11);
+
+    private record Disk(EncodedLabels device, EncodedLabels read, EncodedLabels write) {}
+
+    /** One series of each disk. */
+    private record Column(IoStat.Key key, Function<Disk, EncodedLabels> labels) {}
 
     private Map<Integer, String> names = Map.of();
+    /** Device numbers, sorted. */
     private int[] devices = {};
+    /** The labels of each device; null until a cgroup uses it. */
+    private @Nullable Disk[] disks = {};
 
-    /** Adds the disks that are new in these rows. Returns true if they change the families. */
+    /** Call before each scrape. */
     boolean update(List<CadvisorRow> rows, Map<Integer, String> diskNames) {
-        boolean changed = !names.equals(diskNames);
-        if (changed) {
+        if (!names.equals(diskNames)) {
             names = diskNames;
-            devices = new int[0];
-        }
-        for (int i = 0; i < rows.size(); i++) {
-            IoStat disks = rows.get(i).sample().ioStat();
-            for (int j = 0; j < disks.size(); j++) {
-                int device = disks.device(j);
-                if (!contains(devices, device)
-                        && !contains(MAJORS_LEFT_OUT, IoStat.major(device))
-                        && names.containsKey(device)) {
-                    devices = Arrays.copyOf(devices, devices.length + 1);
-                    devices[devices.length - 1] = device;
-                    changed = true;
-                }
-            }
-        }
-        return changed;
-    }
-
-    private static boolean contains(int[] numbers, int wanted) {
-        for (int number : numbers) {
-            if (number == wanted) {
-                return true;
-            }
+            devices = names.keySet().stream()
+                    .filter(device -> !MAJORS_LEFT_OUT.contains(IoStat.major(device)))
+                    .mapToInt(Integer::intValue)
+                    .sorted()
+                    .toArray();
+            disks = new Disk[devices.length];
         }
         return false;
     }
@@ -62,29 +57,44 @@ final class DiskFamilies {
         add(all, "writes_bytes", IoStat.Key.WBYTES).help("Bytes written to the disk.");
         add(all, "reads", IoStat.Key.RIOS).help("Reads from the disk.");
         add(all, "writes", IoStat.Key.WIOS).help("Writes to the disk.");
-        all.add("blkio_device_usage_total", "device", "major", "minor", "operation")
+        Family.Sparse<CadvisorRow> usage =
+                series(new Column(IoStat.Key.RBYTES, Disk::read), new Column(IoStat.Key.WBYTES, Disk::write));
+        all.sparse("blkio_device_usage_total", List.of("device", "major", "minor", "operation"), usage)
                 .help("Bytes read from and written to the disk.");
-        for (int device : devices) {
-            String major = Integer.toString(IoStat.major(device));
-            String minor = Integer.toString(IoStat.minor(device));
-            all.with(List.of(name(device), major, minor, "Read"), row -> value(row, device, IoStat.Key.RBYTES));
-            all.with(List.of(name(device), major, minor, "Write"), row -> value(row, device, IoStat.Key.WBYTES));
-        }
     }
 
     private Families<CadvisorRow> add(Families<CadvisorRow> all, String name, IoStat.Key key) {
-        all.add("fs_" + name + "_total", "device");
-        for (int device : devices) {
-            all.with(name(device), row -> value(row, device, key));
+        return all.sparse("fs_" + name + "_total", List.of("device"), series(new Column(key, Disk::device)));
+    }
+
+    private Family.Sparse<CadvisorRow> series(Column... columns) {
+        return (row, each) -> {
+            IoStat stat = row.sample().ioStat();
+            for (int i = 0; i < stat.size(); i++) {
+                int index = Arrays.binarySearch(devices, stat.device(i));
+                if (index >= 0) {
+                    for (Column column : columns) {
+                        each.accept(
+                                column.labels.apply(disk(index)), MetricUnits.of(stat.get(stat.device(i), column.key)));
+                    }
+                }
+            }
+        };
+    }
+
+    private Disk disk(int index) {
+        Disk disk = disks[index];
+        if (disk == null) {
+            int device = devices[index];
+            Labels name = Labels.of("device", "/dev/" + names.get(device));
+            Labels numbered = name.add("major", Integer.toString(IoStat.major(device)))
+                    .add("minor", Integer.toString(IoStat.minor(device)));
+            disk = new Disk(
+                    EncodedLabels.of(name),
+                    EncodedLabels.of(numbered.add("operation", "Read")),
+                    EncodedLabels.of(numbered.add("operation", "Write")));
+            disks[index] = disk;
         }
-        return all;
-    }
-
-    private static double value(CadvisorRow row, int device, IoStat.Key key) {
-        return MetricUnits.of(row.sample().ioStat().get(device, key));
-    }
-
-    private String name(int device) {
-        return "/dev/" + names.get(device);
+        return disk;
     }
 }

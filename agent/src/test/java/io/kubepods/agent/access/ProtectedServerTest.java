@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -55,7 +56,7 @@ class ProtectedServerTest {
             auth_excluded_paths: [/open]
             """;
 
-    private static final int HUGE = 12 << 20;
+    private static final int HUGE = 11 << 20;
 
     private final CountDownLatch released = new CountDownLatch(1);
 
@@ -67,7 +68,7 @@ class ProtectedServerTest {
                         return Response.text(200, "held");
                     },
             "/open", request -> Response.text(200, "open"),
-            "/huge", request -> Response.of("application/octet-stream", out -> out.write(new byte[HUGE])),
+            "/huge", request -> Response.of("application/octet-stream", out -> out.write(noise())),
             "/probe", Route.probe(request -> Response.text(200, "probe")));
 
     @TempDir
@@ -367,14 +368,20 @@ class ProtectedServerTest {
         assertEquals("CN=server-rsa", name(get(keeping, "/")), "which that response has ended");
     }
 
-    /** The clients share one response, but each has its own encrypted copy: 12 MiB of the 32 MiB that may be pending. */
+    private static byte[] noise() {
+        byte[] bytes = new byte[HUGE];
+        new Random(1).nextBytes(bytes);
+        return bytes;
+    }
+
+    /** Each response takes 12 MiB of the 32 MiB that may be pending. */
     @Test
     void whoReadsSlowestLosesItsResponseWhenMemoryIsShort() throws Exception {
         start(CERTIFICATE);
         try (SSLSocket held = asking("/held");
                 SSLSocket first = asking("/huge");
-                SSLSocket second = asking("/huge");
-                SSLSocket third = asking("/huge")) {
+                SSLSocket second = asking("/huge?2");
+                SSLSocket third = asking("/huge?3")) {
             released.countDown();
             assertTrue(readToTheEnd(held) > 0);
             // Start with the last client. Once it has its first byte, the responses to the others are pending.

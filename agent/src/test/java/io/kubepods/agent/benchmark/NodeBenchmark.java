@@ -3,9 +3,12 @@ package io.kubepods.agent.benchmark;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.metrics.MetricGroup;
 import io.kubepods.agent.support.BenchmarkNode;
+import io.kubepods.agent.support.ProtobufExposition;
 import io.kubepods.agent.support.RunningJar;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
@@ -23,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * gets its pods from an API server with TLS, and has a state file.
  *
  * <p>{@code -Dbenchmark.other="-XX:AOTCache=old.aot -jar old.jar"} measures another version at the same time, in a second row.
+ * {@code -Dbenchmark.formats=TEXT,PROTOBUF} runs one agent for each format at the same time.
  */
 class NodeBenchmark {
     private static final Path OPTIONS = Path.of("../deploy/java.options");
@@ -40,7 +45,7 @@ class NodeBenchmark {
     private static final int WARM_UP = Integer.getInteger("benchmark.warm", 300);
 
     private static final int WINDOWS = 3;
-    private static final int SECONDS = 60;
+    private static final int SECONDS = Integer.getInteger("benchmark.seconds", 60);
     private static final int SCRAPE_SECONDS = 15;
     private static final int SCRAPES = 30;
     private static final double NANOS = 1e9;
@@ -56,14 +61,16 @@ class NodeBenchmark {
 
     private final HttpClient client = HttpClient.newHttpClient();
 
-    private record Scrape(double millis, int bytes, long series) {}
+    @SuppressWarnings("ArrayRecordComponent") // not compared
+    private record Scrape(double millis, byte[] body) {}
 
     @Test
     @SuppressWarnings("try") // the CPUs stay awake until the end
     void whatItCosts() throws Exception {
-        System.out.println("| pods | CPU s/min | ticks | scrapes | GC | JIT | other | millicores | anonymous | file |"
-                + " threads | first scrape | scrape p50 | p99 | series |");
-        System.out.println("| --- ".repeat(15) + "|");
+        System.out.println(
+                "| pods | format | CPU s/min | ticks | scrapes | GC | JIT | other | millicores | anonymous | file |"
+                        + " threads | first scrape | scrape p50 | p99 | series |");
+        System.out.println("| --- ".repeat(16) + "|");
         Path classes = Files.createTempFile("classes", ".aot");
         boolean staysAwake = Boolean.parseBoolean(System.getProperty("benchmark.awake", "true"));
         try (AwakeCpus awake = staysAwake ? new AwakeCpus() : null) {
@@ -92,8 +99,8 @@ class NodeBenchmark {
         return List.of(command.strip().split(" +", -1));
     }
 
-    /** @param windows CPU seconds by kind of thread, for each minute */
-    private record Run(RunningJar jar, double firstSeconds, List<Map<String, Double>> windows) {}
+    /** @param windows CPU seconds per minute by kind of thread */
+    private record Run(RunningJar jar, Format format, double firstSeconds, List<Map<String, Double>> windows) {}
 
     private void measure(int pods, String jvm) throws Exception {
         Path directory = temporary.resolve("node-" + pods);
@@ -111,9 +118,13 @@ class NodeBenchmark {
                 String flags = String.join(" ", node.flags())
                                 .replaceFirst("--pods.file=\\S+", "--kube.config=" + directory + "/kubeconfig")
                         + " --kube.node-name=node --state.file=" + directory + "/state";
-                runs.add(start(jvm + " -jar " + JAR + " " + flags));
-                if (!OTHER.isEmpty()) {
-                    runs.add(start(jvm() + " " + OTHER + " " + flags + "-other"));
+                for (String name :
+                        System.getProperty("benchmark.formats", "TEXT").split(",", -1)) {
+                    Format format = Format.valueOf(name);
+                    runs.add(start(jvm + " -jar " + JAR + " " + flags + runs.size(), format));
+                    if (!OTHER.isEmpty()) {
+                        runs.add(start(jvm() + " " + OTHER + " " + flags + runs.size(), format));
+                    }
                 }
                 printRows(pods, runs);
                 printGroups(runs.get(0).jar);
@@ -124,14 +135,14 @@ class NodeBenchmark {
         }
     }
 
-    private Run start(String arguments) throws Exception {
+    private Run start(String arguments, Format format) throws Exception {
         long begin = System.nanoTime();
         RunningJar jar = RunningJar.of(words(JAVA + " " + arguments));
         while (!jar.get("/metrics?name%5B%5D=kubepods_pod_info").contains("namespace=\"shop\"")) {
             Thread.sleep(50);
         }
-        scrape(jar);
-        return new Run(jar, (System.nanoTime() - begin) / NANOS, new ArrayList<>());
+        scrape(jar, format);
+        return new Run(jar, format, (System.nanoTime() - begin) / NANOS, new ArrayList<>());
     }
 
     private void printRows(int pods, List<Run> runs) throws Exception {
@@ -143,7 +154,9 @@ class NodeBenchmark {
             scrapeEvery(SCRAPE_SECONDS, SECONDS / SCRAPE_SECONDS, runs);
             for (Run run : runs) {
                 Map<String, Double> now = cpuByThread(run.jar.pid());
-                run.windows.get(i).replaceAll((thread, before) -> now.getOrDefault(thread, before) - before);
+                run.windows
+                        .get(i)
+                        .replaceAll((thread, before) -> (now.getOrDefault(thread, before) - before) * 60 / SECONDS);
             }
         }
         List<Map<String, Long>> memory = new ArrayList<>();
@@ -153,7 +166,8 @@ class NodeBenchmark {
         for (Run run : runs) {
             run.windows.sort(Comparator.comparing(used -> used.get(ALL)));
             List<Scrape> scrapes = scrapeEvery(1, SCRAPES, List.of(run));
-            System.out.println(text(pods, run.windows.get(WINDOWS / 2), run.firstSeconds, scrapes, memory.remove(0)));
+            System.out.println(
+                    text(pods, run.format, run.windows.get(WINDOWS / 2), run.firstSeconds, scrapes, memory.remove(0)));
         }
     }
 
@@ -178,26 +192,35 @@ class NodeBenchmark {
         long begin = System.nanoTime();
         for (int i = 1; i <= times * runs.size(); i++) {
             Thread.sleep(Math.max(0, (begin - System.nanoTime()) / 1_000_000 + 1_000L * i * seconds / runs.size()));
-            scrapes.add(scrape(runs.get(i % runs.size()).jar));
+            Run run = runs.get(i % runs.size());
+            scrapes.add(scrape(run.jar, run.format));
         }
         return scrapes;
     }
 
-    private Scrape scrape(RunningJar jar) throws Exception {
+    private Scrape scrape(RunningJar jar, Format format) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + jar.port() + "/metrics"))
+                .header("Accept", format.contentType())
                 .header("Accept-Encoding", "gzip")
                 .build();
         long begin = System.nanoTime();
         HttpResponse<byte[]> response = client.send(request, BodyHandlers.ofByteArray());
         double millis = (System.nanoTime() - begin) / 1e6;
         assertEquals(200, response.statusCode());
-        byte[] plain =
-                new java.util.zip.GZIPInputStream(new java.io.ByteArrayInputStream(response.body())).readAllBytes();
-        long series = new String(plain, UTF_8)
-                .lines()
-                .filter(line -> !line.startsWith("#"))
-                .count();
-        return new Scrape(millis, response.body().length, series);
+        assertEquals(
+                format.contentType(),
+                response.headers().firstValue("Content-Type").orElseThrow());
+        return new Scrape(millis, response.body());
+    }
+
+    private static long series(Format format, byte[] compressed) throws IOException {
+        byte[] plain = new GZIPInputStream(new ByteArrayInputStream(compressed)).readAllBytes();
+        return format == Format.PROTOBUF
+                ? ProtobufExposition.parse(plain).samples().size()
+                : new String(plain, UTF_8)
+                        .lines()
+                        .filter(line -> !line.startsWith("#"))
+                        .count();
     }
 
     /** The image's JVM options that work on any machine. */
@@ -254,30 +277,37 @@ class NodeBenchmark {
     }
 
     private static String text(
-            int pods, Map<String, Double> used, double first, List<Scrape> scrapes, Map<String, Long> status) {
+            int pods,
+            Format format,
+            Map<String, Double> used,
+            double first,
+            List<Scrape> scrapes,
+            Map<String, Long> status)
+            throws IOException {
         List<Double> millis =
                 new ArrayList<>(scrapes.stream().map(Scrape::millis).toList());
         Collections.sort(millis);
         Scrape last = scrapes.get(scrapes.size() - 1);
         return String.format(
                 Locale.ROOT,
-                "| %,d | %.2f | %.2f | %.2f | %.2f | %.2f | %.2f | %.1f | %.1f MiB | %.1f MiB | %d | %.2f s | %.0f ms |"
+                "| %,d | %s | %.2f | %.2f | %.2f | %.2f | %.2f | %.2f | %.1f | %.1f MiB | %.1f MiB | %d | %.2f s | %.0f ms |"
                         + " %.0f ms | %,d in %d kB |",
                 pods,
+                format,
                 used.getOrDefault(ALL, 0.0),
                 used.getOrDefault("ticks", 0.0),
                 used.getOrDefault("scrapes", 0.0),
                 used.getOrDefault("GC", 0.0),
                 used.getOrDefault("JIT", 0.0),
                 used.getOrDefault("other", 0.0),
-                used.getOrDefault(ALL, 0.0) / SECONDS * 1_000,
+                used.getOrDefault(ALL, 0.0) / 60 * 1_000,
                 status.getOrDefault("RssAnon:", 0L) / 1_024.0,
                 status.getOrDefault("RssFile:", 0L) / 1_024.0,
                 status.getOrDefault("Threads:", 0L),
                 first,
                 millis.get(millis.size() / 2),
                 millis.get(millis.size() * 99 / 100),
-                last.series(),
-                last.bytes() / 1_000);
+                series(format, last.body),
+                last.body.length / 1_000);
     }
 }

@@ -3,6 +3,8 @@ package io.kubepods.agent.http;
 import static io.kubepods.agent.http.RunningServer.LONG;
 import static io.kubepods.agent.http.RunningServer.SHORT;
 import static io.kubepods.agent.http.RunningServer.limits;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,12 +27,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The server's limits on time and connections, and its shutdown. Tests wait for a closed socket or a latch, never for a clock. */
 class LimitsTest {
+    /** Cannot be compressed, and is stored in 4 MiB. */
+    private static final byte[] NOISE = new byte[4_000_000];
+
+    static {
+        new Random(1).nextBytes(NOISE);
+    }
 
     private final CountDownLatch entered = new CountDownLatch(1);
     private final CountDownLatch released = new CountDownLatch(1);
     private final Map<String, Route> routes = Map.of(
             "/a", request -> Response.text(200, "a"),
             "/huge", request -> Response.of("application/octet-stream", out -> out.write(new byte[32 << 20])),
+            "/noise", request -> Response.of("application/octet-stream", out -> out.write(NOISE)),
             "/held",
                     request -> {
                         entered.countDown();
@@ -263,18 +273,34 @@ class LimitsTest {
 
     @Test
     void whoReadsSlowestLosesItsResponseWhenMemoryIsShort() throws Exception {
-        Limits limits = limits(99, 9, 36 << 20, 70 << 20, LONG, LONG, LONG, LONG, LONG);
+        Limits limits = limits(99, 9, 36 << 20, 9 << 20, LONG, LONG, LONG, LONG, LONG);
         try (RunningServer server = new RunningServer(limits, routes);
-                Wire first = server.connect().get("/huge");
+                Wire first = server.connect().get("/noise");
                 Wire second = server.connect()) {
             first.readHead();
-            second.get("/huge").readHead();
-            try (Wire third = server.connect().get("/huge")) {
+            second.get("/noise").readHead();
+            try (Wire third = server.connect().get("/noise")) {
                 third.readHead();
-                first.assertEndsBefore(32 << 20);
-                second.assertHas(32 << 20);
-                third.assertHas(32 << 20);
+                first.assertEndsBefore(NOISE.length);
+                second.assertHas(NOISE.length);
+                third.assertHas(NOISE.length);
             }
+        }
+    }
+
+    @Test
+    void slowClientsWithoutGzipHoldLittleMemory() throws Exception {
+        try (RunningServer server = new RunningServer(routes);
+                Wire first = server.connect();
+                Wire second = server.connect()) {
+            first.get("/huge").readHead();
+            second.get("/huge").readHead();
+            assertEquals("a\n", server.get("/a").body());
+
+            assertTrue(server.bufferBytes() < 1 << 20, server.bufferBytes() + " bytes");
+            first.assertHas(32 << 20);
+            second.assertHas(32 << 20);
+            assertArrayEquals(NOISE, first.get("/noise").read().body().getBytes(ISO_8859_1));
         }
     }
 

@@ -82,6 +82,10 @@ final class RunningServer implements AutoCloseable {
         return new Wire(server.address(), new InetSocketAddress(host, 0));
     }
 
+    long bufferBytes() {
+        return alloc.metric().usedDirectMemory() + alloc.metric().usedHeapMemory();
+    }
+
     HttpClient client() {
         return client;
     }

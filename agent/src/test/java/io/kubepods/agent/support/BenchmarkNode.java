@@ -1,6 +1,8 @@
 package io.kubepods.agent.support;
 
 import static io.kubepods.PlainNode.copyFiles;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
 
 import io.kubepods.PlainNode;
 import java.io.IOException;
@@ -9,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -34,6 +37,7 @@ public final class BenchmarkNode implements AutoCloseable {
     private final Path directory;
     private final PlainNode node;
     private final int pods;
+    private final boolean hasRandomIds;
     /** Cgroups above the pods, and in each pod. */
     private final List<CountingFile> shared = new ArrayList<>();
 
@@ -48,6 +52,20 @@ public final class BenchmarkNode implements AutoCloseable {
 
     /** @param directory is created; use a file system in memory, which is as fast as the kernel's files */
     public BenchmarkNode(Path directory, int pods) throws IOException {
+        this(directory, pods, false);
+    }
+
+    /** Each pod has a volume, which its first container uses. Container ids look random, so responses compress as badly as real ones. */
+    public static BenchmarkNode withVolumes(Path directory, int pods) throws IOException {
+        BenchmarkNode node = new BenchmarkNode(directory, pods, true);
+        for (int pod = 0; pod < pods; pod++) {
+            node.addVolume(pod);
+        }
+        return node;
+    }
+
+    private BenchmarkNode(Path directory, int pods, boolean hasRandomIds) throws IOException {
+        this.hasRandomIds = hasRandomIds;
         this.directory = directory;
         this.pods = pods;
         node = new PlainNode(directory);
@@ -73,7 +91,24 @@ public final class BenchmarkNode implements AutoCloseable {
     }
 
     private String id(int pod, int number) {
-        return "%048d%08d%08d".formatted(number == 0 ? 0 : generations[pod], pod, number);
+        String id = "%048d%08d%08d".formatted(number == 0 ? 0 : generations[pod], pod, number);
+        return hasRandomIds ? hash(id) + hash(id + id) : id;
+    }
+
+    private static String hash(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString().replace("-", "");
+    }
+
+    private void addVolume(int pod) throws IOException {
+        int minor = 16 * pod;
+        Files.writeString(
+                directory.resolve("proc/partitions"), " 251 %7d   10485760 rbd%d\n".formatted(minor, pod), APPEND);
+        String used = "251:%d rbytes=21459200000 wbytes=314773504000 rios=1920000 wios=%d dbytes=0 dios=0\n"
+                .formatted(minor, 3_530_000 + pod);
+        for (String cgroup :
+                List.of("", PlainNode.KUBEPODS, PlainNode.BURSTABLE, PlainNode.podPath(uid(pod)), scope(pod, 1))) {
+            Files.writeString(cgroupfs().resolve(cgroup).resolve("io.stat"), used, APPEND);
+        }
     }
 
     private String scope(int pod, int number) {

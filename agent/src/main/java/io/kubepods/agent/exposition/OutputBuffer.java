@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Buffers text for a stream, and formats most numbers without allocating. */
-final class TextBuffer extends OutputStream {
+/** Buffers a response, and formats most numbers as text without allocating. */
+final class OutputBuffer extends OutputStream {
     private static final int CAPACITY = 16 * 1024;
 
     /** The number of bytes that stay in the buffer when it is written out, so that {@link #removeLast} can remove them. */
@@ -38,7 +38,7 @@ final class TextBuffer extends OutputStream {
     private final byte[] digits = new byte[20];
     private int length;
 
-    TextBuffer(OutputStream out) {
+    OutputBuffer(OutputStream out) {
         this.out = out;
     }
 

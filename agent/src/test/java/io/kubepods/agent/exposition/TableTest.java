@@ -1,6 +1,7 @@
 package io.kubepods.agent.exposition;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,7 +11,7 @@ import io.kubepods.agent.http.GzipBody;
 import io.kubepods.throttling.TickHistogram;
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.OpenMetricsTextFormatWriter;
-import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.expositionformats.generated.Metrics;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Exemplar;
@@ -25,10 +26,13 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -37,31 +41,54 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compares the writer with those of the Prometheus library. */
-class TextWriterTest {
-    private static final ExpositionFormatWriter TEXT = PrometheusTextFormatWriter.create();
-    private static final ExpositionFormatWriter OPEN_METRICS = OpenMetricsTextFormatWriter.builder()
-            .setCreatedTimestampsEnabled(true)
-            .build();
+/** Compares what tables write in each format with what the Prometheus library writes. */
+class TableTest {
+    private static final TickHistogram HISTOGRAM = histogram(0, 0, 0.3, 0.3, 0.95, 1);
 
-    private static final TickHistogram HISTOGRAM = new TickHistogram();
+    private static final Table.Exemplars<Labels> EXEMPLARS =
+            (subject, label) -> label.equals("2") ? exemplar("a \"b\"\\\n") : null;
 
-    static {
-        for (double ratio : new double[] {0, 0, 0.3, 0.3, 0.95, 1}) {
-            HISTOGRAM.observe(ratio);
-        }
+    private static TickHistogram histogram(double... ratios) {
+        TickHistogram histogram = new TickHistogram();
+        Arrays.stream(ratios).forEach(histogram::observe);
+        return histogram;
     }
 
-    private static String text(ExpositionFormatWriter writer, MetricSnapshots snapshots) throws IOException {
+    private static Exemplar exemplar(String command) {
+        return Exemplar.builder()
+                .value(1)
+                .labels(Labels.of("command", command, "pid", "7"))
+                .timestampMillis(1_700_000_000_050L)
+                .build();
+    }
+
+    private static String text(Format format, ExpositionFormatWriter writer, MetricSnapshots snapshots)
+            throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         writer.write(out, snapshots);
-        return out.toString(UTF_8);
+        return readable(format, out.toByteArray());
     }
 
-    private static String written(ExpositionFormatWriter library, Scrape scrape) throws IOException {
+    private static String written(Scrape scrape) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        new TextWriter(library).write(out, scrape);
-        return out.toString(UTF_8);
+        scrape.writeTo(out);
+        return readable(scrape.format, out.toByteArray());
+    }
+
+    /** Google's parser turns protobuf into a comment for each family and a line for each series, here without times of creation. */
+    private static String readable(Format format, byte[] body) throws IOException {
+        if (format != Format.PROTOBUF) {
+            return new String(body, UTF_8);
+        }
+        List<String> lines = new ArrayList<>();
+        for (ByteArrayInputStream in = new ByteArrayInputStream(body); in.available() > 0; ) {
+            Metrics.MetricFamily family = Metrics.MetricFamily.parseDelimitedFrom(in);
+            lines.add("# " + family.toBuilder().clearMetric());
+            family.getMetricList()
+                    .forEach(
+                            metric -> lines.add(metric.toString().replaceFirst(" *created_timestamp \\{[^}]*}\n", "")));
+        }
+        return lines.stream().map(line -> line.replace('\n', ' ')).collect(Collectors.joining("\n"));
     }
 
     private static MetricSnapshot gauge(String name, Object... labelsAndValues) {
@@ -115,10 +142,10 @@ class TextWriterTest {
     @ParameterizedTest
     @MethodSource("snapshots")
     void writesWhatTheLibraryWrites(MetricSnapshots snapshots) throws IOException {
-        for (ExpositionFormatWriter library : List.of(TEXT, OPEN_METRICS)) {
-            Scrape scrape = new Scrape(Set.of(), null);
+        for (Format format : Format.values()) {
+            Scrape scrape = new Scrape(format, Set.of());
             snapshots.forEach(scrape::add);
-            assertEquals(text(library, snapshots), written(library, scrape));
+            assertEquals(text(format, format.library, snapshots), written(scrape));
         }
     }
 
@@ -133,7 +160,11 @@ class TextWriterTest {
                 List.of(POD, Labels.of("namespace", "shop", "pod", "cart-1")),
                 List.of(Labels.of("a", "1"), Labels.of("z", "2")),
                 List.of(Labels.of("b", "1", "d", "2", "f", "3")),
-                List.of(Labels.of("b", "q\"uo\\te\nd"), Labels.of("b", "é𝄞")),
+                List.of(
+                        Labels.of("b", "q\"uo\\te\nd"),
+                        Labels.of("b", "é𝄞"),
+                        Labels.of("b", ""),
+                        Labels.of("b", "\\n\r\\")),
                 List.of(Labels.of("b", "x".repeat(50_000))));
     }
 
@@ -188,39 +219,96 @@ class TextWriterTest {
     @ParameterizedTest
     @MethodSource("subjects")
     void writesFamiliesAsTheLibraryWritesThem(List<Labels> subjects) throws IOException {
-        assertSameAsLibrary(new Table<>(families(), labels -> labels), subjects);
+        assertSameAsLibrary(families(), new Table<>(families(), labels -> labels), subjects);
     }
 
-    private static void assertSameAsLibrary(Table<Labels> table, List<Labels> subjects) throws IOException {
-        List<MetricSnapshot> all = new ArrayList<>();
-        table.collect(subjects, new Scrape(Set.of(), all::add));
-        all.add(gauge("l_of_another", Labels.EMPTY, 1));
-        for (ExpositionFormatWriter library : List.of(TEXT, OPEN_METRICS)) {
-            assertEquals(
-                    families(text(library, new MetricSnapshots(all))),
-                    families(written(library, scrape(table, subjects))));
-        }
+    /** The library leaves it out. */
+    @Test
+    void protobufHasTheTimeWhenAHistogramWasCreated() throws IOException {
+        var created = Metrics.Histogram.parseFrom(Histograms.protobuf(HISTOGRAM).toBytes())
+                .getCreatedTimestamp();
         assertEquals(
-                subjects.isEmpty() ? 0 : subjects.get(0).size() == 2 ? 5 : 7,
-                scrape(table, subjects).families().size());
+                Instant.ofEpochMilli(HISTOGRAM.createdMillis()),
+                Instant.ofEpochSecond(created.getSeconds(), created.getNanos()));
     }
 
-    private static Scrape scrape(Table<Labels> table, List<Labels> subjects) {
-        Scrape scrape = new Scrape(Set.of(), null);
-        table.collect(subjects, scrape);
+    /** Native buckets with gaps of every length, and counts that rise and fall. */
+    @Test
+    void writesHistogramsAsTheLibraryWritesThem() throws IOException {
+        Random random = Seed.random(getClass());
+        for (int ticks : new int[] {0, 1, 2, 3, 5, 8, 13, 21, 34, 100, 100_000}) {
+            TickHistogram histogram =
+                    histogram(random.doubles(ticks).map(x -> x * x * x).toArray());
+            List<Family<Labels>> families = new Families<Labels>("")
+                    .histogram("a", labels -> histogram)
+                    .help("A.")
+                    .toList();
+            assertSameAsLibrary(families, new Table<>(families, labels -> labels), List.of(POD));
+        }
+    }
+
+    private static void assertSameAsLibrary(List<Family<Labels>> families, Table<Labels> table, List<Labels> subjects)
+            throws IOException {
+        List<MetricSnapshot> all = new ArrayList<>(List.of(gauge("l_of_another", Labels.EMPTY, 1)));
+        families.forEach(family -> all.add(LibrarySnapshots.of(family, subjects, EXEMPLARS)));
+        for (Format format : Format.values()) {
+            ExpositionFormatWriter library = format == Format.OPEN_METRICS
+                    ? OpenMetricsTextFormatWriter.builder()
+                            .setCreatedTimestampsEnabled(true)
+                            .build()
+                    : format.library;
+            assertEquals(
+                    families(text(format, library, new MetricSnapshots(all))),
+                    families(written(scrape(format, table, subjects, EXEMPLARS))));
+        }
+    }
+
+    private static Scrape scrape(
+            Format format, Table<Labels> table, List<Labels> subjects, Table.Exemplars<Labels> exemplars) {
+        Scrape scrape = new Scrape(format, Set.of());
+        table.collect(subjects, exemplars, scrape);
         scrape.add(gauge("l_of_another", Labels.EMPTY, 1));
         return scrape;
     }
 
-    /** The compressed text of a family is repeated until a value or a name changes. */
+    @Test
+    void aSparseFamilyIsWrittenLikeOneWithAllPoints() throws IOException {
+        List<Labels> subjects = Stream.of("xz", "", "y")
+                .map(disks -> Labels.of("a", disks, "z", "1"))
+                .toList();
+        Families<Labels> dense = new Families<Labels>("").add("a_total", "disk");
+        for (String disk : List.of("x", "y", "z")) {
+            dense.with(disk, labels -> labels.getValue(0).contains(disk) ? disk.charAt(0) : Double.NaN);
+        }
+        Families<Labels> sparse = new Families<Labels>("").sparse("a_total", List.of("disk"), (labels, each) -> {
+            for (char disk : labels.getValue(0).toCharArray()) {
+                each.accept(EncodedLabels.of(Labels.of("disk", "" + disk)), disk);
+            }
+        });
+        assertSameAsLibrary(
+                dense.help("A.").toList(), new Table<>(sparse.help("A.").toList(), labels -> labels), subjects);
+    }
+
+    /** The compressed text of a family is repeated until a value, a label or an exemplar changes. */
     @Test
     void compressedScrapesHaveTheCurrentValues() throws IOException {
         double[] now = {0};
+        List<EncodedLabels> disks = Stream.of("x", "y")
+                .map(disk -> EncodedLabels.of(Labels.of("disk", disk)))
+                .toList();
+        Table.Exemplars<Labels> exemplars = (subject, label) -> now[0] % 8 < 4 ? null : exemplar("at " + now[0]);
         Table<Labels> table = new Table<>(
                 new Families<Labels>("")
                         .add("a_often", labels -> now[0])
                         .add("b_rarely", labels -> Math.floor(now[0] / 4))
                         .add("c_info", labels -> 1) // has names only
+                        .sparse(
+                                "d_moving",
+                                List.of("disk"),
+                                (labels, each) -> each.accept(disks.get((int) now[0] / 3 % 2), 1))
+                        .add("e_total", "cause")
+                        .with("node", labels -> 1)
+                        .histogram("f_ratio", labels -> now[0] % 8 < 4 ? null : HISTOGRAM)
                         .toList(),
                 labels -> labels);
         for (String name : List.of("cart", "shop")) {
@@ -229,14 +317,16 @@ class TextWriterTest {
                     .toList();
             for (int i = 0; i < 8; i++) {
                 now[0]++;
-                for (ExpositionFormatWriter library : List.of(TEXT, OPEN_METRICS, TEXT)) {
+                for (Format format : Format.values()) {
                     ByteArrayOutputStream compressed = new ByteArrayOutputStream();
                     try (GzipBody gzip = new GzipBody(compressed, Integer.MAX_VALUE)) {
-                        new TextWriter(library).write(gzip, scrape(table, subjects));
+                        scrape(format, table, subjects, exemplars).writeTo(gzip);
                     }
                     byte[] text =
                             new GZIPInputStream(new ByteArrayInputStream(compressed.toByteArray())).readAllBytes();
-                    assertEquals(written(library, scrape(table, subjects)), new String(text, UTF_8));
+                    ByteArrayOutputStream plain = new ByteArrayOutputStream();
+                    scrape(format, table, subjects, exemplars).writeTo(plain);
+                    assertArrayEquals(plain.toByteArray(), text);
                 }
             }
         }
@@ -248,15 +338,15 @@ class TextWriterTest {
         Table<Labels> table =
                 new Table<>(new Families<Labels>("").add("a", labels -> now[0]).toList(), labels -> labels);
         List<Labels> subjects = List.of(POD);
-        written(TEXT, scrape(table, subjects)); // frees its place for a new one
+        written(scrape(Format.TEXT, table, subjects, EXEMPLARS)); // frees its place for a new one
         now[0] = 2;
-        Scrape second = scrape(table, subjects);
+        Scrape second = scrape(Format.TEXT, table, subjects, EXEMPLARS);
         now[0] = 3;
-        Scrape third = scrape(table, subjects);
+        Scrape third = scrape(Format.TEXT, table, subjects, EXEMPLARS);
         String expected = "a{namespace=\"shop\",pod=\"cart-0\"} ";
-        assertTrue(written(TEXT, third).contains(expected + "3.0"));
-        assertTrue(written(TEXT, second).contains(expected + "2.0"));
-        assertThrows(IllegalStateException.class, () -> written(TEXT, second));
+        assertTrue(written(third).contains(expected + "3.0"));
+        assertTrue(written(second).contains(expected + "2.0"));
+        assertThrows(IllegalStateException.class, () -> written(second));
     }
 
     /** The writer keeps texts only for current subjects. */
@@ -264,13 +354,13 @@ class TextWriterTest {
     void aTableFollowsItsSubjects() throws IOException {
         Table<Labels> table = new Table<>(families(), labels -> labels);
         for (List<Labels> subjects : subjects().toList()) {
-            assertSameAsLibrary(table, subjects);
+            assertSameAsLibrary(families(), table, subjects);
         }
     }
 
     private static String written(double value) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        TextBuffer buffer = new TextBuffer(out);
+        OutputBuffer buffer = new OutputBuffer(out);
         buffer.append(value);
         buffer.end();
         return out.toString(UTF_8);

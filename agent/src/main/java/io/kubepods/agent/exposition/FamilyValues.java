@@ -1,0 +1,230 @@
+package io.kubepods.agent.exposition;
+
+import io.kubepods.agent.http.GzipBody;
+import io.prometheus.metrics.model.snapshots.Exemplar;
+import io.prometheus.metrics.model.snapshots.Labels;
+import java.io.IOException;
+import java.lang.ref.Reference;
+import java.lang.ref.SoftReference;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A family's values in one scrape. They are copied under the sampler's lock, and written after it is released. Labels are encoded once, so
+ * a scrape creates no object per series.
+ *
+ * <p>The values form a grid with a row for each subject and a column for each point. A sparse family has a row for each series.
+ */
+final class FamilyValues {
+    private static final Reference<double[]> NONE = new SoftReference<>(null);
+    private static final double[] WRITTEN = {};
+
+    /** Shorter families are not repeated. They compress better together with their neighbours. */
+    private static final int MIN_REPEATED = 256;
+
+    /**
+     * What was written last. Between two scrapes, most families do not change, so that their compressed form can be repeated.
+     *
+     * @param parts has a format after the values were the same in two scrapes
+     */
+    @SuppressWarnings("ArrayRecordComponent") // not compared
+    private record Latest(
+            EncodedLabels[] subjects,
+            EncodedLabels @Nullable [] sparsePoints,
+            double[] values,
+            Map<Format, Reference<GzipBody.Part>> parts) {}
+
+    /** The parts of a family that are the same in every scrape. */
+    static final class Template {
+        /** Without {@code _total} and {@code _info}. */
+        final String name;
+
+        private final EncodedLabels[] columns;
+        private final TextFamily text;
+        private final ProtobufFamily protobuf;
+        /** The array of an earlier scrape, for reuse. The garbage collector takes it if the heap is small. */
+        private final AtomicReference<Reference<double[]>> spare = new AtomicReference<>(NONE);
+
+        private volatile Reference<Latest> latest = new SoftReference<>(null);
+
+        Template(Family<?> family) {
+            name = family.metadata().getPrometheusName();
+            if (family.histogram() != null) {
+                columns = Histograms.columns();
+            } else if (family.sparse() != null) {
+                columns = new EncodedLabels[] {EncodedLabels.NONE};
+            } else {
+                columns = family.points().stream()
+                        .map(point -> EncodedLabels.of(Labels.of(family.labels(), point.labelValues())))
+                        .toArray(EncodedLabels[]::new);
+            }
+            text = new TextFamily(family, columns.length);
+            protobuf = new ProtobufFamily(family);
+        }
+
+        /** Returns an array with any content. */
+        private double[] takeArray(int rows) {
+            int length = rows * columns.length;
+            double[] values = spare.getAndSet(NONE).get();
+            return values != null && values.length == length ? values : new double[length];
+        }
+    }
+
+    private final Template template;
+    private final EncodedLabels[] subjects;
+    private final EncodedLabels @Nullable [] sparsePoints;
+    private final int columns;
+    /** What was written last, as long as the values are the same; else null. Then {@link #values} is its array. */
+    private @Nullable Latest latest;
+
+    private double[] values;
+    private @Nullable Exemplar @Nullable [] exemplars;
+    private @Nullable ProtobufMessage @Nullable [] histograms;
+    private int count;
+    private boolean hasValues;
+
+    /**
+     * @param subjects the subject's labels for each row
+     * @param sparsePoints the other labels for each row; null unless the family is sparse
+     */
+    FamilyValues(Template template, EncodedLabels[] subjects, EncodedLabels @Nullable [] sparsePoints) {
+        this.template = template;
+        columns = template.columns.length;
+        Latest before = template.latest.get();
+        if (before != null
+                && Arrays.equals(before.subjects, subjects)
+                && Arrays.equals(before.sparsePoints, sparsePoints)) {
+            latest = before;
+        }
+        this.subjects = latest == null ? subjects : latest.subjects;
+        this.sparsePoints = latest == null ? sparsePoints : latest.sparsePoints;
+        values = latest == null ? template.takeArray(subjects.length) : latest.values;
+    }
+
+    /** Adds the next value, row by row. */
+    void add(double value) {
+        if (latest != null && Double.doubleToRawLongBits(value) != Double.doubleToRawLongBits(values[count])) {
+            latest = null;
+            double[] changed = template.takeArray(subjects.length);
+            System.arraycopy(values, 0, changed, 0, count);
+            values = changed;
+        }
+        if (latest == null) {
+            values[count] = value;
+        }
+        count++;
+        hasValues |= !Double.isNaN(value);
+    }
+
+    /** Sets the exemplar of the value that was added last. */
+    void setExemplar(Exemplar exemplar) {
+        if (exemplars == null) {
+            exemplars = new Exemplar[values.length];
+        }
+        exemplars[count - 1] = exemplar;
+    }
+
+    /** Sets what protobuf has instead of the row that was added last. It must change only if that row changes. */
+    void setHistogram(ProtobufMessage histogram) {
+        if (histograms == null) {
+            histograms = new ProtobufMessage[subjects.length];
+        }
+        histograms[(count - 1) / columns] = histogram;
+    }
+
+    /** Adds this family to a scrape, unless no subject has a value. */
+    void addTo(Scrape scrape) {
+        if (hasValues) {
+            scrape.add(this);
+        } else {
+            freeArray();
+        }
+    }
+
+    private void freeArray() {
+        if (latest == null) {
+            template.spare.set(new SoftReference<>(values));
+        }
+    }
+
+    String name() {
+        return template.name;
+    }
+
+    int rows() {
+        return subjects.length;
+    }
+
+    int columns() {
+        return columns;
+    }
+
+    EncodedLabels subject(int row) {
+        return subjects[row];
+    }
+
+    EncodedLabels point(int row, int column) {
+        return sparsePoints == null ? template.columns[column] : sparsePoints[row];
+    }
+
+    /** NaN means no series. */
+    double value(int row, int column) {
+        return values[row * columns + column];
+    }
+
+    @Nullable
+    Exemplar exemplar(int row, int column) {
+        return exemplars == null ? null : exemplars[row * columns + column];
+    }
+
+    @Nullable
+    ProtobufMessage histogram(int row) {
+        return histograms == null ? null : histograms[row];
+    }
+
+    /** Can be called only once. */
+    void write(OutputBuffer buffer, Format format) throws IOException {
+        if (values.length == 0) {
+            throw new IllegalStateException(name() + " has already been written");
+        }
+        GzipBody body = buffer.compressed();
+        // An exemplar can change without its counter, because the kernel log may be read later.
+        if (latest != null && body != null && exemplars == null) {
+            repeat(latest, buffer, body, format);
+        } else {
+            encode(buffer, format);
+            if (latest == null && body != null && values.length >= MIN_REPEATED) {
+                template.latest =
+                        new SoftReference<>(new Latest(subjects, sparsePoints, values, new ConcurrentHashMap<>()));
+            } else {
+                freeArray();
+            }
+        }
+        values = WRITTEN;
+    }
+
+    private void repeat(Latest latest, OutputBuffer buffer, GzipBody body, Format format) throws IOException {
+        buffer.end();
+        Reference<GzipBody.Part> known = latest.parts.get(format);
+        GzipBody.Part part = known == null ? null : known.get();
+        if (part != null) {
+            body.repeat(part);
+        } else {
+            body.beginPart();
+            encode(buffer, format);
+            buffer.end();
+            latest.parts.put(format, new SoftReference<>(body.endPart()));
+        }
+    }
+
+    private void encode(OutputBuffer buffer, Format format) throws IOException {
+        if (format == Format.PROTOBUF) {
+            template.protobuf.write(this, buffer);
+        } else {
+            template.text.write(this, buffer, format == Format.OPEN_METRICS);
+        }
+    }
+}
