@@ -4,26 +4,40 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.NodeArchive;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files of a new container from two real kernels. The parsers must know every key. */
 class CapturesTest {
+    @TempDir
+    static Path captures;
+
+    @BeforeAll
+    static void unpack() throws IOException {
+        for (String version : List.of("6.1.192", "6.12.117")) {
+            NodeArchive.unpack(Path.of("src/test/resources/captures", version + ".txt"), captures.resolve(version));
+        }
+    }
+
     private static byte @Nullable [] capture(String version, CgroupFile file) {
-        String name = "/captures/" + version + "/" + file.fileName();
-        try (InputStream text = CapturesTest.class.getResourceAsStream(name)) {
-            return text == null ? null : text.readAllBytes();
+        Path path = captures.resolve(version).resolve(file.fileName());
+        try {
+            return Files.exists(path) ? Files.readAllBytes(path) : null;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

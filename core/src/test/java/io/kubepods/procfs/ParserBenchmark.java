@@ -1,10 +1,15 @@
 package io.kubepods.procfs;
 
+import static java.nio.file.Files.readAllBytes;
+
+import io.kubepods.InMemory;
+import io.kubepods.NodeArchive;
+import io.kubepods.PlainNode;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.InterfaceFile;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -26,8 +31,12 @@ import org.openjdk.jmh.runner.options.TimeValue;
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class ParserBenchmark {
     private static byte[] capture(String file) throws IOException {
-        try (InputStream text = ParserBenchmark.class.getResourceAsStream("/captures/6.12.117/" + file)) {
-            return text == null ? new byte[0] : text.readAllBytes();
+        Path directory = InMemory.directory();
+        try {
+            NodeArchive.unpack(Path.of("src/test/resources/captures/6.12.117.txt"), directory);
+            return readAllBytes(directory.resolve(file));
+        } finally {
+            PlainNode.deleteTree(directory);
         }
     }
 
