@@ -4,6 +4,11 @@ import static io.kubepods.agent.kube.KubernetesJson.find;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
 import io.kubepods.kubelet.Workload;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,18 +16,43 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Finds out what a pod is a replica of. A pod names only its direct controller, and reading ReplicaSets and Jobs would need more
- * permissions. Their names follow from those of their controllers.
+ * permissions. The pod's labels and annotations, or the controller's name, lead to the object that outlives releases and runs.
  */
 final class WorkloadReader {
     /** Labels of pods whose ReplicaSet is named after another object: the hash at the end of the name, and that object's kind. */
     private static final Map<String, String> REPLICA_SET_HASHES =
             Map.of("pod-template-hash", "Deployment", "rollouts-pod-template-hash", "Rollout");
 
-    /**
-     * A CronJob adds the scheduled time to the name of a Job, in minutes since 1970 (Kubernetes 1.21 and later). Eight digits that are a
-     * date, such as 20261222, are smaller.
-     */
-    private static final Pattern SCHEDULED = Pattern.compile("(.+)-(?:2[5-9]|[3-9]\\d)\\d{6}");
+    /** A label or annotation with the name of the workload, on pods with this kind of controller. */
+    private record Owner(String controller, String key, String kind) {}
+
+    /** The first that a pod has counts. */
+    private static final List<Owner> OWNERS = List.of(
+            new Owner("ReplicationController", "openshift.io/deployment-config.name", "DeploymentConfig"),
+            new Owner("ReplicationController", "deploymentconfig", "DeploymentConfig"),
+            new Owner("ReplicaSet", "serving.knative.dev/service", "Service"),
+            new Owner("Job", "scaledjob.keda.sh/name", "ScaledJob"),
+            new Owner("TaskRun", "tekton.dev/task", "Task"),
+            new Owner("TaskRun", "tekton.dev/pipeline", "Pipeline"),
+            new Owner("Workflow", "workflows.argoproj.io/cron-workflow", "CronWorkflow"),
+            new Owner("Workflow", "workflows.argoproj.io/workflow-template", "WorkflowTemplate"),
+            new Owner("SparkApplication", "sparkoperator.k8s.io/scheduled-app-name", "ScheduledSparkApplication"),
+            new Owner("Pod", "sparkoperator.k8s.io/scheduled-app-name", "ScheduledSparkApplication"),
+            new Owner("Pod", "sparkoperator.k8s.io/app-name", "SparkApplication"),
+            new Owner("EphemeralRunner", "actions.github.com/scale-set-name", "AutoscalingRunnerSet"));
+
+    /** An annotation can have 256 KiB. */
+    private static final int LONGEST_NAME = 253;
+
+    private static final Pattern NUMBERED = Pattern.compile("(.+)-([1-9]\\d{7,9})");
+
+    /** A pod may be created long after the scheduled time: as a retry, or for a monthly run that was suspended. */
+    private static final Duration LONGEST_DELAY = Duration.ofDays(32);
+
+    private static final Duration CLOCK_SKEW = Duration.ofHours(1);
+
+    /** Eight digits that are a date, such as 20261222, are earlier if they are read as minutes. */
+    private static final Instant FIRST_SCHEDULE = Instant.parse("2018-01-01T00:00:00Z");
 
     private WorkloadReader() {}
 
@@ -37,10 +67,18 @@ final class WorkloadReader {
         JsonNode controller = find(metadata, "ownerReferences", "controller", "true");
         String kind = text(controller, "kind");
         String name = text(controller, "name");
+        for (Owner owner : OWNERS) {
+            String value =
+                    metadata.path("annotations").path(owner.key).asString(text(metadata.path("labels"), owner.key));
+            if (owner.controller.equals(kind) && !value.isEmpty() && value.length() <= LONGEST_NAME) {
+                return new Workload(owner.kind, value);
+            }
+        }
         return switch (kind) {
             case "" -> Workload.NONE;
             case "ReplicaSet" -> ofReplicaSet(name, metadata.path("labels"));
-            case "Job" -> ofJob(name);
+            case "Job" -> ofRun(kind, name, ChronoUnit.MINUTES, metadata);
+            case "Workflow" -> ofRun(kind, name, ChronoUnit.SECONDS, metadata);
             default -> new Workload(kind, name);
         };
     }
@@ -55,8 +93,27 @@ final class WorkloadReader {
         return new Workload("ReplicaSet", name);
     }
 
-    private static Workload ofJob(String name) {
-        Matcher scheduled = SCHEDULED.matcher(name);
-        return scheduled.matches() ? new Workload("CronJob", scheduled.group(1)) : new Workload("Job", name);
+    /**
+     * A CronJob (Kubernetes 1.21 and later) and Argo's CronWorkflow end the name of a run with the scheduled time, and leave no other sign
+     * on the pod. Any other number is hardly a time shortly before the pod's creation.
+     *
+     * @param unit of the time since 1970
+     */
+    private static Workload ofRun(String kind, String name, ChronoUnit unit, JsonNode metadata) {
+        Matcher run = NUMBERED.matcher(name);
+        return run.matches() && isShortlyBefore(Instant.EPOCH.plus(Long.parseLong(run.group(2)), unit), metadata)
+                ? new Workload("Cron" + kind, run.group(1))
+                : new Workload(kind, name);
+    }
+
+    private static boolean isShortlyBefore(Instant scheduled, JsonNode metadata) {
+        try {
+            Instant created = Instant.parse(text(metadata, "creationTimestamp"));
+            return scheduled.plus(LONGEST_DELAY).isAfter(created)
+                    && scheduled.minus(CLOCK_SKEW).isBefore(created);
+        } catch (DateTimeParseException e) { // only in a pods file
+            return scheduled.isAfter(FIRST_SCHEDULE)
+                    && scheduled.minus(CLOCK_SKEW).isBefore(Instant.now());
+        }
     }
 }

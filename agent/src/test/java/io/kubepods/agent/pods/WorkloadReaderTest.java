@@ -27,6 +27,7 @@ class WorkloadReaderTest {
             Job         | dump-296044800 |                                 | Job         | dump-296044800
             Job         | dump           |                                 | Job         | dump
             TaskRun     | build          |                                 | TaskRun     | build
+            Job         | dump-48211377  |                                 | Job         | dump-48211377
             """)
     void controlled(String kind, String name, String label, String workloadKind, String workload) {
         JsonNode pod = metadata("""
@@ -35,6 +36,35 @@ class WorkloadReaderTest {
                 ownerReferences: [null, {kind: Lease, name: other}, {kind: %s, name: %s, controller: true}]
                 """.formatted(label == null ? "" : label, kind, name));
         assertEquals(new Workload(workloadKind, workload), WorkloadReader.read(pod, false, "worker-1"));
+    }
+
+    /** The pod was created in minute 29604480 since 1970. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ReplicationController | web-7 | annotations: {openshift.io/deployment-config.name: web} | DeploymentConfig/web
+            ReplicationController | web-8 | labels: {deploymentconfig: web}                         | DeploymentConfig/web
+            ReplicationController | web-8 | labels: {}                                              | ReplicationController/web-8
+            ReplicaSet | api-5d8           | labels: {deploymentconfig: web, pod-template-hash: 5d8} | Deployment/api
+            ReplicaSet | hi-00002-deployment-5d8 | labels: {serving.knative.dev/service: hi}         | Service/hi
+            Job        | encode-x7k2p      | labels: {scaledjob.keda.sh/name: encode}                | ScaledJob/encode
+            Job        | encode-9qz4m      | labels: {scaledjob.keda.sh/name: encode}                | ScaledJob/encode
+            Job        | migrate-48211377  | labels: {}                                              | Job/migrate-48211377
+            Job        | migrate-28211377  | labels: {}                                              | Job/migrate-28211377
+            Job        | dump-29604480     | labels: {}                                              | CronJob/dump
+            Job        | dump-29600000     | labels: {}                                              | CronJob/dump
+            Job        | dump-1776268800   | labels: {}                                              | Job/dump-1776268800
+            Workflow   | report-1776268800 | labels: {}                                              | CronWorkflow/report
+            TaskRun    | ci-x7k2p-build    | labels: {tekton.dev/pipeline: ci, tekton.dev/task: go}  | Task/go
+            Pod        | pi-driver         | labels: {sparkoperator.k8s.io/app-name: pi}             | SparkApplication/pi
+            EphemeralRunner | ci-x7k2p     | labels: {actions.github.com/scale-set-name: ci}         | AutoscalingRunnerSet/ci
+            """)
+    void outlivesReleasesAndRuns(String kind, String name, String more, String expected) {
+        Workload workload = WorkloadReader.read(metadata("""
+                creationTimestamp: "2026-04-15T16:00:00Z"
+                ownerReferences: [{kind: %s, name: %s, controller: true}]
+                %s
+                """.formatted(kind, name, more)), false, "worker-1");
+        assertEquals(expected, workload.kind() + "/" + workload.name());
     }
 
     @Test
