@@ -42,14 +42,14 @@ public final class Auditor {
     /** True if the pods' memory limits exceed the node's memory. */
     private boolean overcommitted;
 
-    private final boolean hasRecursiveProtection;
+    private boolean hasRecursiveProtection;
 
     /** The cgroup id of the newest container whose cpu.weight shows the formula. */
     private long newestWeight;
 
-    /** @param hasRecursiveProtection true if cgroups pass their memory protection on to their children */
-    public Auditor(boolean hasRecursiveProtection) {
-        this.hasRecursiveProtection = hasRecursiveProtection;
+    /** @param has true if cgroups pass their memory protection on to their children */
+    public void hasRecursiveProtection(boolean has) {
+        hasRecursiveProtection = has;
     }
 
     /** How the container runtime converts CPU shares to cpu.weight. */

@@ -2,6 +2,7 @@ package io.kubepods.cgroup;
 
 import io.kubepods.kernel.KernelDirectory;
 import io.kubepods.kernel.PosixFiles;
+import io.kubepods.kernel.Recheck;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,6 +20,7 @@ public final class Cgroup {
     private static final long UNKNOWN_TIME = Long.MAX_VALUE;
 
     final KernelDirectory directory;
+    final Recheck recheck;
     final List<Cgroup> children = new ArrayList<>();
     private final @Nullable Cgroup parent;
     private final CgroupName name;
@@ -36,8 +38,11 @@ public final class Cgroup {
     /** The number of children that were left out in the last listing. */
     int leftOut;
 
-    /** Ids of child cgroups that are not read because their pods are deleted; sorted. */
+    /** Ids of child cgroups that are not read because their pods are deleted, or to make room ({@link DeadCgroups}); sorted. */
     long[] abandoned = NONE;
+
+    /** The highest id of a child that was left out as dead. If such a child is read again, it is not new. */
+    long newestDead = -1;
 
     /** True if the last search found this pod's cgroup abandoned, which it has been since {@link #abandonedSince}. */
     boolean seemsAbandoned;
@@ -59,6 +64,7 @@ public final class Cgroup {
         this.parent = parent;
         this.name = name;
         this.id = id;
+        recheck = new Recheck(id);
         this.seenFromBirth = seenFromBirth;
     }
 
@@ -67,12 +73,15 @@ public final class Cgroup {
     }
 
     public Cgroup child(String childName, long inode) {
-        CgroupName named = name.child(childName);
+        return child(childName, name.child(childName), inode);
+    }
+
+    Cgroup child(String childName, CgroupName named, long inode) {
         // There may be thousands of cgroups outside the pods, and inside a container. They are listed rarely, and not
         // kept open.
         boolean isKept = named.role().isListed && named.role() != CgroupName.Role.OUTSIDE;
         KernelDirectory below = isKept ? directory.child(childName) : directory.passing(childName);
-        boolean isNew = (known || seenFromBirth) && !hasLeftOutChildren() && !isAbandoned(inode);
+        boolean isNew = (known || seenFromBirth) && !hasLeftOutChildren() && !isAbandoned(inode) && inode > newestDead;
         return new Cgroup(below, this, named, inode, isNew);
     }
 
@@ -84,6 +93,11 @@ public final class Cgroup {
         abandoned = LongStream.concat(LongStream.of(abandoned), LongStream.of(child.id))
                 .sorted()
                 .toArray();
+    }
+
+    /** True if it had no process when it was last read. */
+    public boolean isEmpty() {
+        return sample.cgroupEvents(CgroupEvents.POPULATED) == 0;
     }
 
     /** True if some children are not read, because there are too many. */
@@ -123,6 +137,18 @@ public final class Cgroup {
 
     public List<Cgroup> children() {
         return Collections.unmodifiableList(children);
+    }
+
+    /** The newest child that stands for a sandbox of CRI-O without a process; null if there is none. */
+    public @Nullable Cgroup droppedSandbox() {
+        Cgroup newest = null;
+        for (int i = 0; i < children.size(); i++) {
+            Cgroup child = children.get(i);
+            if (child.name.equals(CgroupName.DROPPED_SANDBOX) && (newest == null || child.id > newest.id)) {
+                newest = child;
+            }
+        }
+        return newest;
     }
 
     public KernelDirectory directory() {

@@ -45,10 +45,14 @@ public enum CgroupFile {
     /** The number of threads, despite the name. */
     PIDS_CURRENT("pids.current", Use.EVERY_SCRAPE, RereadWhen.ALWAYS, SingleValue::new),
     PIDS_MAX("pids.max", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new),
-    IO_STAT("io.stat", Use.RARELY, RereadWhen.PARENT_CHANGED, IoStat::new),
+    /** Kernels between the commits 3b8cc6298724 and 9d230c09964e add a cgroup's values only to its parent's, not to those above. */
+    IO_STAT("io.stat", Use.RARELY, RereadWhen.ALWAYS, IoStat::new),
     CGROUP_EVENTS("cgroup.events", Use.RARELY, RereadWhen.NO_TASKS, flatKeyed(CgroupEvents.class));
 
-    /** When the content of a file may have changed, so that it must be read again. {@link CgroupReader} applies these rules. */
+    /**
+     * When the content of a file may have changed, so that it must be read again. {@link CgroupReader} applies these rules.
+     * It also reads a file whose value is five minutes old.
+     */
     enum RereadWhen {
         ALWAYS,
         /** If it was written, which inotify reports. */

@@ -55,6 +55,10 @@ public record CgroupName(
             this.isListed = isListed;
         }
 
+        boolean isSlice() {
+            return this == KUBEPODS || this == QOS;
+        }
+
         /** True if changes of its limits and children are watched. */
         boolean isWatched() {
             return this == INNER || (isListed && this != OUTSIDE);
@@ -64,6 +68,7 @@ public record CgroupName(
     static final CgroupName OUTSIDE = new CgroupName(Role.OUTSIDE, null, false, null, null, null);
     private static final CgroupName KUBEPODS = new CgroupName(Role.KUBEPODS, null, false, null, null, null);
     private static final CgroupName RUNTIME = new CgroupName(Role.RUNTIME, null, false, null, null, null);
+    static final CgroupName DROPPED_SANDBOX = new CgroupName(Role.RUNTIME, null, false, null, "crio", null);
     private static final CgroupName UNKNOWN = new CgroupName(Role.UNKNOWN, null, false, null, null, null);
     private static final CgroupName NESTED = new CgroupName(Role.NESTED, null, false, null, null, null);
 
@@ -169,7 +174,7 @@ public record CgroupName(
         }
         String prefix = matcher.group(1);
         boolean droppedSandbox = systemd && "crio".equals(prefix) && matcher.group(3) == null;
-        return droppedSandbox ? RUNTIME : container(prefix, matcher.group(2));
+        return droppedSandbox ? DROPPED_SANDBOX : container(prefix, matcher.group(2));
     }
 
     private CgroupName container(@Nullable String prefix, String id) {

@@ -5,6 +5,7 @@ import io.kubepods.kernel.ErrorCounts;
 import io.kubepods.kernel.KernelDirectory;
 import io.kubepods.kernel.KernelFile;
 import io.kubepods.kernel.KernelFiles;
+import io.kubepods.kernel.Recheck;
 import io.kubepods.kernel.ValueReader;
 
 /**
@@ -49,9 +50,9 @@ public final class CgroupReader {
         this.malformed = malformed;
     }
 
-    /** Call if memory.events does not include descendants (mount option memory_localevents). */
-    public void useLocalEvents() {
-        parentCountsEvents = false;
+    /** @param has true if memory.events does not include descendants (mount option memory_localevents) */
+    public void hasLocalEvents(boolean has) {
+        parentCountsEvents = !has;
     }
 
     /**
@@ -61,6 +62,9 @@ public final class CgroupReader {
      * @return false if the cgroup was deleted meanwhile; then its sample must not be used
      */
     public boolean read(Cgroup cgroup, CgroupFile[] which, long now) {
+        if (cgroup.recheck.isDue(Recheck.FIVE_MINUTES, now)) {
+            cgroup.sample().expire();
+        }
         boolean there = true;
         for (CgroupFile file : which) {
             if (isKnown(cgroup, file)) {
@@ -141,6 +145,7 @@ public final class CgroupReader {
     private boolean isKnown(Cgroup cgroup, CgroupFile which) {
         InterfaceFile value = cgroup.sample().value(which);
         boolean isKnown = value.knownAt != InterfaceFile.NEVER
+                && !value.isExpired
                 && isUnchanged(cgroup, which, value)
                 && !(value instanceof Pressure pressure && pressure.mayFall());
         if (isKnown) {
@@ -205,9 +210,10 @@ public final class CgroupReader {
         value.knownAt = InterfaceFile.NEVER;
         int length = readText(file, which);
         value.isUnread = false;
+        value.isExpired = false;
         if (length >= 0) {
             if (value.parse(text, length)) {
-                value.knownAt = length == 0 && which != CgroupFile.IO_STAT ? InterfaceFile.NEVER : ++readings;
+                value.knownAt = length == 0 ? InterfaceFile.NEVER : ++readings;
                 if (isCounted && value.count() != before) {
                     value.changedAt = readings;
                 }

@@ -2,6 +2,7 @@ package io.kubepods.cgroup;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,7 +91,7 @@ public final class CgroupRoot {
     public record MountOptions(boolean localEvents, boolean recursiveProtection) {
         /** All are false if the mounts cannot be read. */
         public static MountOptions read(Path procfs) {
-            try (Stream<String> mounts = Files.lines(procfs.resolve("self/mounts"))) {
+            try (Stream<String> mounts = Files.lines(procfs.resolve("self/mounts"), StandardCharsets.ISO_8859_1)) {
                 String ofCgroups =
                         mounts.filter(mount -> mount.contains(" cgroup2 ")).collect(Collectors.joining("\n"));
                 return new MountOptions(

@@ -43,7 +43,7 @@ public final class CgroupSample {
     }
 
     /** Makes the next read include all limits, because one of them was written. */
-    public void invalidateLimits() {
+    void invalidateLimits() {
         for (CgroupFile file : FILES) {
             InterfaceFile value = values[file.ordinal()];
             if (value != null && file.rereadWhen == CgroupFile.RereadWhen.WRITTEN) {
@@ -57,6 +57,15 @@ public final class CgroupSample {
         for (InterfaceFile value : values) {
             if (value != null) {
                 value.knownAt = InterfaceFile.NEVER;
+            }
+        }
+    }
+
+    /** Makes the next read include all files. Unlike after {@link #invalidateAll}, equal counters then count as unchanged. */
+    void expire() {
+        for (InterfaceFile value : values) {
+            if (value != null) {
+                value.isExpired = true;
             }
         }
     }

@@ -4,7 +4,11 @@ import io.kubepods.kernel.Errno;
 import io.kubepods.kernel.ErrorCounts;
 import io.kubepods.kernel.KernelDirectories;
 import io.kubepods.kernel.KernelDirectory;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
@@ -44,6 +48,7 @@ public final class CgroupTree {
     private final Cgroup root;
     private final CgroupWatches watches = new CgroupWatches();
     private final HeapCapacity capacity;
+    private final DeadCgroups dead;
     private final NewSubdirectories listing = new NewSubdirectories();
     /** True if something in the kubepods trees must be listed in the next refresh. */
     private boolean mustListAgain = true;
@@ -65,6 +70,7 @@ public final class CgroupTree {
             KernelDirectories directories, Path root, ErrorCounts errors, HeapCapacity capacity, Listener listener) {
         this.directories = directories;
         this.capacity = capacity;
+        dead = new DeadCgroups(directories);
         this.errors = errors;
         this.listener = listener;
         this.root = Cgroup.root(KernelDirectory.bound(root));
@@ -77,6 +83,11 @@ public final class CgroupTree {
     /** The inotify watches, which make it unnecessary to list unchanged pods. */
     public CgroupWatches watches() {
         return watches;
+    }
+
+    /** @param isEmpty true for a cgroup without processes. Call before the first refresh */
+    public void findDeadCgroupsWith(Predicate<KernelDirectory> isEmpty) {
+        dead.isEmpty = isEmpty;
     }
 
     public int kubepodsTrees() {
@@ -116,7 +127,14 @@ public final class CgroupTree {
             lacked = false;
             isSearch = everywhere;
             rechecks = everywhere && ++searches % SEARCHES_BETWEEN_RECHECKS == 0;
+            int leftOut = capacity.leftOut();
             refresh(root, everywhere, 0, now);
+            if (capacity.leftOut() > 0 && (leftOut == 0 || rechecks)) {
+                dead.leaveOutContainers(root);
+                removeDead(root);
+                rechecks = false;
+                refresh(root, true, 0, now);
+            }
         }
         capacity.logShortage(now);
     }
@@ -127,6 +145,9 @@ public final class CgroupTree {
     }
 
     private void refresh(Cgroup cgroup, boolean everywhere, int depth, long now) {
+        if (rechecks && cgroup.hasAbandonedChildren() && !cgroup.role().isSlice()) {
+            dead.recheck(cgroup);
+        }
         boolean mayHaveRoom = everywhere && (cgroup.leftOut > 0 || cgroup.abandoned.length > 0);
         boolean mustList =
                 cgroup.role() == CgroupName.Role.OUTSIDE ? everywhere : rechecks || mayHaveRoom || !cgroup.isListed;
@@ -154,9 +175,8 @@ public final class CgroupTree {
 
     /** True if the pod has been abandoned for a while. The API may show a new pod after its cgroup was created. */
     private boolean isAbandoned(Cgroup pod, long now) {
-        boolean seems = pod.role() == CgroupName.Role.POD
-                && pod.sample().cgroupEvents(CgroupEvents.POPULATED) == 0
-                && listener.isAbandoned(pod.name(), pod.directory);
+        boolean seems =
+                pod.role() == CgroupName.Role.POD && pod.isEmpty() && listener.isAbandoned(pod.name(), pod.directory);
         if (seems && !pod.seemsAbandoned) {
             pod.abandonedSince = now;
         }
@@ -166,7 +186,7 @@ public final class CgroupTree {
 
     /** Removes abandoned pods from the new subdirectories. Only those that are older than the agent, or were abandoned, are checked. */
     private long[] takeAbandoned(Cgroup cgroup) {
-        if (cgroup.known && (!isSearch || cgroup.abandoned.length == 0)) {
+        if (!cgroup.role().isSlice() || (cgroup.known && (!isSearch || cgroup.abandoned.length == 0))) {
             return cgroup.abandoned;
         }
         LongStream.Builder ids = LongStream.builder();
@@ -186,10 +206,15 @@ public final class CgroupTree {
     /** Updates the children of one cgroup. Returns false if it was deleted or cannot be listed. */
     private boolean list(Cgroup cgroup, long now) {
         cgroup.listed++;
-        cgroup.isListed = cgroup.watch != Cgroup.UNWATCHED;
-        listing.begin(cgroup, isSearch);
-        int result = directories.list(cgroup.directory, listing);
-        if (result == -Errno.ENOENT || result == -Errno.ENODEV || result == -Errno.ENOTDIR) {
+        int result = readDirectory(cgroup);
+        if (cgroup.role() == CgroupName.Role.POD && listing.leftSomeOut && (!cgroup.isCapped || rechecks)) {
+            dead.leaveOutAll(cgroup);
+            removeDead(cgroup);
+            result = readDirectory(cgroup);
+        }
+        cgroup.isListed = cgroup.isWatched();
+        boolean isDeleted = result == -Errno.ENOENT || result == -Errno.ENODEV || result == -Errno.ENOTDIR;
+        if (isDeleted || hasChangedRole(cgroup)) {
             Cgroup parent = cgroup.parent();
             if (parent != null) {
                 parent.children.remove(cgroup);
@@ -231,8 +256,55 @@ public final class CgroupTree {
         return true;
     }
 
+    private int readDirectory(Cgroup cgroup) {
+        listing.begin(cgroup, isSearch && cgroup.role().isSlice());
+        return directories.list(cgroup.directory, listing);
+    }
+
+    private void removeDead(Cgroup cgroup) {
+        for (int i = cgroup.children.size() - 1; i >= 0; i--) {
+            Cgroup child = cgroup.children.get(i);
+            if (cgroup.isAbandoned(child.id())) {
+                remove(cgroup.children.remove(i));
+            } else {
+                removeDead(child);
+            }
+        }
+    }
+
+    /**
+     * A directory called kubepods is no tree if it has children, but no QoS slice or pod. With {@code --cgroup-root=/kubepods}, the kubelet's
+     * tree is {@code /kubepods/kubepods}.
+     */
+    private CgroupName nameOf(Cgroup parent, String directory) {
+        CgroupName name = parent.name().child(directory);
+        if (name.role() != CgroupName.Role.KUBEPODS) {
+            return name;
+        }
+        Set<CgroupName.Role> below = EnumSet.noneOf(CgroupName.Role.class);
+        directories.list(
+                parent.directory.passing(directory),
+                (inode, names, from, to) ->
+                        below.add(name.child(new String(names, from, to - from, StandardCharsets.UTF_8))
+                                .role()));
+        boolean isTree = below.isEmpty() || below.contains(CgroupName.Role.QOS) || below.contains(CgroupName.Role.POD);
+        return isTree ? name : CgroupName.OUTSIDE;
+    }
+
+    /** True if its new children give it another {@linkplain #nameOf role}. Then it is removed, and the next search adds it again. */
+    private boolean hasChangedRole(Cgroup cgroup) {
+        Cgroup parent = cgroup.parent();
+        boolean mayChange = cgroup.role() == CgroupName.Role.OUTSIDE
+                || (cgroup.role() == CgroupName.Role.KUBEPODS && cgroup.children.isEmpty());
+        if (parent == null || !mayChange || listing.found.isEmpty()) {
+            return false;
+        }
+        String path = cgroup.path();
+        return nameOf(parent, path.substring(path.lastIndexOf('/') + 1)).role() != cgroup.role();
+    }
+
     private void add(Cgroup parent, NewSubdirectories.NewSubdirectory found) {
-        Cgroup child = parent.child(found.name(), found.inode());
+        Cgroup child = parent.child(found.name(), nameOf(parent, found.name()), found.inode());
         parent.children.add(child);
         if (child.role().isWatched()) {
             watches.watch(child);

@@ -14,6 +14,9 @@ public abstract sealed class InterfaceFile implements ValueReader.Values
     /** True if the last read failed although the file exists. */
     boolean isUnread;
 
+    /** True if the values have reached their longest age. */
+    boolean isExpired;
+
     /** The sum of all counters. Counters never fall, so if the sum is unchanged, each of them is. */
     long count() {
         return 0;

@@ -76,15 +76,6 @@ public final class IoStat extends InterfaceFile {
     }
 
     @Override
-    long count() {
-        long count = 0;
-        for (int i = 0; i < size * KEY_COUNT; i++) {
-            count += Math.max(0, values[i]);
-        }
-        return count;
-    }
-
-    @Override
     public void clear() {
         size = 0;
     }

@@ -4,7 +4,8 @@ package io.kubepods.kernel;
 @FunctionalInterface
 public interface KernelDirectories {
     /**
-     * Passes each subdirectory to {@code each}. The order stays the same as long as nothing is created or removed.
+     * Passes each subdirectory to {@code each}, which may read files but not list directories.
+     * The order stays the same as long as nothing is created or removed.
      *
      * @return 0, or the negative errno; -{@link Errno#ENOENT} if the directory was removed, even if its descriptor is still open
      */

@@ -36,6 +36,7 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
     private ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER).order(ByteOrder.nativeOrder());
     private long address = Pointer.nativeValue(Native.getDirectBufferPointer(buffer));
     private final byte[] entries = new byte[BUFFER];
+    private final ByteBuffer entryFields = ByteBuffer.wrap(entries).order(ByteOrder.nativeOrder());
     private byte[] path = new byte[512];
     private final int limit;
     private final int filesAtMost;
@@ -252,9 +253,9 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
                     while (entries[end] != 0) {
                         end++;
                     }
-                    each.found(buffer.getLong(at), entries, name, end);
+                    each.found(entryFields.getLong(at), entries, name, end);
                 }
-                at += buffer.getShort(at + 16) & 0xffff;
+                at += entryFields.getShort(at + 16) & 0xffff;
             }
         }
     }

@@ -15,6 +15,7 @@ package io.kubepods.kubelet;
  * @param reserved the sum of systemReserved and kubeReserved
  * @param evictionHard memory.available of evictionHard
  * @param evictionSoft memory.available of evictionSoft
+ * @param hugepageAwareEviction the feature gate HugepageAwareEviction
  */
 public record KubeletConfig(
         boolean cpuCfsQuota,
@@ -28,7 +29,10 @@ public record KubeletConfig(
         boolean enforcePods,
         Quantities reserved,
         EvictionThreshold evictionHard,
-        EvictionThreshold evictionSoft) {
+        EvictionThreshold evictionSoft,
+        boolean hugepageAwareEviction) {
+    /** The feature gate is new in Kubernetes 1.37, as beta and on. */
+    public static final int HUGEPAGE_AWARE_SINCE = 37;
 
     /**
      * The kubelet evicts pods if less memory than this is available, in bytes; 0 for never. It waits for evictionSoftGracePeriod if only

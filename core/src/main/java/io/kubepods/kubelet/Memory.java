@@ -60,6 +60,18 @@ public final class Memory {
     }
 
     /**
+     * The memory from which the kubelet subtracts the working set for memory.available. A threshold in percent refers to it too. With the
+     * feature gate HugepageAwareEviction, huge pages do not count (adjustForHugePages of pkg/kubelet/server/stats/summary.go, 1.37).
+     */
+    public static long evictionCapacity(NodeStatus node, long total) {
+        KubeletConfig config = node.config();
+        boolean withoutHugePages = config == null
+                ? node.kubeletMinor() >= KubeletConfig.HUGEPAGE_AWARE_SINCE
+                : config.hugepageAwareEviction();
+        return withoutHugePages ? Math.max(0, total - node.hugePages()) : total;
+    }
+
+    /**
      * The kubelet evicts pods if less memory than this is available. If its configuration is unknown, the threshold is computed as
      * memory.max of kubepods minus allocatable memory and huge pages (node_container_manager_linux.go).
      *
@@ -73,7 +85,7 @@ public final class Memory {
     public static long evictionThreshold(NodeStatus node, long total, long kubepodsLimit) {
         KubeletConfig config = node.config();
         if (config != null) {
-            return total > 0 ? config.evictionThreshold(total) : Quantities.ABSENT;
+            return total > 0 ? config.evictionThreshold(evictionCapacity(node, total)) : Quantities.ABSENT;
         }
         long allocatable = node.allocatable().memoryBytes();
         if (allocatable <= 0 || kubepodsLimit < 0 || kubepodsLimit == Long.MAX_VALUE) {

@@ -5,6 +5,7 @@ import io.kubepods.procfs.InitProcessReader;
 import io.kubepods.procfs.NetworkReader;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the network counters of the exported pods and of the node. A pod on the node's network has none, because the traffic is not its own.
@@ -28,7 +29,7 @@ final class Networks {
         List<PodState> pods = model.shownPods();
         for (int i = 0; i < pods.size(); i++) {
             PodState pod = pods.get(i);
-            hasChanged |= reader.readInterfaces(pod.network(), pod.networkProcess(), now);
+            hasChanged |= reader.readInterfaces(pod.network(), process(pod, now), now);
         }
         if (hasChanged || pods != listed) {
             listed = pods;
@@ -42,8 +43,31 @@ final class Networks {
         List<PodState> pods = model.shownPods();
         for (int i = 0; i < pods.size(); i++) {
             PodState pod = pods.get(i);
-            reader.readConnections(pod.network(), pod.networkProcess(), now);
+            reader.readConnections(pod.network(), process(pod, now), now);
         }
+    }
+
+    private @Nullable InitProcess process(PodState pod, long now) {
+        InitProcess first = pod.networkProcess();
+        if (first == null || first.command().equals("pause")) {
+            return first;
+        }
+        ContainerState sandbox = pod.sandbox();
+        boolean isOfSandbox = sandbox != null && sandbox.init() == first;
+        return reader.member(pod.network(), first, isOfSandbox, () -> findConnected(pod, isOfSandbox, now), now);
+    }
+
+    private @Nullable InitProcess findConnected(PodState pod, boolean onlyInSandbox, long now) {
+        for (ContainerState container : pod.containers) {
+            if (onlyInSandbox ? container == pod.sandbox() : container.isNamed()) {
+                InitProcess found =
+                        processes.findAny(container.processes(), each -> reader.isConnected(each, now), now);
+                if (found != null) {
+                    return found;
+                }
+            }
+        }
+        return null;
     }
 
     /** In its own pid namespace, this agent sees only its own pod, whose first process is process 1. */

@@ -92,6 +92,16 @@ public final class NodeMemory {
         return memInfo.swap();
     }
 
+    /** False for the root of a cgroup namespace, which has the files of an ordinary cgroup. */
+    boolean isMachineRoot() {
+        return root.sample().single(CgroupFile.MEMORY_CURRENT) == Value.ABSENT;
+    }
+
+    /** The swap that the root cgroup uses, in bytes (rootStatsFromMeminfo of opencontainers/cgroups, fs2/memory.go). */
+    public long swapUsage() {
+        return isMachineRoot() ? memInfo.swapUsed() : root.sample().single(CgroupFile.MEMORY_SWAP_CURRENT);
+    }
+
     /** Memory and swap in pages, as the OOM killer counts them; 0 if unknown. */
     long totalPages() {
         return (Math.max(0, total()) + Math.max(0, swap())) / PosixFiles.pageSize();
@@ -123,9 +133,8 @@ public final class NodeMemory {
      */
     public long evictionAvailable() {
         long workingSet = root.sample().workingSet(usage());
-        boolean isMachineRoot = root.sample().single(CgroupFile.MEMORY_CURRENT) == Value.ABSENT;
-        boolean isKnown = total() >= 0 && workingSet >= 0 && (isMachineRoot || kubepods != null);
-        return isKnown ? total() - workingSet : Value.ABSENT;
+        boolean isKnown = total() >= 0 && workingSet >= 0 && (isMachineRoot() || kubepods != null);
+        return isKnown ? Math.max(0, Memory.evictionCapacity(node, total()) - workingSet) : Value.ABSENT;
     }
 
     void close(PosixFiles files) {

@@ -40,7 +40,6 @@ public final class NodeModel {
 
     private final List<ContainerState> containers = new ArrayList<>();
     private final Slices slices = new Slices();
-    private final SystemCgroups system = new SystemCgroups();
     private List<Cgroup> shownSystemCgroups = List.of();
     private List<PodState> shownPods = List.of();
     private List<ContainerState> shownContainers = List.of();
@@ -112,6 +111,10 @@ public final class NodeModel {
     /** Cgroups outside the kubepods trees: {@code /system.slice}, {@code /system.slice/kubelet.service}, … */
     public List<Cgroup> shownSystemCgroups() {
         return shownSystemCgroups;
+    }
+
+    void setSystemCgroups(List<Cgroup> cgroups) {
+        shownSystemCgroups = cgroups;
     }
 
     /**
@@ -210,7 +213,6 @@ public final class NodeModel {
     ContainerState add(Cgroup cgroup) {
         namesAreOutdated = true;
         switch (cgroup.role()) {
-            case OUTSIDE -> system.add(cgroup);
             case KUBEPODS, QOS -> slices.all().add(cgroup);
             case POD -> pod(cgroup).cgroups.add(cgroup);
             case CONTAINER -> {
@@ -232,7 +234,6 @@ public final class NodeModel {
     void remove(Cgroup cgroup) {
         namesAreOutdated = true;
         switch (cgroup.role()) {
-            case OUTSIDE -> system.remove(cgroup);
             case KUBEPODS, QOS -> slices.all().remove(cgroup);
             case POD -> {
                 PodState pod = pod(cgroup);
@@ -335,7 +336,6 @@ public final class NodeModel {
                 .flatMap(pod -> Stream.ofNullable(pod.sandbox()))
                 .toList();
         slices.update(this::isNamed);
-        shownSystemCgroups = system.withoutPods();
     }
 
     private boolean isNamed(String podUid) {

@@ -7,11 +7,11 @@ import io.kubepods.cgroup.CgroupName;
 import io.kubepods.cgroup.CgroupReader;
 import io.kubepods.cgroup.CgroupRoot;
 import io.kubepods.cgroup.CgroupTree;
-import io.kubepods.cgroup.Value;
 import io.kubepods.kernel.ErrorCounts;
 import io.kubepods.kernel.KernelDirectories;
 import io.kubepods.kernel.KernelFiles;
 import io.kubepods.kernel.PosixFiles;
+import io.kubepods.kernel.Recheck;
 import io.kubepods.kernel.ValueReader;
 import io.kubepods.procfs.BlockDevices;
 import io.kubepods.procfs.InitProcess;
@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  * Reads the kernel's files for the node's slices, pods and containers into the {@link NodeModel}.
  */
 public final class NodeReader {
-    private static final int SAMPLES_BETWEEN_RECHECKS = 32;
 
     /** The file that counts OOM kills. */
     private static final CgroupFile[] TICK_FILES = {CgroupFile.MEMORY_EVENTS};
@@ -87,7 +86,11 @@ public final class NodeReader {
     private final MemorySampler memoryNeeds;
     private final InitProcessReader processes;
     private final Networks networks;
-    private int samples;
+    private final ContainerProcesses containerProcesses;
+    private final SystemCgroups system;
+    private final Auditor auditor = new Auditor();
+    private final Path procfs;
+    private final Recheck mountCheck = new Recheck(0);
     /** True if a cgroup was created or deleted, or a limit was written, since the last tick. */
     private boolean hasChanged;
     /** True if no memory.events below the slices has changed since those of the slices were last read. */
@@ -108,20 +111,27 @@ public final class NodeReader {
         this.posix = posix;
         values = new ValueReader(files, readErrors, malformed);
         this.tree = tree;
-        CgroupRoot.MountOptions mount = CgroupRoot.MountOptions.read(procfs);
+        this.procfs = procfs;
         memory = new NodeMemory(procfs, tree.root());
         disks = new BlockDevices(procfs);
-        model = new NodeModel(
-                kernel(procfs), PosixFiles.pageSize(), memory, disks, new Auditor(mount.recursiveProtection()));
+        model = new NodeModel(kernel(procfs), PosixFiles.pageSize(), memory, disks, auditor);
         reader = new CgroupReader(files, readErrors, malformed);
-        if (mount.localEvents()) {
-            reader.useLocalEvents();
-        }
+        tree.findDeadCgroupsWith(reader::isEmpty);
+        readMountOptions();
         memoryNeeds = new MemorySampler(reader);
         throttling = new ThrottlingReader(reader, memoryNeeds::polled);
         periods = new PeriodSampler(reader);
         processes = new InitProcessReader(values, directories, procfs);
+        containerProcesses = new ContainerProcesses(posix, tree, processes);
+        system = new SystemCgroups(values, reader, processes);
         networks = new Networks(model, processes, new NetworkReader(posix, values, procfs));
+    }
+
+    /** Each mount of cgroup v2 on the host sets the options for all (apply_cgroup_root_flags of kernel/cgroup/cgroup.c). */
+    private void readMountOptions() {
+        CgroupRoot.MountOptions mount = CgroupRoot.MountOptions.read(procfs);
+        reader.hasLocalEvents(mount.localEvents());
+        auditor.hasRecursiveProtection(mount.recursiveProtection());
     }
 
     private static String kernel(Path procfs) {
@@ -148,6 +158,7 @@ public final class NodeReader {
     public @Nullable ContainerState add(Cgroup cgroup) {
         hasChanged = true;
         eventsAreUnchanged = false;
+        system.add(cgroup);
         return model.add(cgroup);
     }
 
@@ -156,9 +167,10 @@ public final class NodeReader {
         hasChanged = true;
         model.containers().stream()
                 .filter(container -> container.cgroup() == cgroup)
-                .forEach(this::closeProcess);
+                .forEach(containerProcesses::close);
         periods.forget(cgroup);
         cgroup.close(posix);
+        system.remove(cgroup);
         model.remove(cgroup);
     }
 
@@ -218,7 +230,9 @@ public final class NodeReader {
     /** Reads all files that may have changed. Returns false if a cgroup was deleted meanwhile. */
     public boolean readAll(long now) {
         eventsAreUnchanged = false;
-        samples++;
+        if (mountCheck.isDue(Recheck.FIVE_MINUTES, now)) {
+            readMountOptions();
+        }
         processes.beginSample();
         memory.read(values, reader, now);
         reader.hasSwap(memory.swap() != 0);
@@ -226,7 +240,6 @@ public final class NodeReader {
         List<Cgroup> slices = model.slices();
         for (int i = 0; i < slices.size(); i++) {
             Cgroup slice = slices.get(i);
-            recheckLimitsPeriodically(slice); // parents of kubepods are not watched, and may enable a controller
             reader.read(slice, SLICE_FILES, now);
             if (slice.role() == CgroupName.Role.KUBEPODS) {
                 readLimitsAbove(slice, now);
@@ -234,11 +247,7 @@ public final class NodeReader {
         }
         List<PodState> all = model.pods();
         for (int i = 0; i < all.size(); i++) {
-            List<Cgroup> cgroups = all.get(i).cgroups;
-            for (int j = 0; j < cgroups.size(); j++) {
-                recheckLimitsPeriodically(cgroups.get(j));
-            }
-            gone |= !readEach(cgroups, ALL_FILES, now);
+            gone |= !readEach(all.get(i).cgroups, ALL_FILES, now);
         }
         List<ContainerState> containers = model.containers();
         for (int i = containers.size() - 1; i >= 0; i--) { // backwards, because reading one may remove it
@@ -267,13 +276,6 @@ public final class NodeReader {
         }
     }
 
-    /** Reads a cgroup's limits again every 32 samples even if no write was seen. The cgroups take turns. */
-    private void recheckLimitsPeriodically(Cgroup cgroup) {
-        if ((cgroup.id() + samples) % SAMPLES_BETWEEN_RECHECKS == 0) {
-            cgroup.sample().invalidateLimits();
-        }
-    }
-
     /** Returns false if one of the cgroups was deleted meanwhile. */
     private boolean readEach(List<Cgroup> cgroups, CgroupFile[] which, long now) {
         boolean there = true;
@@ -285,7 +287,6 @@ public final class NodeReader {
 
     private boolean readContainer(ContainerState container, long now) {
         container.isReadAsSandbox = container.isSandbox();
-        recheckLimitsPeriodically(container.cgroup());
         boolean there = reader.read(container.cgroup(), container.isSandbox() ? SANDBOX_FILES : ALL_FILES, now);
         Cgroup parent = container.cgroup().parent();
         if (parent != null && parent.role() == CgroupName.Role.OUTSIDE) {
@@ -294,19 +295,11 @@ public final class NodeReader {
         if (!container.isReadAsSandbox) {
             memoryNeeds.add(container, container.cgroup().sample(), now);
         }
-        long threads = container.cgroup().sample().single(CgroupFile.PIDS_CURRENT);
-        if (container.isReadAsSandbox && container.init != null && threads > 0) {
-            return there; // the pause process never changes
+        if (!containerProcesses.read(container, memory.totalPages(), now)) {
+            return there;
         }
-        readInit(container, now);
-        InitProcess init = container.init;
-        container.badness = init == null
-                ? Value.ABSENT
-                : processes.worst(init, container.processes(), threads, memory.totalPages(), now);
-        container.processCount = init == null ? Value.ABSENT : processes.found();
         Cgroup inner = container.inner;
         if (inner != null) {
-            recheckLimitsPeriodically(inner);
             there &= reader.read(inner, ALL_FILES, now);
         }
         container.readThrottling();
@@ -316,33 +309,18 @@ public final class NodeReader {
         return there;
     }
 
-    private void readInit(ContainerState container, long now) {
-        InitProcess init = container.init;
-        if (init != null && processes.read(init, now)) {
-            if (!container.isNamed()) {
-                processes.readCommand(init, now); // the process of a sandbox starts as runc
-            }
-            return;
-        }
-        closeProcess(container);
-        if (container.inner == null) {
-            tree.refreshContainer(container.cgroup(), now);
-        }
-        InitProcess found = processes.find(container.processes(), now);
-        if (found != null && !processes.read(found, now)) {
-            found.close(posix);
-            found = null;
-        }
-        container.init = found;
-    }
-
     /** Reads all files of the slices, system services, the root and the sandboxes, and the containers' limits of open files. */
     public void readSlicesAndSandboxes(long now) {
         readEach(model.slices(), ALL_FILES, now);
-        reader.read(tree.root(), ROOT_FILES, now);
+        reader.read(tree.root(), memory.isMachineRoot() ? ROOT_FILES : ALL_FILES, now);
+        model.setSystemCgroups(system.select(now));
         readEach(model.shownSystemCgroups(), ALL_FILES, now);
         for (ContainerState sandbox : model.shownSandboxes()) {
             reader.read(sandbox.cgroup(), ALL_FILES, now);
+            if (sandbox.inner != null) {
+                reader.read(sandbox.inner, ALL_FILES, now);
+            }
+            sandbox.readThrottling();
         }
         List<ContainerState> containers = model.containers();
         for (int i = 0; i < containers.size(); i++) {
@@ -362,7 +340,6 @@ public final class NodeReader {
         networks.readConnections(now);
     }
 
-    /** Reads parents first. Below a cgroup without new disk access, nothing is read. */
     public void readDisks(long now) {
         disks.read(values, now);
         reader.read(tree.root(), DISK_FILES, now);
@@ -380,15 +357,9 @@ public final class NodeReader {
 
     /** Closes all descriptors. Nothing may be read afterwards. */
     public void close() {
-        model.containers().forEach(this::closeProcess);
+        model.containers().forEach(containerProcesses::close);
         memory.close(posix);
         close(tree.root());
-    }
-
-    private void closeProcess(ContainerState container) {
-        if (container.init != null) {
-            container.init.close(posix);
-        }
     }
 
     private void close(Cgroup cgroup) {

@@ -128,9 +128,20 @@ public final class PodState implements AuditedPod {
         return network;
     }
 
+    /** The empty cgroups of ended containers look like sandboxes too. So one with processes comes first, then one that never had any (CRI-O). */
     @Nullable
     ContainerState sandbox() {
-        return newest(ContainerState::isSandbox);
+        ContainerState found = newest(each -> each.isSandbox() && !each.cgroup().isEmpty());
+        if (found == null) {
+            found = newest(each -> each.isSandbox() && each.cgroup().sample().cpuStat(CpuStat.USAGE_USEC) == 0);
+        }
+        return found != null || droppedSandbox() != null ? found : newest(ContainerState::isSandbox);
+    }
+
+    /** The empty directory that CRI-O creates instead of a sandbox's scope (drop_infra_ctr); null if there is none. */
+    public @Nullable Cgroup droppedSandbox() {
+        Cgroup cgroup = cgroup();
+        return cgroup == null ? null : cgroup.droppedSandbox();
     }
 
     /**
@@ -196,7 +207,8 @@ public final class PodState implements AuditedPod {
         double rest = cgroup.sample().cpuMax().cores();
         for (int i = 0; i < containers.size(); i++) {
             ContainerState container = containers.get(i);
-            if (container.isSandbox() || container.isStarting()) {
+            boolean hasEnded = container.cgroup().isEmpty() && !(container.isNamed() && container.isCurrent());
+            if (container.isSandbox() || container.isStarting() || hasEnded) {
                 continue;
             }
             CpuMax own = container.cpuMax();

@@ -1,6 +1,5 @@
 package io.kubepods.node;
 
-import io.kubepods.cgroup.CgroupEvents;
 import io.kubepods.procfs.InitProcess;
 import java.util.function.Predicate;
 
@@ -14,6 +13,7 @@ final class SandboxDetector {
     private final ContainerState container;
     private boolean isSandbox;
     private boolean isStarting;
+    private boolean isEmptySandbox;
     /** True if the container was once older than every named container of its pod, and had no process that could be seen. */
     private boolean wasOldest;
 
@@ -33,15 +33,20 @@ final class SandboxDetector {
     boolean update() {
         boolean wasSandbox = isSandbox;
         boolean wasStarting = isStarting;
+        boolean wasEmpty = isEmptySandbox;
         wasOldest |= !container.isNamed() && container.init() == null && isOlderThanAllNamed();
         isSandbox = !container.isNamed() && looksLikeSandbox();
         isStarting = !container.isNamed() && runsRuntime();
-        return isSandbox != wasSandbox || isStarting != wasStarting;
+        isEmptySandbox = isSandbox && container.cgroup().isEmpty();
+        return isSandbox != wasSandbox || isStarting != wasStarting || isEmptySandbox != wasEmpty;
     }
 
     /** True if the files read since {@link #update} lead to the same result. */
     boolean isUpToDate() {
-        return container.isNamed() || (isSandbox == looksLikeSandbox() && isStarting == runsRuntime());
+        return container.isNamed()
+                || (isSandbox == looksLikeSandbox()
+                        && isStarting == runsRuntime()
+                        && isEmptySandbox == (isSandbox && container.cgroup().isEmpty()));
     }
 
     private boolean runsRuntime() {
@@ -60,7 +65,7 @@ final class SandboxDetector {
         if (container.pod().pod() == null) {
             return false;
         }
-        boolean isEmpty = container.cgroup().sample().cgroupEvents(CgroupEvents.POPULATED) == 0;
+        boolean isEmpty = container.cgroup().isEmpty();
         return (isCrio(container) && isEmpty) || isSandboxByAge();
     }
 
@@ -85,6 +90,7 @@ final class SandboxDetector {
         return init != null
                 && (init.command().equals("pause")
                         || init.command().equals("exe")
+                        || init.command().startsWith("runsc")
                         || (isCrio(container) && init.command().equals("pod")));
     }
 

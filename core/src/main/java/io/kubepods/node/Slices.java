@@ -84,10 +84,13 @@ final class Slices {
                 .orElse(null);
     }
 
-    /** Leaves out trees inside this one: with {@code --cgroup-root=/kubepods}, the kubelet's tree is {@code /kubepods/kubepods}. */
+    /** Leaves out empty containers, and trees inside this one. */
     private static int containersBelow(Cgroup cgroup, Predicate<String> ofPod) {
         if (cgroup.role() == CgroupName.Role.CONTAINER) {
-            return ofPod.test(Objects.requireNonNull(cgroup.name().podUid())) ? 1 : 0;
+            return !cgroup.isEmpty()
+                            && ofPod.test(Objects.requireNonNull(cgroup.name().podUid()))
+                    ? 1
+                    : 0;
         }
         int count = 0;
         for (Cgroup child : cgroup.children()) {

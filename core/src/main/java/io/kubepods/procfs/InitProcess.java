@@ -6,7 +6,9 @@ import io.kubepods.cgroup.Value;
 import io.kubepods.kernel.KernelDirectory;
 import io.kubepods.kernel.KernelFile;
 import io.kubepods.kernel.PosixFiles;
+import io.kubepods.kernel.Recheck;
 import io.kubepods.kernel.ValueReader;
+import java.nio.charset.StandardCharsets;
 
 /**
  * The first process of a container: its oom_score_adj, which the runtime has set, and its current oom_score
@@ -16,6 +18,7 @@ public final class InitProcess {
     static final KernelFile.Name OOM_SCORE_ADJ = new KernelFile.Name("oom_score_adj");
     private static final KernelFile.Name OOM_SCORE = new KernelFile.Name("oom_score");
     private static final KernelFile.Name STAT = new KernelFile.Name("stat");
+    private static final byte[] NAME = "Name:\t".getBytes(StandardCharsets.US_ASCII);
 
     private final int pid;
     final long startTime;
@@ -26,17 +29,20 @@ public final class InitProcess {
     final SingleValue adjustment = new SingleValue();
     final SingleValue score = new SingleValue();
 
-    String command;
-    int commandsRead;
-    int scoresRead;
+    private String command;
+    final Recheck adjustmentCheck;
+    final Recheck limitsCheck;
+    final Recheck search;
     /** True if the last two reads of oom_score_adj gave the same value. */
     boolean isSettled;
 
-    boolean isLimitRead;
     long openFilesLimit = Value.ABSENT;
 
     InitProcess(KernelDirectory directory, int pid, String command, long startTime) {
         this.pid = pid;
+        adjustmentCheck = new Recheck(pid);
+        limitsCheck = new Recheck(pid);
+        search = new Recheck(pid);
         this.command = command;
         this.startTime = startTime;
         this.directory = directory;
@@ -48,6 +54,27 @@ public final class InitProcess {
     /** True for runc's and youki's own process in a new container ({@code runc:[2:INIT]}), which then becomes the container's program. */
     public static boolean isOfRuntime(String command) {
         return command.startsWith("runc:[") || command.startsWith("youki:[");
+    }
+
+    /** True if it is time to search its container again. The process may have moved to another cgroup. */
+    public boolean isSearchDue(long now) {
+        return search.isDue(Recheck.FIVE_MINUTES, now);
+    }
+
+    public boolean isSame(InitProcess other) {
+        return pid == other.pid && startTime == other.startTime;
+    }
+
+    /** Takes the name from the first line of /proc/PID/status. Allocates nothing for an unchanged ASCII name. */
+    void updateCommand(byte[] status, int length) {
+        int end = InterfaceFile.endOfLine(status, 0, length);
+        boolean isSame = end - NAME.length == command.length();
+        for (int i = 0; isSame && i < command.length(); i++) {
+            isSame = status[NAME.length + i] == command.charAt(i);
+        }
+        if (!isSame && end < length && InterfaceFile.startsWith(status, 0, end, NAME)) {
+            command = new String(status, NAME.length, end - NAME.length, StandardCharsets.UTF_8);
+        }
     }
 
     public int pid() {

@@ -7,12 +7,14 @@ import io.kubepods.kernel.KernelDirectories;
 import io.kubepods.kernel.KernelDirectory;
 import io.kubepods.kernel.KernelFile;
 import io.kubepods.kernel.PosixFiles;
+import io.kubepods.kernel.Recheck;
 import io.kubepods.kernel.ValueReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,15 +29,6 @@ public final class InitProcessReader {
 
     /** The badness of at most this many processes of a container is computed. */
     private static final int MAX_COMPARED = 64;
-
-    /** The name is read this often, which is about a minute of scrapes. */
-    private static final int READS_OF_A_COMMAND = 5;
-
-    /**
-     * oom_score_adj is read in every eighth scrape even if oom_score, which depends on it, is unchanged. The kernel may compute the same
-     * score for two neighbouring adjustments.
-     */
-    private static final int READS_OF_AN_ADJUSTMENT = 8;
 
     /** The highest number of cgroups that are searched below a container without a process of its own. */
     private static final int MAX_CGROUPS = 128;
@@ -94,7 +87,8 @@ public final class InitProcessReader {
             return false;
         }
         boolean isUnchanged = process.isSettled && process.score.get() == before;
-        boolean isDue = (++process.scoresRead + process.pid()) % READS_OF_AN_ADJUSTMENT == 0; // not all at once
+        // The kernel may compute the same score for two neighbouring adjustments.
+        boolean isDue = process.adjustmentCheck.isDue(Recheck.MINUTE, now);
         if (isUnchanged && !isDue) {
             return true;
         }
@@ -104,9 +98,9 @@ public final class InitProcessReader {
         return !ValueReader.isGone(result);
     }
 
-    /** Reads the process's limit of open files, once: the runtime sets it before the start, and it hardly ever changes. */
+    /** Reads the process's limit of open files, once a minute. Many programs raise it after their start. */
     public void readLimits(InitProcess process, long now) {
-        if (!process.isLimitRead) {
+        if (process.limitsCheck.isDue(Recheck.MINUTE, now)) {
             KernelFile file = new KernelFile(process.directory, LIMITS, KernelFile.Use.RARELY);
             int length = reader.readText(file, 0, now);
             boolean isKnown = openFilesLimit.parse(reader.text(), Math.max(0, length));
@@ -114,7 +108,6 @@ public final class InitProcessReader {
                 reader.countMalformed(file, now);
             }
             process.openFilesLimit = openFilesLimit.get(0);
-            process.isLimitRead = true;
         }
     }
 
@@ -124,7 +117,7 @@ public final class InitProcessReader {
     }
 
     /**
-     * Computes the highest OOM badness of a container's processes, for at least the first 64.
+     * Computes the highest OOM badness of a container's processes, for at least the first 64. Also updates the name of the first one.
      *
      * @param init the first process, as it was just read
      * @param cgroup the cgroup that contains the processes
@@ -134,9 +127,11 @@ public final class InitProcessReader {
      */
     public long worst(InitProcess init, Cgroup cgroup, long threads, long totalPages, long now) {
         found = Value.ABSENT;
-        if (reader.read(init.statusFile, memory, now) <= 0) {
+        int length = reader.read(init.statusFile, memory, now);
+        if (length <= 0) {
             return Value.ABSENT;
         }
+        init.updateCommand(reader.text(), length);
         long worst = ProcessMemory.badness(memory.usedBytes(), init.oomScoreAdj(), totalPages, pageSize);
         if (threads >= 0 && threads == memory.threads()) {
             found = 1;
@@ -168,15 +163,34 @@ public final class InitProcessReader {
         return new KernelDirectory(procfs.resolve(Integer.toString(pid)));
     }
 
-    /** Reads the name of a new process again, because an exec changes it. Stops after a few times. */
-    public void readCommand(InitProcess process, long now) {
-        if (process.commandsRead++ >= READS_OF_A_COMMAND) {
-            return;
+    /** True if one of the cgroup's own processes has this oom_score_adj. */
+    public boolean hasProcessWith(long oomScoreAdj, Cgroup cgroup, long now) {
+        pids.clear();
+        readPids(cgroup.directory(), now);
+        for (int i = 0; i < Math.min(pids.size(), MAX_SEARCHED); i++) {
+            reader.read(
+                    new KernelFile(directory(pids.get(i)), InitProcess.OOM_SCORE_ADJ, KernelFile.Use.RARELY),
+                    adjustment,
+                    now);
+            if (adjustment.get() == oomScoreAdj) {
+                return true;
+            }
         }
-        ProcessStatus status = readStatus(process.directory, now);
-        if (!status.name().isEmpty()) {
-            process.command = status.name();
+        return false;
+    }
+
+    /** Searches the first 64 processes of a container. The result has no name and no open files. */
+    public @Nullable InitProcess findAny(Cgroup cgroup, Predicate<InitProcess> isWanted, long now) {
+        readPids(cgroup, now);
+        for (int i = 0; i < Math.min(pids.size(), MAX_COMPARED); i++) {
+            KernelDirectory directory = directory(pids.get(i));
+            InitProcess process =
+                    new InitProcess(directory, pids.get(i), "", InitProcess.startTime(reader, directory, now));
+            if (process.startTime != Value.ABSENT && isWanted.test(process)) {
+                return process;
+            }
         }
+        return null;
     }
 
     /** Reads a process's status. It is incomplete if there is no such process or it cannot be read. */
@@ -212,7 +226,9 @@ public final class InitProcessReader {
             return null;
         }
         KernelDirectory directory = KernelDirectory.bound(procfs.resolve(Integer.toString(best.pid)));
-        return new InitProcess(directory, best.pid, best.status.name(), best.startTime);
+        InitProcess first = new InitProcess(directory, best.pid, best.status.name(), best.startTime);
+        first.search.done(now);
+        return first;
     }
 
     /** Reads the processes of the cgroup. If it has none (systemd in a container), reads those of its descendants. */

@@ -16,6 +16,7 @@ public final class MemInfo {
     private static final int TOTAL = 0;
     private static final int AVAILABLE = 1;
     private static final int SWAP = 2;
+    private static final int SWAP_FREE = 3;
 
     private enum Counter {
         OOM_KILL
@@ -23,7 +24,7 @@ public final class MemInfo {
 
     private final KernelFile memInfo;
     private final LabelledNumbers memory =
-            new LabelledNumbers("MemTotal: # kB", "MemAvailable: # kB", "SwapTotal: # kB");
+            new LabelledNumbers("MemTotal: # kB", "MemAvailable: # kB", "SwapTotal: # kB", "SwapFree: # kB");
     private final KernelFile vmStat;
     private final FlatKeyed<Counter> counters = new FlatKeyed<>(new FlatKeyed.Keys<>(Counter.class));
 
@@ -52,6 +53,12 @@ public final class MemInfo {
     /** SwapTotal in bytes, used or not; {@link Value#ABSENT} if unknown. */
     public long swap() {
         return memory.get(SWAP);
+    }
+
+    /** SwapTotal minus SwapFree in bytes; {@link Value#ABSENT} if unknown. */
+    public long swapUsed() {
+        long free = memory.get(SWAP_FREE);
+        return swap() < 0 || free < 0 ? Value.ABSENT : Math.max(0, swap() - free);
     }
 
     /** MemAvailable in bytes: the kernel's estimate of the memory that new processes could use; {@link Value#ABSENT} if unknown. */

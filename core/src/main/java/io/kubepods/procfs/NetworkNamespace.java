@@ -1,6 +1,7 @@
 package io.kubepods.procfs;
 
 import io.kubepods.cgroup.Value;
+import io.kubepods.kernel.Recheck;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,15 @@ public final class NetworkNamespace {
     private @Nullable InitProcess connectionsOf;
 
     private long connectionsDueAt;
+
+    /** A process in this namespace, and the pod's first process when it was found. */
+    @Nullable
+    InitProcess member;
+
+    @Nullable
+    InitProcess foundFor;
+
+    final Recheck search = new Recheck(0);
 
     /** A new list if there is another interface, or one less. */
     public List<NetDev.Interface> interfaces() {

@@ -5,9 +5,11 @@ import io.kubepods.kernel.KernelDirectory;
 import io.kubepods.kernel.KernelFile;
 import io.kubepods.kernel.KernelFile.Use;
 import io.kubepods.kernel.PosixFiles;
+import io.kubepods.kernel.Recheck;
 import io.kubepods.kernel.ValueReader;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,6 +130,40 @@ public final class NetworkReader {
         if (isComplete) {
             pod.connectionsWereRead(process, now);
         }
+    }
+
+    /**
+     * Finds a process in the pod's network. The first process may be in an empty network of its own, as gVisor's gofer is.
+     *
+     * @param mayBeOutside true if the first process may use the node's network although the pod does not, as Kata's shim does
+     * @param others searches the pod's other processes
+     */
+    public InitProcess member(
+            NetworkNamespace pod,
+            InitProcess first,
+            boolean mayBeOutside,
+            Supplier<@Nullable InitProcess> others,
+            long now) {
+        InitProcess member = pod.member;
+        if (pod.search.isDue(Recheck.FIVE_MINUTES, now)
+                || member == null
+                || pod.foundFor != first
+                || (member != first && member.isReplaced(reader, now))) {
+            boolean isFirst = hasOwnNetwork(first, now) ? isConnected(first, now) : !mayBeOutside;
+            member = isFirst ? first : others.get();
+            pod.member = member;
+            pod.foundFor = first;
+        }
+        return member == null ? first : member;
+    }
+
+    /** True if the process has a pod's network. An empty one has interfaces too: tunnel drivers add tunl0 and others to each namespace. */
+    public boolean isConnected(InitProcess process, long now) {
+        NetworkNamespace probe = new NetworkNamespace();
+        readInterfaces(probe, process, now);
+        return probe.interfaces().stream()
+                .anyMatch(each -> each.name().equals("eth0")
+                        || each.get(NetDev.Counter.RECEIVED_PACKETS) + each.get(NetDev.Counter.SENT_PACKETS) > 0);
     }
 
     /** Returns false if the file cannot be read, so that it is tried again in the next scrape. */

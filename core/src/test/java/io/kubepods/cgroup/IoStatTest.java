@@ -62,7 +62,6 @@ class IoStatTest extends LiesToTheParser {
                         "259:17 RIOS", 10L,
                         "259:17 WIOS", 745L));
         assertEquals(Value.ABSENT, file.get(IoStat.device(8, 0), IoStat.Key.RIOS));
-        assertEquals(24_576 + 29_360_128 + 19 + 904 + 655_360 + 458_752 + 10 + 745, file.count());
     }
 
     /** The root cgroup on Linux 6.12, and any cgroup on 5.15. */

@@ -33,7 +33,8 @@ public final class KubeletText {
                         ? new Quantities(0, (long) (number(said, "reserved", 0) * MIB))
                         : Quantities.NONE,
                 threshold(number(said, "evictionHard", 0)),
-                threshold(number(said, "evictionSoft", 0)));
+                threshold(number(said, "evictionSoft", 0)),
+                is(said, "hugepageAwareEviction", false));
         if (!said.isEmpty()) {
             throw new IllegalArgumentException("unknown: " + said.keySet());
         }

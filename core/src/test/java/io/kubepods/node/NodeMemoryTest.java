@@ -68,6 +68,21 @@ class NodeMemoryTest {
     }
 
     @Test
+    void aThresholdInPercentLeavesOutHugePagesIfTheKubeletDoes() {
+        node.status(KubeletText.node(
+                Quantities.NONE,
+                Quantities.NONE,
+                1_024 * MIB,
+                37,
+                KubeletText.config("evictionHard=0.125 hugepageAwareEviction")));
+        assertEquals(896, mib(NodeMemory::evictionThreshold));
+        assertEquals(7_168 - 6_200 - 896, mib(NodeMemory::untilEviction));
+        node.status(KubeletText.node(
+                Quantities.NONE, Quantities.NONE, 1_024 * MIB, 37, KubeletText.config("evictionHard=0.125")));
+        assertEquals(8_192 - 6_200 - 1_024, mib(NodeMemory::untilEviction));
+    }
+
+    @Test
     void dockerDesktopHasAThreshold() {
         String kubepods = "kubepods/kubepods";
         node.files.cgroup(kubepods + "/besteffort/pod" + uid(1) + "/" + id(1));

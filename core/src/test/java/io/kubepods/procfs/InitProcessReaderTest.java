@@ -18,6 +18,7 @@ import io.kubepods.kernel.KernelDirectory;
 import io.kubepods.kernel.KernelFile;
 import io.kubepods.kernel.KernelFiles;
 import io.kubepods.kernel.PosixFiles;
+import io.kubepods.kernel.Recheck;
 import io.kubepods.kernel.ValueReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -385,14 +386,12 @@ class InitProcessReaderTest {
 
     /** The kernel computes the same score for -997 and -998. */
     @Test
-    void anAdjustmentIsSeenAtTheLatestTheEighthTimeThatItsScoreStands() throws IOException {
+    void anAdjustmentIsSeenWithinAMinuteIfItsScoreIsUnchanged() throws IOException {
         InitProcess init = readTwice();
         Files.writeString(node.procfs.resolve("200/oom_score_adj"), "-998\n");
         assertTrue(processes.read(init, 0));
         assertEquals(-997, init.oomScoreAdj());
-        for (int i = 1; i < 8; i++) {
-            assertTrue(processes.read(init, 0));
-        }
+        assertTrue(processes.read(init, Recheck.MINUTE));
         assertEquals(-998, init.oomScoreAdj());
         init.close(posix);
     }

@@ -60,6 +60,49 @@ class AbandonedPodsTest {
     }
 
     @Test
+    void deadContainersOfRunningPodsMakeRoomInTheHeap() {
+        SampledNode node = new SampledNode(directory, new HeapCapacity(12));
+        for (int pod = 1; pod <= 5; pod++) {
+            node.files.cgroup(containerPath(pod, pod));
+            run(node.files, pod);
+            for (int i = 0; i < 20; i++) {
+                node.files.cgroup(containerPath(pod, 100 * pod + i));
+                node.files.write(containerPath(pod, 100 * pod + i), "cgroup.events", EMPTY);
+            }
+        }
+        for (int i = 0; i < 8; i++) {
+            assertEquals(
+                    5,
+                    node.shown().values().stream()
+                            .filter(each -> each.init() != null)
+                            .count());
+            assertEquals(0, node.sampler.status().containersLeftOut());
+            ticks(node, SEARCH);
+        }
+    }
+
+    /** The runtime leaves the cgroup of each killed instance behind. */
+    @Test
+    void oomsAreCountedOnceIfDeadContainersMakeRoom() {
+        OomNode oom = new OomNode(directory, new HeapCapacity(4));
+        oom.tick();
+        for (int i = 1; i <= 10; i++) {
+            String container = oom.container(1, i, "max", "20971520");
+            oom.node.onlyContainer(uid(1), "shop-0", PlainNode.id(i), "api");
+            oom.settle();
+            oom.ownLimit(container, 1);
+            oom.node.files.write(container, "cgroup.events", EMPTY);
+            oom.settle();
+        }
+        assertEquals("20 container_limit=10", oom.shown().get("shop-0/api"));
+        assertEquals("20 container_limit=10", oom.shown().get("kubepods"));
+        oom.restart();
+        oom.settle();
+        assertEquals("20 container_limit=10", oom.shown().get("shop-0/api"));
+        assertEquals("20 container_limit=10", oom.shown().get("kubepods"));
+    }
+
+    @Test
     void aPodThatTheApiKnowsIsKept() {
         SampledNode node = new SampledNode(directory);
         leave(node.files, 1);

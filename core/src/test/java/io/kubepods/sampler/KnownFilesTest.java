@@ -72,7 +72,7 @@ class KnownFilesTest {
         assumeFalse(Boolean.getBoolean("kubepods.unwatched"));
         max();
         long reads = 0;
-        for (int i = 0; i < 32; i++) {
+        for (int i = 0; i < 300; i++) {
             assertEquals(67_108_864, max());
             reads += wasRead(CONTAINER, "memory.max") ? 1 : 0;
         }

@@ -675,7 +675,6 @@ class NodeModelTest {
         node.files.cgroup("kubepods/kubepods/besteffort");
         assertEquals(
                 Set.of(
-                        "/kubepods /kubepods",
                         "kubepods /kubepods/kubepods",
                         "burstable /kubepods/kubepods/burstable",
                         "besteffort /kubepods/kubepods/besteffort"),

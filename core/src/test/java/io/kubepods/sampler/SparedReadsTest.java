@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.IoStat;
 import io.kubepods.cgroup.Value;
+import io.kubepods.kernel.Recheck;
 import io.kubepods.node.NodeModel;
 import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomNode;
@@ -144,9 +145,7 @@ class SparedReadsTest {
         oom.node.files.write(OomNode.KUBEPODS, "cpu.weight", "100\n");
         oom.node.shown();
         overwrite(OomNode.KUBEPODS, "cpu.weight", '9');
-        for (int i = 0; i < 32; i++) {
-            oom.node.shown();
-        }
+        oom.node.now += Recheck.FIVE_MINUTES;
         long weight = oom.node.sample(
                 model -> model.shownSlices().get(0).cgroup().sample().single(CgroupFile.CPU_WEIGHT));
         assertEquals(900, weight);
@@ -204,11 +203,10 @@ class SparedReadsTest {
 
     /** Neither a tick nor a scrape of /metrics reads io.stat. */
     @Test
-    void diskAccessIsReadOnlyForCadvisorAndOnlyIfThePodHasSome() {
+    void diskAccessIsReadOnlyForCadvisor() {
         SampledNode node = withoutLimit();
-        long[] expected = {1, 1, 1, 2, 2};
         long[] written = {0, 0, 0, 4_096, 4_096};
-        for (int i = 0; i < expected.length; i++) {
+        for (int i = 0; i < written.length; i++) {
             String text = written[i] == 0 ? "" : "8:0 rbytes=0 wbytes=" + written[i] + " rios=0 wios=1\n";
             for (String level :
                     List.of("kubepods.slice", "kubepods.slice/kubepods-burstable.slice", podPath(1), CONTAINER)) {
@@ -216,7 +214,7 @@ class SparedReadsTest {
             }
             node.tick();
             node.shown();
-            assertEquals(i == 0 ? 0 : expected[i - 1], reads(node, "io.stat"));
+            assertEquals(i, reads(node, "io.stat"));
             long found = node.sampler.sampleSlicesToo(model -> model.shownContainers()
                     .get(0)
                     .cgroup()
@@ -224,7 +222,7 @@ class SparedReadsTest {
                     .ioStat()
                     .get(IoStat.device(8, 0), IoStat.Key.WBYTES));
             assertEquals(written[i] == 0 ? Value.ABSENT : written[i], found);
-            assertEquals(expected[i], reads(node, "io.stat"));
+            assertEquals(i + 1, reads(node, "io.stat"));
         }
     }
 
@@ -259,15 +257,15 @@ class SparedReadsTest {
         node.shown();
         node.reads.clear();
         String text = "usage_usec 1\nnr_periods %d\nnr_throttled 1\nthrottled_usec 1\n";
-        for (int i = 1; i <= 32 * 16; i++) {
+        for (int i = 1; i <= 20 * 16; i++) {
             node.files.write(CONTAINER, "cpu.stat", text.formatted(i));
             node.tick();
             if (i % 16 == 0) {
                 node.shown();
             }
         }
-        assertTrue(reads(node, "cpu.max") >= 32);
-        assertTrue(reads(node, "cpu.max.burst") >= 32, "the kernel lengthens it too");
+        assertTrue(reads(node, "cpu.max") >= 20);
+        assertTrue(reads(node, "cpu.max.burst") >= 20, "the kernel lengthens it too");
         assertEquals(1, reads(node, "memory.max"), "like for any container");
     }
 

@@ -21,7 +21,6 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
@@ -128,7 +127,7 @@ final class CadvisorFamilies {
         all.add("memory_rss", stat(MemoryStat.ANON)).help("Anonymous memory.");
         all.add("memory_cache", stat(MemoryStat.FILE)).help("Page cache, including tmpfs and shared memory.");
         all.add("memory_mapped_file", stat(MemoryStat.FILE_MAPPED)).help("Mapped files.");
-        all.add("memory_swap", single(CgroupFile.MEMORY_SWAP_CURRENT)).help("Swap used.");
+        all.amount("memory_swap", CadvisorRow::swap).help("Swap used.");
         all.add("memory_kernel_usage", stat(MemoryStat.KERNEL)).help("Kernel memory.");
         all.add("memory_max_usage_bytes", single(CgroupFile.MEMORY_PEAK)).help("Highest memory usage so far.");
         all.add("memory_total_active_file_bytes", stat(MemoryStat.ACTIVE_FILE)).help("Active page cache.");
@@ -201,13 +200,9 @@ final class CadvisorFamilies {
                 });
     }
 
-    /** For the root cgroup, the memory limit is the machine's memory. */
     private static ToDoubleFunction<CadvisorRow> limit(CgroupFile file) {
         return row -> {
-            NodeState root = row.root();
-            long value = root != null && file == CgroupFile.MEMORY_MAX
-                    ? root.memory().total()
-                    : row.limit(file);
+            long value = row.limit(file);
             return value == Value.MAX ? 0 : MetricUnits.of(value);
         };
     }
@@ -229,13 +224,9 @@ final class CadvisorFamilies {
 
     static Labels interfaceLabels(InterfaceState each) {
         PodState pod = each.pod();
-        ContainerState sandbox = each.sandbox();
         Labels labels = pod == null
                 ? CadvisorRow.labels("/", "", "", "", "", "")
-                : sandbox == null
-                        ? CadvisorRow.of(pod, Objects.requireNonNull(pod.cgroup()))
-                                .labels()
-                        : CadvisorRow.ofSandbox(sandbox).labels();
+                : CadvisorRow.networkLabels(pod, each.sandbox());
         return labels.add("interface", each.counters().name());
     }
 }

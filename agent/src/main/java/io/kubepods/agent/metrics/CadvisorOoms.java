@@ -74,14 +74,17 @@ final class CadvisorOoms {
                 named.containers().forEach((id, container) -> {
                     if (container.current()) {
                         Name name = new Name(pod.namespace(), pod.name(), container.name());
-                        current.put(name, new Instance(id, container.image()));
+                        current.put(
+                                name,
+                                new Instance(CadvisorNames.of(pod).ofContainer(pod, id, container), container.image()));
                     }
                 });
             }
         }
         for (ContainerState sandbox : model.shownSandboxes()) {
             Name name = new Name(sandbox.pod().namespace(), sandbox.pod().name(), "");
-            current.put(name, new Instance(sandbox.id(), CadvisorRow.SANDBOX_IMAGE));
+            CadvisorNames names = CadvisorNames.of(sandbox.pod());
+            current.put(name, new Instance(names.ofSandbox(sandbox.pod(), sandbox.id()), names.sandboxImage));
         }
         return current;
     }

@@ -12,6 +12,7 @@ import io.kubepods.node.NodeState;
 import io.kubepods.node.PodState;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.time.Instant;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +28,6 @@ record CadvisorRow(
         @Nullable ContainerState container,
         @Nullable NodeState root) {
 
-    /** Only the runtime knows the full name: {@code registry.k8s.io/pause:3.10}. Rules over {@code image!=""} must include sandboxes. */
-    static final String SANDBOX_IMAGE = "pause";
-
     static CadvisorRow of(NodeState node) {
         return new CadvisorRow(labels("/", "", "", "", "", ""), node.memory().root(), null, node);
     }
@@ -43,21 +41,47 @@ record CadvisorRow(
         return new CadvisorRow(labels(cgroup.path(), "", "", pod.namespace(), name(pod), ""), cgroup, null, null);
     }
 
-    /** As for containerd: without a container name. */
     static CadvisorRow ofSandbox(ContainerState sandbox) {
-        return of(sandbox, SANDBOX_IMAGE, "");
+        return new CadvisorRow(
+                sandboxLabels(sandbox.pod(), sandbox.cgroup(), sandbox.id()), sandbox.cgroup(), sandbox, null);
     }
 
     static CadvisorRow of(ContainerState container) {
-        Pod.Container named = container.container();
-        return named == null ? of(container, "", "") : of(container, named.image(), named.name());
-    }
-
-    private static CadvisorRow of(ContainerState container, String image, String name) {
         Cgroup cgroup = container.cgroup();
         PodState pod = container.pod();
-        Labels labels = labels(cgroup.path(), container.id(), image, pod.namespace(), name(pod), name);
+        Pod.Container named = container.container();
+        Labels labels = named == null
+                ? labels(cgroup.path(), container.id(), "", pod.namespace(), name(pod), "")
+                : labels(
+                        cgroup.path(),
+                        CadvisorNames.of(pod).ofContainer(pod, container.id(), named),
+                        named.image(),
+                        pod.namespace(),
+                        name(pod),
+                        named.name());
         return new CadvisorRow(labels, cgroup, container, null);
+    }
+
+    /** The labels of a pod's network interfaces: those of its sandbox, even if CRI-O runs none. */
+    static Labels networkLabels(PodState pod, @Nullable ContainerState sandbox) {
+        if (sandbox != null) {
+            return ofSandbox(sandbox).labels();
+        }
+        Cgroup cgroup = Objects.requireNonNull(pod.cgroup());
+        return CadvisorNames.of(pod) == CadvisorNames.CRIO
+                ? sandboxLabels(pod, Objects.requireNonNullElse(pod.droppedSandbox(), cgroup), "")
+                : of(pod, cgroup).labels();
+    }
+
+    private static Labels sandboxLabels(PodState pod, Cgroup cgroup, String id) {
+        CadvisorNames names = CadvisorNames.of(pod);
+        return labels(
+                cgroup.path(),
+                names.ofSandbox(pod, id),
+                names.sandboxImage,
+                pod.namespace(),
+                name(pod),
+                names.sandboxContainer);
     }
 
     static Labels labels(String id, String name, String image, String namespace, String pod, String container) {
@@ -82,7 +106,13 @@ record CadvisorRow(
         return container == null ? sample().cpuStat(key) : container.throttling(key);
     }
 
+    /** The root's limits of memory and swap are what the machine has. */
     long limit(CgroupFile file) {
+        if (root != null && (file == CgroupFile.MEMORY_MAX || file == CgroupFile.MEMORY_SWAP_MAX)) {
+            return file == CgroupFile.MEMORY_MAX
+                    ? root.memory().total()
+                    : root.memory().swap();
+        }
         return container == null ? sample().single(file) : container.limit(file);
     }
 
@@ -90,6 +120,12 @@ record CadvisorRow(
         return root == null
                 ? sample().single(CgroupFile.MEMORY_CURRENT)
                 : root.memory().usage();
+    }
+
+    long swap() {
+        return root == null
+                ? sample().single(CgroupFile.MEMORY_SWAP_CURRENT)
+                : root.memory().swapUsage();
     }
 
     long workingSet() {

@@ -36,7 +36,8 @@ final class KubeletConfigReader {
                 texts(config, "enforceNodeAllocatable").contains("pods"),
                 reserved(config),
                 eviction(config.path("evictionHard")),
-                eviction(config.path("evictionSoft")));
+                eviction(config.path("evictionSoft")),
+                hugepageAware(config.path("featureGates"), kubeletMinor));
     }
 
     /** In microseconds. The kubelet accepts 1 ms to 1 s. */
@@ -58,6 +59,12 @@ final class KubeletConfigReader {
         boolean isBeta = kubeletMinor >= MEMORY_QOS_BY_DEFAULT;
         return gates.path("MemoryQoS")
                 .asBoolean(gates.path(isBeta ? "AllBeta" : "AllAlpha").asBoolean(isBeta));
+    }
+
+    private static boolean hugepageAware(JsonNode gates, int kubeletMinor) {
+        return gates.path("HugepageAwareEviction")
+                .asBoolean(kubeletMinor >= KubeletConfig.HUGEPAGE_AWARE_SINCE
+                        && gates.path("AllBeta").asBoolean(true));
     }
 
     /** The kubelet ignores 100 % as it does 0 % (parseThresholdStatement of pkg/kubelet/eviction/helpers.go). */

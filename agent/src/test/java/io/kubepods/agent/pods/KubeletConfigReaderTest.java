@@ -45,7 +45,8 @@ class KubeletConfigReaderTest {
                         true,
                         new Quantities(0, 0),
                         new EvictionThreshold(100 * MIB, 0),
-                        EvictionThreshold.NONE),
+                        EvictionThreshold.NONE,
+                        false),
                 config);
     }
 
@@ -65,12 +66,15 @@ class KubeletConfigReaderTest {
                         false,
                         new Quantities(0, 0),
                         EvictionThreshold.NONE,
-                        EvictionThreshold.NONE),
+                        EvictionThreshold.NONE,
+                        true),
                 config);
         assertFalse(read("{}", 36).memoryQos(), "on by default since 1.37");
         assertTrue(read("featureGates: {AllAlpha: true}", 36).memoryQos());
         assertFalse(read("featureGates: {AllAlpha: true, MemoryQoS: false}", 36).memoryQos());
         assertFalse(read("featureGates: {AllBeta: false}", 37).memoryQos());
+        assertFalse(read("featureGates: {AllBeta: false}", 37).hugepageAwareEviction());
+        assertFalse(read("featureGates: {HugepageAwareEviction: false}", 37).hugepageAwareEviction());
     }
 
     @Test
@@ -102,7 +106,8 @@ class KubeletConfigReaderTest {
                         false,
                         new Quantities(350, 768 * MIB),
                         new EvictionThreshold(0, 0.05f),
-                        EvictionThreshold.NONE),
+                        EvictionThreshold.NONE,
+                        false),
                 config);
         assertEquals(429_496_736, config.evictionThreshold(8_192 * MIB), "the kubelet's 5 % is a float32");
         assertEquals(

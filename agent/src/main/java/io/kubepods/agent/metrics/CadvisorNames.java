@@ -1,0 +1,53 @@
+package io.kubepods.agent.metrics;
+
+import io.kubepods.kubelet.Pod;
+import io.kubepods.node.PodState;
+import java.util.HashSet;
+import java.util.Set;
+
+/** The labels {@code name}, {@code container} and {@code image} that cAdvisor gets from each container runtime. */
+enum CadvisorNames {
+    /** Only the runtime knows a sandbox's full image: {@code registry.k8s.io/pause:3.10}. Rules over {@code image!=""} must include it. */
+    CONTAINERD("", "pause"),
+    CRIO("POD", ""),
+    DOCKER("POD", "pause");
+
+    final String sandboxContainer;
+    final String sandboxImage;
+
+    CadvisorNames(String sandboxContainer, String sandboxImage) {
+        this.sandboxContainer = sandboxContainer;
+        this.sandboxImage = sandboxImage;
+    }
+
+    /** A pod that the API has not named has only ids, as with containerd. */
+    static CadvisorNames of(PodState pod) {
+        Pod named = pod.pod();
+        if (named == null) {
+            return CONTAINERD;
+        }
+        Set<String> runtimes = new HashSet<>();
+        named.containers().values().forEach(each -> runtimes.add(each.runtime()));
+        pod.containers().forEach(each -> runtimes.add(each.cgroup().name().runtime()));
+        if (runtimes.contains("cri-o") || runtimes.contains("crio")) {
+            return CRIO;
+        }
+        return runtimes.contains("docker") ? DOCKER : CONTAINERD;
+    }
+
+    String ofContainer(PodState pod, String id, Pod.Container container) {
+        return name(pod, id, container.name(), Math.max(0, container.restarts() - (container.current() ? 0 : 1)));
+    }
+
+    /** The API does not say how often a sandbox was created, so each counts as the first. */
+    String ofSandbox(PodState pod, String id) {
+        return name(pod, id, sandboxContainer, 0);
+    }
+
+    /** As makeContainerName of CRI-O and of cri-dockerd. */
+    private String name(PodState pod, String id, String container, int attempt) {
+        return this == CONTAINERD
+                ? id
+                : String.join("_", "k8s", container, pod.name(), pod.namespace(), pod.uid(), Integer.toString(attempt));
+    }
+}

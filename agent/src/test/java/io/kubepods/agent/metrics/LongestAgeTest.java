@@ -1,0 +1,150 @@
+package io.kubepods.agent.metrics;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.kubepods.Seed;
+import io.kubepods.agent.exposition.Format;
+import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.agent.support.Exposition;
+import io.kubepods.agent.support.Exposition.Sample;
+import io.kubepods.agent.support.Fixtures;
+import io.kubepods.kernel.Inotify;
+import io.kubepods.kernel.KernelFiles;
+import io.kubepods.kernel.PosixFiles;
+import io.kubepods.sampler.NodeSampler;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Changes random files without any sign: inotify reports nothing, and the parents' counters stay. After the longest age of the manual, a running
+ * agent must agree with one that has just started and so reads everything.
+ */
+class LongestAgeTest {
+    private static final int ROUNDS = 4;
+    private static final long SECOND = 1_000_000_000L;
+
+    /** Files that identify a process, a disk or a running cgroup. */
+    private static final Pattern IDENTITY =
+            Pattern.compile(".*/(cgroup\\.procs|cgroup\\.events|stat|status|partitions)");
+
+    private static final Pattern NUMBER = Pattern.compile("(?<=^|[ =\n])\\d{1,15}(?=[ \n])|^max");
+
+    /** Families that depend on what an agent has seen earlier. */
+    private static final Pattern HISTORY = Pattern.compile(
+            ".*(last_seen|_drift|recommend|cpu_throttle_|container_cpu_stalled|_oom_(kills|incidents|events|last)|node_info).*");
+
+    private final Random random = Seed.random(LongestAgeTest.class);
+    private final Set<String> seen = new TreeSet<>();
+    private final Map<String, String> changed = new HashMap<>();
+    private long now = random.nextLong();
+
+    @ParameterizedTest
+    @CsvSource({
+        "kubeadm, .*, 300",
+        "crio-crun, .*(?<!cpu.max), 300", // counters continue if the quota moves to the other level
+        "gvisor, .*, 300",
+        "kind, .*, 300",
+        "driver-mismatch, .*, 300",
+        "kubeadm, .*/(limits|oom_score_adj|net/.*), 60",
+        "kubeadm, .*/(io.stat|memory.stat|memory.current|meminfo|net/dev), 1"
+    })
+    void noValueIsOlder(String name, String files, int longestAgeSeconds) throws IOException {
+        Path node = Fixtures.node(name);
+        Inotify watches = Objects.requireNonNull(Inotify.open().watches());
+        try (NodeSampler running = start(node)) {
+            running.watch(watches);
+            Map<String, Double> before = scrape(running);
+            for (int round = 0; round < ROUNDS; round++) {
+                run(running, 1 + random.nextInt(60));
+                for (String file : seen) {
+                    if (file.matches(files) && !IDENTITY.matcher(file).matches() && random.nextInt(2) == 0) {
+                        raiseNumbers(file);
+                    }
+                }
+                run(running, longestAgeSeconds);
+                try (NodeSampler started = start(node)) {
+                    Map<String, Double> expected = scrape(started);
+                    assertEquals("", differences(expected, scrape(running)));
+                }
+            }
+            assertNotEquals(before, scrape(running));
+        } finally {
+            watches.close();
+        }
+    }
+
+    private NodeSampler start(Path node) throws IOException {
+        PosixFiles posix = new PosixFiles();
+        KernelFiles files = (file, offset, into) -> {
+            String text = changed.get(file.toString());
+            if (text == null) {
+                int length = posix.read(file, offset, into);
+                if (length > 0) {
+                    seen.add(file.toString());
+                }
+                return length;
+            }
+            byte[] rest = text.substring((int) offset).getBytes(UTF_8);
+            System.arraycopy(rest, 0, into, 0, rest.length);
+            return rest.length;
+        };
+        PodsFile pods = new PodsFile(Fixtures.podsFile(node), "", Set.of());
+        return new NodeSampler(posix, files, node.resolve("sys/fs/cgroup"), node.resolve("proc"), pods, () -> now);
+    }
+
+    private void raiseNumbers(String file) throws IOException {
+        String text = changed.getOrDefault(file, Files.readString(Path.of(file)));
+        changed.put(
+                file,
+                NUMBER.matcher(text)
+                        .replaceAll(number -> number.group().equals("max")
+                                ? text.equals("max\n") ? "1048576" : "max"
+                                : Long.toString(Long.parseLong(number.group()) + 1 + random.nextInt(3))));
+    }
+
+    /** Ticks, with scrapes at random times. */
+    private void run(NodeSampler sampler, int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            now += SECOND;
+            sampler.tick();
+            switch (random.nextInt(30)) {
+                case 0 -> sampler.sampleSlicesToo(model -> model);
+                case 1 -> sampler.sampleConnectionsToo(model -> model);
+                default -> {}
+            }
+        }
+    }
+
+    private static Map<String, Double> scrape(NodeSampler sampler) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Format.TEXT.write(new NodeMetrics(sampler), out);
+        Format.TEXT.write(new CadvisorMetrics(sampler), out);
+        return Exposition.parse(out.toString(UTF_8)).stream()
+                .filter(each -> !HISTORY.matcher(each.name()).matches())
+                .collect(Collectors.toMap(each -> each.name() + each.labels(), Sample::value));
+    }
+
+    private static String differences(Map<String, Double> expected, Map<String, Double> actual) {
+        return Stream.concat(expected.keySet().stream(), actual.keySet().stream())
+                .distinct()
+                .filter(series -> !Objects.equals(expected.get(series), actual.get(series)))
+                .map(series -> "\n" + series + " is " + actual.get(series) + ", not " + expected.get(series))
+                .sorted()
+                .collect(Collectors.joining());
+    }
+}

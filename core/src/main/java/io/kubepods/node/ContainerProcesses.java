@@ -1,0 +1,69 @@
+package io.kubepods.node;
+
+import io.kubepods.cgroup.CgroupFile;
+import io.kubepods.cgroup.CgroupTree;
+import io.kubepods.cgroup.Value;
+import io.kubepods.kernel.PosixFiles;
+import io.kubepods.procfs.InitProcess;
+import io.kubepods.procfs.InitProcessReader;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the first process of each container up to date, and the values that come from all its processes. */
+final class ContainerProcesses {
+    private final PosixFiles posix;
+    private final CgroupTree tree;
+    private final InitProcessReader processes;
+
+    ContainerProcesses(PosixFiles posix, CgroupTree tree, InitProcessReader processes) {
+        this.posix = posix;
+        this.tree = tree;
+        this.processes = processes;
+    }
+
+    /**
+     * Call after the container's cgroup was read.
+     *
+     * @param totalPages the node's memory and swap
+     * @return false if nothing was read, because the container has only a pause process
+     */
+    boolean read(ContainerState container, long totalPages, long now) {
+        long threads = container.cgroup().sample().single(CgroupFile.PIDS_CURRENT);
+        InitProcess known = container.init;
+        boolean mustSearch = known == null || known.isSearchDue(now);
+        if (!mustSearch && container.isReadAsSandbox && threads == 1) {
+            return false;
+        }
+        if (known != null && !processes.read(known, now)) {
+            close(container);
+            known = null;
+        }
+        InitProcess init = mustSearch || known == null ? search(container, known, now) : known;
+        container.init = init;
+        container.badness =
+                init == null ? Value.ABSENT : processes.worst(init, container.processes(), threads, totalPages, now);
+        container.processCount = init == null ? Value.ABSENT : processes.found();
+        return true;
+    }
+
+    private @Nullable InitProcess search(ContainerState container, @Nullable InitProcess known, long now) {
+        if (container.inner == null || container.init != null) {
+            tree.refreshContainer(container.cgroup(), now);
+        }
+        InitProcess found = processes.find(container.processes(), now);
+        if (found != null && known != null && found.isSame(known)) {
+            return known;
+        }
+        close(container);
+        if (found != null && !processes.read(found, now)) {
+            found.close(posix);
+            return null;
+        }
+        return found;
+    }
+
+    void close(ContainerState container) {
+        if (container.init != null) {
+            container.init.close(posix);
+        }
+    }
+}
