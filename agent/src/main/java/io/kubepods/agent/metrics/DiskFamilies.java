@@ -4,12 +4,12 @@ import io.kubepods.agent.exposition.EncodedLabels;
 import io.kubepods.agent.exposition.Families;
 import io.kubepods.agent.exposition.Family;
 import io.kubepods.agent.exposition.MetricUnits;
+import io.kubepods.cgroup.CgroupName;
 import io.kubepods.cgroup.IoStat;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Used by the thread that holds the sampler's lock.
  */
 final class DiskFamilies {
-    /** RAM disks, loop devices and CD drives (Documentation/admin-guide/devices.txt). A loop device's data is also counted for the disk below. */
-    private static final Set<Integer> MAJORS_LEFT_OUT = Set.of(1, 7, 11);
-
     private record Disk(EncodedLabels device, EncodedLabels read, EncodedLabels write) {}
 
     /** One series of each disk. */
@@ -42,11 +39,8 @@ final class DiskFamilies {
     boolean update(List<CadvisorRow> rows, Map<Integer, String> diskNames) {
         if (!names.equals(diskNames)) {
             names = diskNames;
-            devices = names.keySet().stream()
-                    .filter(device -> !MAJORS_LEFT_OUT.contains(IoStat.major(device)))
-                    .mapToInt(Integer::intValue)
-                    .sorted()
-                    .toArray();
+            devices =
+                    names.keySet().stream().mapToInt(Integer::intValue).sorted().toArray();
             disks = new Disk[devices.length];
         }
         return false;
@@ -70,9 +64,10 @@ final class DiskFamilies {
     private Family.Sparse<CadvisorRow> series(Column... columns) {
         return (row, each) -> {
             IoStat stat = row.sample().ioStat();
+            boolean isOfPods = row.cgroup().role() != CgroupName.Role.OUTSIDE;
             for (int i = 0; i < stat.size(); i++) {
                 int index = Arrays.binarySearch(devices, stat.device(i));
-                if (index >= 0) {
+                if (index >= 0 && (isOfPods || !isOnlyForPods(stat.device(i)))) {
                     for (Column column : columns) {
                         each.accept(
                                 column.labels.apply(disk(index)), MetricUnits.of(stat.get(stat.device(i), column.key)));
@@ -80,6 +75,15 @@ final class DiskFamilies {
                 }
             }
         };
+    }
+
+    /**
+     * RAM disks, loop devices and CD drives (Documentation/admin-guide/devices.txt). They may be volumes of pods. Elsewhere they are left
+     * out, because each snap package has a loop device.
+     */
+    private static boolean isOnlyForPods(int device) {
+        int major = IoStat.major(device);
+        return major == 1 || major == 7 || major == 11;
     }
 
     private Disk disk(int index) {
