@@ -10,7 +10,7 @@ set -u
 burstable=kubepods.slice/kubepods-burstable.slice
 mkdir -p /sys/fs/cgroup/$burstable /sys/fs/cgroup/agent $state/names
 inner kubepods.slice $burstable
-java=("${java[0]}" -Xms16m -Xmx22m -Xmn8m -Xss512k "${java[@]:1}")
+java=("${java[0]}" -Xms16m -Xmx25m -Xmn8m -Xss512k "${java[@]:1}")
 cp "$pods_file" $state/names/pods.json
 pods_file=$state/names/pods.json
 

@@ -67,8 +67,8 @@ public final class Agent implements AutoCloseable {
         return routes;
     }
 
-    private Route route(MetricSource metrics) {
-        return request -> Format.answer(request, metrics, node.sampler.status().roomIsScarce());
+    private static Route route(MetricSource metrics) {
+        return request -> Format.answer(request, metrics);
     }
 
     private void tick() {

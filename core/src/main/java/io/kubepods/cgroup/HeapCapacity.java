@@ -14,14 +14,15 @@ import org.slf4j.LoggerFactory;
 public final class HeapCapacity {
     private static final Logger log = LoggerFactory.getLogger(HeapCapacity.class);
 
-    /** Heap that the agent needs without any pod, in bytes. */
-    private static final long WITHOUT_PODS = 7_000_000;
+    /** Heap that the agent needs without any pod, in bytes. 1 MB of it is for records of ended containers. */
+    private static final long WITHOUT_PODS = 8_000_000;
 
     /**
      * Heap for each pod or container, in bytes. An exported one takes 11,000, of which 1,000 can be freed if the heap is full (measured as
-     * live heap with 250 and 1,000 pods of four containers, JDK 17). The rest is for new names and for responses being written.
+     * live heap with 250 and 1,000 pods of four containers, JDK 17). A container's history adds 3,500. The rest is for new
+     * names and for the values of a scrape.
      */
-    private static final long EACH = 11_100;
+    private static final long EACH = 14_600;
 
     /** The highest number of pods and containers. */
     final long room;
@@ -58,14 +59,6 @@ public final class HeapCapacity {
     /** Call when the cgroup of a pod or container is created (1) or deleted (-1). */
     void count(int by) {
         taken += by;
-    }
-
-    /**
-     * True if the heap is too full for the protobuf format, which needs an object for every series: 5,000 bytes a container for the largest
-     * family alone.
-     */
-    public boolean isScarce() {
-        return taken > room / 3 * 2;
     }
 
     /** True if new containers must be left out. Pods never are, because their containers would then belong to no pod. */

@@ -51,11 +51,16 @@ public final class IoStat extends InterfaceFile {
         return devices[index];
     }
 
+    /** A value of a disk, from 0 to {@link #size()} - 1. */
+    public long value(int index, Key key) {
+        return values[index * KEY_COUNT + key.ordinal()];
+    }
+
     /** A value of the disk with this device number; {@link Value#ABSENT} if the cgroup never used it. */
     public long get(int device, Key key) {
         for (int i = 0; i < size; i++) {
             if (devices[i] == device) {
-                return values[i * KEY_COUNT + key.ordinal()];
+                return value(i, key);
             }
         }
         return Value.ABSENT;

@@ -3,8 +3,6 @@ package io.kubepods.cgroup;
 import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.podPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
 import io.kubepods.kernel.ErrorCounts;
@@ -67,21 +65,9 @@ class HeapCapacityTest {
         assertEquals(8, seen(new HeapCapacity(8), 2).size());
     }
 
-    @Test
-    void aThirdIsKeptForProtobuf() {
-        HeapCapacity room = new HeapCapacity(12);
-        room.count(8);
-        assertFalse(room.isScarce());
-        room.count(1);
-        assertTrue(room.isScarce());
-    }
-
-    /**
-     * The image's heap, minus 56 MiB for permanent data, holds 900 pods with a sandbox and three containers each. A heap of 24 MiB holds
-     * 250.
-     */
+    /** The image's old generation of 76 MiB holds 900 pods with a sandbox and three containers each. 26 MiB hold 250. */
     @ParameterizedTest
-    @CsvSource({"56, 4659", "20, 1258", "6, 0"})
+    @CsvSource({"76, 4910", "26, 1319", "6, 0"})
     void aHeapOfMebibytesHasRoomFor(long mebibytes, long room) {
         assertEquals(room, HeapCapacity.of(mebibytes << 20).room);
     }

@@ -47,7 +47,7 @@ public enum Format {
      * Returns the metrics in the format that the client prefers. As in the Prometheus Java client, {@code ?name[]=…&name[]=…} selects
      * families by name.
      */
-    public static Response answer(Request request, MetricSource metrics, boolean isHeapScarce) {
+    public static Response answer(Request request, MetricSource metrics) {
         String contentType = request.preferred(CONTENT_TYPES);
         Format preferred = values()[CONTENT_TYPES.indexOf(contentType)];
         Set<String> names = Set.copyOf(request.query().getOrDefault("name[]", List.of()));

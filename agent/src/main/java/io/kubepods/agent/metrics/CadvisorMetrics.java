@@ -21,8 +21,7 @@ import java.util.List;
 public final class CadvisorMetrics implements MetricSource {
     private final NodeSampler sampler;
     private final DiskFamilies disks = new DiskFamilies();
-    private final InstantSource clock;
-    private Table<CadvisorRow> table;
+    private final Table<CadvisorRow> table;
     private final CadvisorOoms ooms;
     private final Table<OomSeries> oomTable = new Table<>(CadvisorFamilies.OOMS, CadvisorOoms::labels);
     private final Table<NodeState> machine = new Table<>(CadvisorFamilies.MACHINE, CadvisorMetrics::machineLabels);
@@ -42,8 +41,7 @@ public final class CadvisorMetrics implements MetricSource {
 
     public CadvisorMetrics(NodeSampler sampler, InstantSource clock) {
         this.sampler = sampler;
-        this.clock = clock;
-        table = newTable();
+        table = new Table<>(CadvisorFamilies.rows(clock, disks), CadvisorRow::labels);
         ooms = new CadvisorOoms(sampler::markStateUnsaved);
     }
 
@@ -52,17 +50,11 @@ public final class CadvisorMetrics implements MetricSource {
         return Labels.of("boot_id", ids.bootId(), "machine_id", ids.id(), "system_uuid", ids.systemUuid());
     }
 
-    private Table<CadvisorRow> newTable() {
-        return new Table<>(CadvisorFamilies.rows(clock, disks), CadvisorRow::labels);
-    }
-
     @Override
     public void collect(Scrape scrape) {
         sampler.sampleSlicesToo(model -> {
             List<CadvisorRow> rows = rows(model);
-            if (disks.update(rows, model.diskNames())) {
-                table = newTable();
-            }
+            disks.update(model.diskNames());
             table.collect(rows, scrape);
             machine.collect(model.node(), scrape);
             oomTable.collect(ooms.series(model, sampler.oomTotals().all()), scrape);

@@ -36,14 +36,13 @@ final class DiskFamilies {
     private @Nullable Disk[] disks = {};
 
     /** Call before each scrape. */
-    boolean update(List<CadvisorRow> rows, Map<Integer, String> diskNames) {
+    void update(Map<Integer, String> diskNames) {
         if (!names.equals(diskNames)) {
             names = diskNames;
             devices =
                     names.keySet().stream().mapToInt(Integer::intValue).sorted().toArray();
             disks = new Disk[devices.length];
         }
-        return false;
     }
 
     void addTo(Families<CadvisorRow> all) {
@@ -69,8 +68,7 @@ final class DiskFamilies {
                 int index = Arrays.binarySearch(devices, stat.device(i));
                 if (index >= 0 && (isOfPods || !isOnlyForPods(stat.device(i)))) {
                     for (Column column : columns) {
-                        each.accept(
-                                column.labels.apply(disk(index)), MetricUnits.of(stat.get(stat.device(i), column.key)));
+                        each.accept(column.labels.apply(disk(index)), MetricUnits.of(stat.value(i, column.key)));
                     }
                 }
             }

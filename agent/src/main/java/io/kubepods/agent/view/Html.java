@@ -3,9 +3,12 @@ package io.kubepods.agent.view;
 import gg.jte.html.HtmlInterceptor;
 import gg.jte.html.HtmlTemplateOutput;
 import gg.jte.html.OwaspHtmlTemplateOutput;
-import gg.jte.output.StringOutput;
+import gg.jte.output.WriterOutput;
 import io.kubepods.agent.http.Response;
 import io.kubepods.report.PodName;
+import java.io.BufferedWriter;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -24,10 +27,12 @@ final class Html {
 
     @SuppressWarnings("NullAway") // jte's interceptor is optional
     static <T> Response render(int status, Template<T> template, T model) {
-        StringOutput html = new StringOutput();
-        template.render(new OwaspHtmlTemplateOutput(html), null, model);
-        byte[] page = html.toString().getBytes(StandardCharsets.UTF_8);
-        return new Response(status, "text/html; charset=utf-8", Map.of(), out -> out.write(page))
+        Response.Body page = out -> {
+            Writer html = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+            template.render(new OwaspHtmlTemplateOutput(new WriterOutput(html)), null, model);
+            html.flush();
+        };
+        return new Response(status, "text/html; charset=utf-8", Map.of(), page)
                 .with("Content-Security-Policy", POLICY)
                 .with("Referrer-Policy", "no-referrer");
     }

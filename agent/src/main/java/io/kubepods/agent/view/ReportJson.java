@@ -13,6 +13,7 @@ import io.kubepods.kubelet.Resize;
 import io.kubepods.oom.OomCause;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.Reason;
+import java.io.OutputStream;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +23,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
@@ -36,6 +38,7 @@ public final class ReportJson {
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
             .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
             .changeDefaultPropertyInclusion(all -> all.withValueInclusion(Include.NON_NULL))
             .withConfigOverride(
                     List.class, lists -> lists.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
@@ -65,8 +68,8 @@ public final class ReportJson {
 
     private ReportJson() {}
 
-    public static byte[] write(Record report) {
-        return MAPPER.writeValueAsBytes(report);
+    public static void write(Record report, OutputStream out) {
+        MAPPER.writeValue(out, report);
     }
 
     public static String indented(Record report) {

@@ -45,7 +45,7 @@ public final class Routes {
     }
 
     private static Response json(int status, Record body) {
-        return new Response(status, "application/json", Map.of(), out -> out.write(ReportJson.write(body)));
+        return new Response(status, "application/json", Map.of(), out -> ReportJson.write(body, out));
     }
 
     private IncidentReport incidents() {

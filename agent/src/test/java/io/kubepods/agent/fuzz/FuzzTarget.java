@@ -143,7 +143,7 @@ enum FuzzTarget {
                 for (OomIncident incident : sampler.ooms()) {
                     isOneLine(OomSentences.of(incident));
                 }
-                ReportJson.write(IncidentReport.of(sampler.ooms()));
+                ReportJson.indented(IncidentReport.of(sampler.ooms()));
             }
         }
     },

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kubepods.agent.Node;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.exposition.Format;
+import io.kubepods.agent.exposition.MetricSource;
+import io.kubepods.agent.http.GzipBody;
 import io.kubepods.agent.logging.Logging;
 import io.kubepods.agent.metrics.CadvisorMetrics;
 import io.kubepods.agent.metrics.NodeMetrics;
@@ -16,7 +18,6 @@ import io.kubepods.agent.support.Fixtures;
 import io.kubepods.node.NodeModel;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
@@ -26,7 +27,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Set;
-import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,19 +35,19 @@ import org.slf4j.event.Level;
 /** Runs the agent with a smaller heap than in the image. */
 @Tag("stress")
 class SmallHeapTest {
-    private static final String HEAP = "-Xmx24m";
+    private static final String HEAP = "-Xmx30m";
     private static final int PODS = 250;
     private static final int TOO_MANY_PODS = 600;
-    private static final int PODS_OF_ALL_NODES = 3_000;
+    private static final int PODS_OF_ALL_NODES = 3_500;
     private static final int GENERATIONS = 100;
     private static final int PODS_OF_A_GENERATION = 10;
-    private static final int GENERATIONS_OF_A_SCRAPE = 20;
+    private static final int GENERATIONS_OF_A_SCRAPE = 34;
 
     @TempDir
     Path directory;
 
     /**
-     * 24 MiB are enough for 250 pods with a sandbox and three containers each, while a thousand pods are replaced and all formats are served.
+     * 30 MiB are enough for 250 pods with a sandbox and three containers each, while a thousand pods are replaced and all formats are served.
      */
     @Test
     void carries250PodsWhileAThousandAreReplaced() throws Exception {
@@ -75,10 +75,10 @@ class SmallHeapTest {
         }
     }
 
-    /** 24 MiB are too little for these pods. An agent that left out no container would run out of memory again and again. */
+    /** 30 MiB are too little for these pods. An agent that left out no container would run out of memory again and again. */
     @Test
     void leavesOutWhatItHasNoRoomFor() throws Exception {
-        try (BenchmarkNode node = new BenchmarkNode(directory.resolve("node"), TOO_MANY_PODS)) {
+        try (BenchmarkNode node = BenchmarkNode.withVolumes(directory.resolve("node"), TOO_MANY_PODS)) {
             List<String> said = run(HEAP, Crowd.class, node.directory());
             assertEquals("%d pods, all containers are shown or left out".formatted(TOO_MANY_PODS), last(said));
             assertEquals(
@@ -107,9 +107,9 @@ class SmallHeapTest {
             }
             inJson.write("]}");
         }
-        assertTrue(Files.size(json) > 30_000_000);
-        assertEquals("30 pods, 0 errors", last(run(HEAP, Names.class, json)));
-        assertEquals("30 pods, 0 errors", last(run(HEAP, Names.class, yaml)));
+        assertTrue(Files.size(json) > 35_000_000);
+        assertEquals("35 pods, 0 errors", last(run(HEAP, Names.class, json)));
+        assertEquals("35 pods, 0 errors", last(run(HEAP, Names.class, yaml)));
     }
 
     /** The agent keeps the previous pods if a file does not fit. */
@@ -176,9 +176,7 @@ class SmallHeapTest {
                 for (String what = told.readLine(); what != null; what = told.readLine()) {
                     running.tick();
                     if (what.equals("serve")) {
-                        Format.TEXT.write(metrics, compressed());
-                        Format.OPEN_METRICS.write(metrics, compressed());
-                        Format.TEXT.write(cadvisor, compressed());
+                        serve(metrics, cadvisor);
                         int unnamed = running.sampler().sample(NodeModel::unnamed);
                         int shown = running.sampler()
                                 .sample(model -> model.shownContainers().size());
@@ -201,11 +199,9 @@ class SmallHeapTest {
             try (Node running = new Node(config)) {
                 NodeMetrics metrics = new NodeMetrics(running.sampler());
                 CadvisorMetrics cadvisor = new CadvisorMetrics(running.sampler());
-                for (int scrape = 0; scrape < 6; scrape++) {
+                for (int scrape = 0; scrape < 3; scrape++) {
                     running.tick();
-                    Format.TEXT.write(metrics, compressed());
-                    Format.OPEN_METRICS.write(metrics, compressed());
-                    Format.TEXT.write(cadvisor, compressed());
+                    serve(metrics, cadvisor);
                 }
                 int pods = running.sampler().sample(model -> model.shownPods().size());
                 int shown = running.sampler()
@@ -236,8 +232,14 @@ class SmallHeapTest {
         }
     }
 
-    /** Keeps the output in memory, like a response that is being sent. */
-    private static OutputStream compressed() throws IOException {
-        return new GZIPOutputStream(new ByteArrayOutputStream());
+    /** Drops the output, because the server stores it outside the heap. */
+    private static void serve(MetricSource... sources) throws IOException {
+        for (Format format : Format.values()) {
+            for (MetricSource metrics : sources) {
+                try (GzipBody body = new GzipBody(OutputStream.nullOutputStream(), Integer.MAX_VALUE)) {
+                    format.write(metrics, body);
+                }
+            }
+        }
     }
 }

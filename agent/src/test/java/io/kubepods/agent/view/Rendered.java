@@ -18,7 +18,7 @@ final class Rendered {
     private Rendered() {}
 
     static ObjectNode json(Record report) {
-        return (ObjectNode) JsonMapper.shared().readTree(ReportJson.write(report));
+        return (ObjectNode) JsonMapper.shared().readTree(ReportJson.indented(report));
     }
 
     static <T extends Record> T readBack(T report, Class<T> type) {

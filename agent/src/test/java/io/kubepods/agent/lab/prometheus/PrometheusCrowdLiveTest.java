@@ -48,7 +48,7 @@ class PrometheusCrowdLiveTest {
     private static final int SCRAPES = 30;
     private static final String ACCEPT = "text/plain;version=0.0.4;q=0.5,*/*;q=0.1";
 
-    /** Without a limit on pending responses, 100 slow clients would need twice as much memory. */
+    /** The uncompressed responses of 100 slow clients would need twice as much memory. */
     private static final String MEMORY = "-Xmx96m -XX:MaxDirectMemorySize=64m";
 
     @TempDir
