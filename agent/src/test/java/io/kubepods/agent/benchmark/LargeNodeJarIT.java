@@ -23,10 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Serves 900 pods with 900 volumes with the image's JVM options. {@code -Dlarge.rounds=12} goes on until the histories of the containers have
- * filled, and {@code -Dbenchmark.jvm=-Xmx56m} shows if there is room to spare.
+ * Serves 900 pods with 900 volumes, with the image's JVM options, an API server and a state file. {@code -Dlarge.rounds=20} runs longer, and
+ * {@code -Dbenchmark.jvm=…} adds JVM options.
  */
 @Tag("stress")
+@SuppressWarnings("NonCanonicalType") // the canonical names of protobuf's classes contain its version
 class LargeNodeJarIT {
     private static final int PODS = 900;
 
@@ -39,21 +40,31 @@ class LargeNodeJarIT {
     @Test
     void servesEverythingInEachFormatWithAndWithoutGzip() throws Exception {
         String jvm = (NodeBenchmark.jvm() + " " + System.getProperty("benchmark.jvm", "")).strip();
-        try (BenchmarkNode node = BenchmarkNode.withVolumes(directory.resolve("node"), PODS);
-                RunningJar jar = RunningJar.startWith(jvm, node.flags())) {
-            for (int round = 0; round < Integer.getInteger("large.rounds", 1); round++) {
-                for (Format format : Format.values()) {
-                    assertMetrics(jar, format, "gzip");
-                    assertMetrics(jar, format, "identity");
-                }
-                for (String page : List.of("/", "/?view=advice", "/api/v1/node", "/api/v1/advice")) {
-                    assertFalse(jar.get(page).isEmpty(), page);
-                }
+        try (BenchmarkNode node = BenchmarkNode.withVolumes(directory.resolve("node"), PODS)) {
+            Process server = NodeBenchmark.startApiServer(node.directory());
+            try (RunningJar jar =
+                    RunningJar.startWith(jvm, NodeBenchmark.flagsAsInChart(node).split(" ", -1))) {
+                NodeBenchmark.awaitNames(jar);
+                assertServed(jar);
+            } finally {
+                server.destroy();
             }
-            String own = jar.get(
-                    "/metrics?name%5B%5D=kubepods_agent_containers_left_out&name%5B%5D=kubepods_agent_read_errors");
-            assertTrue(own.endsWith("\nkubepods_agent_containers_left_out 0.0\n"), own);
         }
+    }
+
+    private static void assertServed(RunningJar jar) throws IOException {
+        for (int round = 0; round < Integer.getInteger("large.rounds", 1); round++) {
+            for (Format format : Format.values()) {
+                assertMetrics(jar, format, "gzip");
+                assertMetrics(jar, format, "identity");
+            }
+            for (String page : List.of("/", "/?view=advice", "/api/v1/node", "/api/v1/advice")) {
+                assertFalse(jar.get(page).isEmpty(), page);
+            }
+        }
+        String own =
+                jar.get("/metrics?name%5B%5D=kubepods_agent_containers_left_out&name%5B%5D=kubepods_agent_read_errors");
+        assertTrue(own.endsWith("\nkubepods_agent_containers_left_out 0.0\n"), own);
     }
 
     private static void assertMetrics(RunningJar jar, Format format, String encoding) throws IOException {

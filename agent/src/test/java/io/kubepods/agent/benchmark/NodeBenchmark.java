@@ -106,18 +106,9 @@ class NodeBenchmark {
         Path directory = temporary.resolve("node-" + pods);
         List<Run> runs = new ArrayList<>();
         try (BenchmarkNode node = new BenchmarkNode(directory, pods)) {
-            Path bootId = Files.createDirectories(directory.resolve("proc/sys/kernel/random"))
-                    .resolve("boot_id");
-            Files.writeString(bootId, "benchmark\n");
-            Process server = new ProcessBuilder(
-                            JAVA, "../deploy/StaticApiServer.java", directory + "/pods.json", directory + "/kubeconfig")
-                    .redirectErrorStream(true)
-                    .start();
+            Process server = startApiServer(directory);
             try {
-                assertEquals("ready", server.inputReader().readLine());
-                String flags = String.join(" ", node.flags())
-                                .replaceFirst("--pods.file=\\S+", "--kube.config=" + directory + "/kubeconfig")
-                        + " --kube.node-name=node --state.file=" + directory + "/state";
+                String flags = flagsAsInChart(node);
                 for (String name :
                         System.getProperty("benchmark.formats", "TEXT").split(",", -1)) {
                     Format format = Format.valueOf(name);
@@ -135,12 +126,36 @@ class NodeBenchmark {
         }
     }
 
-    private Run start(String arguments, Format format) throws Exception {
-        long begin = System.nanoTime();
-        RunningJar jar = RunningJar.of(words(JAVA + " " + arguments));
+    static Process startApiServer(Path directory) throws IOException {
+        Process server = new ProcessBuilder(
+                        JAVA, "../deploy/StaticApiServer.java", directory + "/pods.json", directory + "/kubeconfig")
+                .redirectErrorStream(true)
+                .start();
+        assertEquals("ready", server.inputReader().readLine());
+        return server;
+    }
+
+    /** Flags for the API server and a state file, whose name comes last. */
+    static String flagsAsInChart(BenchmarkNode node) throws IOException {
+        Path directory = node.directory();
+        Path bootId = Files.createDirectories(directory.resolve("proc/sys/kernel/random"))
+                .resolve("boot_id");
+        Files.writeString(bootId, "benchmark\n");
+        return String.join(" ", node.flags())
+                        .replaceFirst("--pods.file=\\S+", "--kube.config=" + directory + "/kubeconfig")
+                + " --kube.node-name=node --state.file=" + directory + "/state";
+    }
+
+    static void awaitNames(RunningJar jar) throws Exception {
         while (!jar.get("/metrics?name%5B%5D=kubepods_pod_info").contains("namespace=\"shop\"")) {
             Thread.sleep(50);
         }
+    }
+
+    private Run start(String arguments, Format format) throws Exception {
+        long begin = System.nanoTime();
+        RunningJar jar = RunningJar.of(words(JAVA + " " + arguments));
+        awaitNames(jar);
         scrape(jar, format);
         return new Run(jar, format, (System.nanoTime() - begin) / NANOS, new ArrayList<>());
     }

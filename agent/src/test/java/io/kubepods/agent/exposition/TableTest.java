@@ -42,6 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares what tables write in each format with what the Prometheus library writes. */
+@SuppressWarnings("NonCanonicalType") // the canonical names of protobuf's classes contain its version
 class TableTest {
     private static final TickHistogram HISTOGRAM = histogram(0, 0, 0.3, 0.3, 0.95, 1);
 
