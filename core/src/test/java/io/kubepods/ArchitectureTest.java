@@ -48,7 +48,7 @@ class ArchitectureTest {
                 "oom.log    > kernel cgroup",
                 "oom        > kernel cgroup procfs kubelet node",
                 "report     > cgroup procfs kubelet throttling advice audit node oom",
-                "sampler    > kernel cgroup procfs kubelet node oom report",
+                "sampler    > kernel cgroup procfs kubelet advice node oom report",
             })
     void arrows(String from, String to) {
         String[] allowed = Arrays.stream((from + " " + to).trim().split(" +", -1))

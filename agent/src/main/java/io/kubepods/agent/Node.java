@@ -99,6 +99,7 @@ public final class Node implements LocalNode {
         PodSource names = pods != null ? pods : watcher != null ? watcher : PodSource.NONE;
         PosixFiles files = new PosixFiles();
         sampler = new NodeSampler(files, files, cgroupfs, procfs, names, clock);
+        sampler.advisor().configure(config.metrics().advice(), !hasMultiGenLru(cgroupfs));
         saver = state == null ? null : new StateSaver(state, sampler, threads.apply("state file"));
         podsThread = demo == null ? threads.apply("pods file") : Runnable::run; // the demo writes it in each tick
         watches = Inotify.open();
@@ -110,6 +111,16 @@ public final class Node implements LocalNode {
         openKernelLog(kmsg);
         if (watcher != null) {
             watcher.start();
+        }
+    }
+
+    /** With it, files that are read again and again stay inactive (Documentation/mm/multigen_lru.rst; since Linux 6.1). */
+    private static boolean hasMultiGenLru(Path cgroupfs) {
+        try {
+            String features = Files.readString(Path.of("/sys/kernel/mm/lru_gen/enabled"));
+            return (Integer.decode(features.strip()) & 1) != 0 && Files.getFileStore(cgroupfs).type().equals("cgroup2");
+        } catch (IOException | NumberFormatException e) {
+            return false; // the kernel was built without it
         }
     }
 

@@ -1,14 +1,15 @@
 package io.kubepods.advice;
 
+import io.kubepods.procfs.AdaptiveRuntime;
+import io.kubepods.advice.Basis.Kind;
+import org.jspecify.annotations.Nullable;
+import io.kubepods.kubelet.Resources;
 import io.kubepods.cgroup.Value;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The recommended CPU and memory requests and limits of one container, and the numbers behind them.
- *
- * <p>Values describe the last hour, and the memory limit also the container's start. There are none until the container was observed
- * for ten minutes.
+ * Observes one instance of a container. Its {@link Needs} describe the last hour, and those for limits also the container's start.
  *
  * <p>Used by the thread that holds the sampler's lock.
  */
@@ -19,23 +20,21 @@ public final class Advice {
     /** A limit is good if it throttles at most this share of the periods in which the container runs. */
     public static final double MAX_THROTTLED = 0.01;
 
-    /** The smallest limit for a container that has none, in cores. With less, a health check of an idle container may take seconds. */
-    private static final double LEAST_NEW_LIMIT = 0.1;
+    public static final Duration WINDOW = Duration.ofHours(1);
 
-    private static final long ENOUGH_NANOS = ENOUGH.toNanos();
-    private static final long WINDOW_NANOS = Duration.ofHours(1).toNanos();
-    /** Peaks of the first half are the container's start. */
-    private static final long START_NANOS = ENOUGH_NANOS / 2;
-    /** Values are computed again after this time. */
-    private static final long UPDATE_NANOS = ENOUGH_NANOS / 10;
+    /** A minute, unless a test has shortened {@link #ENOUGH}. */
+    public static final long MINUTE_NANOS = ENOUGH.toNanos() / 10;
 
-    private final CpuAdvice cpu = new CpuAdvice(WINDOW_NANOS);
-    private final MemoryAdvice memory = new MemoryAdvice(START_NANOS, WINDOW_NANOS);
+    static final long START_NANOS = 5 * MINUTE_NANOS;
+
+    private final CpuAdvice cpu = new CpuAdvice();
+    private final MemoryAdvice memory = new MemoryAdvice();
     private boolean hasBegun;
     private long begin;
     private long now;
-    private long updatedAt;
     private double throttledAt;
+    private @Nullable AdaptiveRuntime runtime;
+    private long nextSearchAge;
 
     /**
      * Adds a regular reading.
@@ -48,7 +47,6 @@ public final class Advice {
         if (!hasBegun) {
             hasBegun = true;
             begin = time;
-            updatedAt = time;
         }
         now = time;
         throttledAt = throttledAtCores;
@@ -63,82 +61,45 @@ public final class Advice {
         return memory;
     }
 
-    private boolean isEnough() {
-        if (!hasBegun || now - begin < ENOUGH_NANOS) {
-            return false;
-        }
-        if (now - updatedAt >= UPDATE_NANOS) {
-            updatedAt = now;
-            cpu.update(throttledAt);
-        }
-        return true;
+    /** True if a container that still runs was observed long enough. */
+    public boolean isEnough() {
+        return now - begin >= ENOUGH.toNanos();
     }
 
-    /** How much of the last hour the values describe. */
-    public int observedMinutes() {
-        return (int) TimeUnit.NANOSECONDS.toMinutes(Math.min(now - begin, WINDOW_NANOS));
+    /** A script may start the runtime late, so the search is repeated whenever the observed time has doubled. */
+    public boolean needsRuntimeSearch() {
+        return (runtime == null || runtime == AdaptiveRuntime.HIDDEN) && now - begin >= nextSearchAge;
     }
 
-    /** What the container needs if the node is busy: its usage in all but 5 % of the last hour's spans of 20 s; NaN if unknown. */
-    public double cpuRequestCores() {
-        return isEnough() ? (cpu.limit < cpu.request ? cpu.limit : cpu.request) : Double.NaN; // the limit may be NaN
+    public void setRuntime(@Nullable AdaptiveRuntime found) {
+        runtime = found;
+        nextSearchAge = 2 * (now - begin) + 1;
     }
 
-    /** The smallest limit that throttles fewer than 1 % of the periods in which the container runs; NaN if unknown. */
-    public double cpuLimitCores() {
-        return isEnough() ? cpu.limit : Double.NaN;
-    }
-
-    /** The limit for a container that has none: not below 0.1. NaN if unknown. */
-    public double newCpuLimitCores() {
-        return Math.max(LEAST_NEW_LIMIT, cpuLimitCores());
-    }
-
-    /** True if the container is throttled now, so that it may need more than the CPU values say. */
-    public boolean isCpuLowerBound() {
-        return isEnough() && throttledAt > 0;
-    }
-
-    /** The highest average usage of a minute in the last hour, in cores; NaN if unknown. */
-    public double highestMinuteCores() {
-        return isEnough() ? Math.min(cpu.highestMinute, cpu.highestPeriod) : Double.NaN; // both are rounded up
-    }
-
-    /** The highest usage in 100 ms of the last hour, in cores; NaN if unknown. */
-    public double highestPeriodCores() {
-        return isEnough() ? cpu.highestPeriod : Double.NaN;
-    }
-
-    /** The highest need or working set of the last hour, in bytes; {@link Value#ABSENT} if unknown. */
-    public long memoryRequestBytes() {
-        return isEnough() ? memory.request() : Value.ABSENT;
+    public @Nullable AdaptiveRuntime runtime() {
+        return runtime;
     }
 
     /**
-     * The highest need of the last hour, at the container's start or in a short peak since, with a margin, in bytes; {@link Value#ABSENT} if
-     * unknown.
+     * @param spec the container's resources while it was observed
+     * @param isCacheUseKnown false if the kernel's list of active pages does not show which files are in use
      */
-    public long memoryLimitBytes() {
-        return isEnough() ? memory.limit() : Value.ABSENT;
+    public Needs needs(Resources spec, AdviceSettings settings, boolean isCacheUseKnown) {
+        Needs.Need cpuLimit = cpu.limit(Resource.CPU.limit(spec), throttledAt, settings);
+        Needs.Need memoryLimit = memory.limit(Resource.MEMORY.limit(spec), settings, isCacheUseKnown);
+        if (runtime != null) {
+            memoryLimit = memoryLimit.doubted(runtime == AdaptiveRuntime.HIDDEN ? Kind.PROCESSES_HIDDEN : Kind.HEAP_FOLLOWS_LIMIT);
+        }
+        return new Needs(
+                cpu.request(Resource.CPU.request(spec), cpuLimit, settings),
+                cpuLimit,
+                memory.request(Resource.MEMORY.request(spec), memoryLimit, settings),
+                memoryLimit,
+                Duration.ofNanos(Math.min(now - begin, WINDOW.toNanos())));
     }
 
-    /** True if the container needs no higher memory limit than this. */
-    public boolean isEnoughMemory(long limitBytes) {
-        return !isMemoryLowerBound() && limitBytes >= memory.leastLimit();
-    }
-
-    /** True if tasks waited for memory in the last hour, so that the container may need more than the memory values say. */
-    public boolean isMemoryLowerBound() {
-        return isEnough() && memory.isLowerBound();
-    }
-
-    /** The highest need at the container's start or in a short peak since, in bytes; {@link Value#ABSENT} if unknown. */
-    public long peakMemoryBytes() {
-        return isEnough() && memory.peakNeed > 0 ? memory.peakNeed : Value.ABSENT;
-    }
-
-    /** Page cache that the container has but does not need, in bytes; {@link Value#ABSENT} if unknown. */
-    public long unneededCacheBytes() {
-        return isEnough() && memory.request() != Value.ABSENT ? memory.unneededCache : Value.ABSENT;
+    /** Returns the amount, but not more than the value in the spec if there is one. */
+    static long withoutRaising(long amount, long now) {
+        return now > 0 ? Math.min(amount, now) : amount;
     }
 }

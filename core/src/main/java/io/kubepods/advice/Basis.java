@@ -9,22 +9,43 @@ import io.kubepods.cgroup.Value;
  */
 public record Basis(Kind kind, long amount) {
     public enum Kind {
-        UNCHANGED,
         THROTTLED,
         THROTTLED_BY_POD,
-        /** The amount is the usage in the busiest minute. */
+        /** The amount is the percentage of time in which it waited. */
+        CPU_CONTENTION,
         USUAL_CPU,
         /** The amount is the usage in the busiest 100 ms. */
         CPU_BURSTS,
+        CPU_START,
         /** The amount is page cache that the container does not need. */
         WORKING_SET,
         /** The amount is the need at the peak. */
         MEMORY_PEAK,
         MEMORY_NEED,
         MEMORY_PRESSURE,
+        REFAULTS,
         OOM_KILL,
+        FLOOR,
+        EXCLUSIVE_CPUS,
+        NODE_SIZE,
         HIGHEST_CONTAINER_LIMIT,
-        SUM_OF_REQUESTS
+        SUM_OF_REQUESTS,
+
+        // Reasons to withhold a value. Their names are label values.
+        NOT_OBSERVED,
+        START_NOT_SEEN,
+        HEAP_FOLLOWS_LIMIT,
+        PROCESSES_HIDDEN,
+        CACHE_USE_UNKNOWN,
+        KILLED;
+
+        /** True if the container was held back, so that its real need may be higher. */
+        public boolean isLowerBound() {
+            return switch (this) {
+                case THROTTLED, THROTTLED_BY_POD, CPU_CONTENTION, MEMORY_PRESSURE, REFAULTS, OOM_KILL, NODE_SIZE -> true;
+                default -> false;
+            };
+        }
     }
 
     public Basis(Kind kind) {

@@ -1,22 +1,30 @@
 package io.kubepods.advice;
 
+import io.kubepods.advice.Basis.Kind;
+import io.kubepods.advice.Needs.Need;
 import io.kubepods.cgroup.Value;
 
 /** The CPU request and limit of one container. Used by {@link Advice}. */
 public final class CpuAdvice {
     /** The request covers the usage in all but this share of the time. */
     private static final double ABOVE_REQUEST = 0.05;
-    /**
-     * The kernel hands out quota in slices of 5 ms, and counts the time of a running task at timer interrupts only. Samples also miss some of
-     * the busiest periods.
-     */
-    private static final double LIMIT_MARGIN = 1.2;
 
-    /** The smallest request in Kubernetes. */
-    private static final double LEAST_REQUEST = 0.001;
+    /** With a lower limit, a health check of an idle container may take seconds. In cores. */
+    private static final double LEAST_LIMIT = 0.1;
 
-    /** The smallest quota that the kernel accepts is 1 ms in 100 ms. */
-    private static final double LEAST_LIMIT = 0.01;
+    /** The share of the start's highest usage that a limit allows. */
+    private static final double OF_START = 0.75;
+
+    /** A request is too low if tasks wait for a CPU in this share of the time, in {@link #CONTENDED_MINUTES} of an hour. */
+    private static final double CONTENDED = 0.25;
+
+    private static final int CONTENDED_MINUTES = 4;
+
+    /** The smallest factor for a value that holds the container back. */
+    static final double LEAST_RAISE = 1.2;
+
+    /** A request is not raised for less. */
+    private static final long FEW_MILLIS = 10;
 
     /** A poll is busier than the sampled periods if its usage is higher by this factor. */
     private static final double BUSIER = 1.25;
@@ -31,7 +39,7 @@ public final class CpuAdvice {
     private static final long MAX_POLL_NANOS = 60_000_000_000L;
     private static final double NANOS_PER_MICRO = 1_000;
 
-    final PeriodHistogram periods;
+    final PeriodHistogram periods = new PeriodHistogram(Advice.WINDOW.toNanos() / 2);
     private final UsageHistory history = new UsageHistory();
     private long lastTime;
     private long lastUsage = Value.ABSENT;
@@ -45,16 +53,42 @@ public final class CpuAdvice {
     private double sampledBefore;
     private boolean isBusierThanSampled;
 
-    double request = Double.NaN;
-    double limit = Double.NaN;
-    double highestMinute = Double.NaN;
-    double highestPeriod = Double.NaN;
+    private boolean isStartSeen;
+    private long startedAt;
+    private double startCores;
 
-    CpuAdvice(long windowNanos) {
-        periods = new PeriodHistogram(windowNanos / 2);
+    private final MinutesOfHour contended = new MinutesOfHour();
+    private long pressureTime;
+    private long lastPressure = Value.ABSENT;
+    private long missedAtPressure;
+    private double waitingShare;
+
+    CpuAdvice() {}
+
+    /** Call before the first poll if the container was created after this time. */
+    public void started(long time) {
+        isStartSeen = true;
+        startedAt = time;
+        poll(time, 0, 0);
     }
 
-    public void poll(long now, long usageMicros, long missedMicros) {
+    /** @param waitingMicros "some" of cpu.pressure, which includes throttled time */
+    public void pressure(long now, long waitingMicros) {
+        long nanos = now - pressureTime;
+        if (lastPressure != Value.ABSENT && waitingMicros >= lastPressure) {
+            if (nanos < Advice.MINUTE_NANOS) {
+                return;
+            }
+            double share = (waitingMicros - lastPressure - (lastMissed - missedAtPressure)) * NANOS_PER_MICRO / nanos;
+            contended.add(nanos, share > CONTENDED);
+            waitingShare = share > CONTENDED ? Math.min(1, share) : waitingShare;
+        }
+        pressureTime = now;
+        lastPressure = waitingMicros;
+        missedAtPressure = lastMissed;
+    }
+
+    void poll(long now, long usageMicros, long missedMicros) {
         if (periods.moveTo(now)) {
             sampledBefore = sampledCores;
             sampledCores = 0;
@@ -72,7 +106,11 @@ public final class CpuAdvice {
             double cores = used / micros;
             recentCores = Math.max(cores, recentCores * (1 - Math.min(1, micros / FADING_MICROS)));
             isBusierThanSampled |= recentCores > BUSIER * Math.max(sampledCores, sampledBefore);
-            history.add(micros, used + Math.min(used, waited));
+            double wanted = used + Math.min(used, waited);
+            history.add(micros, wanted);
+            if (isStartSeen && now - startedAt <= Advice.START_NANOS) {
+                startCores = Math.max(startCores, wanted / micros);
+            }
             if (cores > periods.highest()) { // at least its average is known
                 periods.add(cores, (int) Math.max(1, micros / PERIOD_MICROS));
             }
@@ -109,17 +147,55 @@ public final class CpuAdvice {
         return recentCores < IDLE_CORES;
     }
 
-    /** @param throttledAt the current limit if it throttles the container now; 0 if it does not */
-    void update(double throttledAt) {
-        request = Math.max(LEAST_REQUEST, history.exceeded(ABOVE_REQUEST));
-        highestMinute = history.highestMinute();
-        highestPeriod = periods.highest();
-        limit = LIMIT_MARGIN * Math.max(throttledAt, periods.limit(Advice.MAX_THROTTLED));
-        if (!(limit >= LEAST_LIMIT)) {
-            limit = LEAST_LIMIT; // NaN if it never ran
+    Need request(long now, Need limit, AdviceSettings settings) {
+        double cores = history.exceeded(ABOVE_REQUEST);
+        if (Double.isNaN(cores)) {
+            return Need.UNKNOWN;
         }
-        if (sampledCores + sampledBefore == 0 && highestMinute > IDLE_CORES) {
-            limit = Double.NaN; // averages say nothing about bursts
+        Need need = new Need(
+                Advice.withoutRaising(millis(cores), limit.amount()),
+                limit.basis().kind() == Kind.THROTTLED ? Kind.THROTTLED : Kind.USUAL_CPU);
+        if (contended.count() >= CONTENDED_MINUTES) {
+            // Waiting is not all demand: a task may wait long for a short piece of work.
+            long more = Math.max(millis(cores + Math.min(cores, waitingShare)), (long) (LEAST_RAISE * now));
+            Basis basis = new Basis(Kind.CPU_CONTENTION, Math.round(100 * waitingShare));
+            need = new Need(millis(cores + waitingShare) > now ? more : now, basis, null);
         }
+        return need.settled(now, Math.max(FEW_MILLIS, 0.1 * now))
+                .atLeast(Advice.withoutRaising(settings.minCpuMillis(), now), Kind.FLOOR);
+    }
+
+    /** The smallest limit that throttles fewer than 1 % of the periods in which the container runs, in cores; NaN if unknown. */
+    public double burstCores() {
+        if (sampledCores + sampledBefore == 0 && !(history.exceeded(0) <= 2 * IDLE_CORES)) {
+            return Double.NaN; // averages say nothing about bursts
+        }
+        double cores = periods.limit(Advice.MAX_THROTTLED);
+        return Double.isNaN(cores) ? 0 : cores;
+    }
+
+    /** @param throttledAt the limit that throttles the container now, in cores; 0 if none does */
+    Need limit(long now, double throttledAt, AdviceSettings settings) {
+        double margin = 1 + settings.cpuMargin();
+        double bursts = burstCores();
+        Need need = Double.isNaN(bursts)
+                ? Need.UNKNOWN
+                : new Need(millis(margin * bursts), new Basis(Kind.CPU_BURSTS, millis(periods.highest())), null);
+        if (throttledAt > 0) {
+            need = new Need(Math.max(need.amount(), millis(LEAST_RAISE * throttledAt)), Kind.THROTTLED);
+        } else if (Double.isNaN(bursts)) {
+            return need;
+        }
+        // A start may be shorter than a poll. It keeps at least one thread busy, whatever its average is.
+        long start = startCores > LEAST_LIMIT ? millis(Math.max(1, OF_START * startCores)) : 0;
+        long floor = Math.max(millis(LEAST_LIMIT), settings.minCpuMillis());
+        return need.settled(now, (1.1 * margin - 1) * now)
+                .atLeast(Advice.withoutRaising(start, now), Kind.CPU_START)
+                .atLeast(Advice.withoutRaising(floor, now), Kind.FLOOR)
+                .doubted(isStartSeen ? null : Kind.START_NOT_SEEN);
+    }
+
+    private static long millis(double cores) {
+        return Math.max(1, Math.round(cores * Resource.CORE));
     }
 }

@@ -1,18 +1,30 @@
 package io.kubepods.advice;
 
+import io.kubepods.advice.Basis.Kind;
+import org.jspecify.annotations.Nullable;
 import io.kubepods.cgroup.Value;
+import io.kubepods.advice.Needs.Need;
 
-/** The memory request and limit of one container. Used by {@link Advice}. */
+/**
+ * The memory request and limit of one container. Used by {@link Advice}.
+ *
+ * <p>Page cache fills any limit. So cache in use keeps a limit from falling, but raises it only if pages are read again and again.
+ */
 public final class MemoryAdvice {
-    /** A limit is too small if tasks wait for memory in more than this share of the time. */
+    /** A limit is too small if tasks wait for memory in more than this share of the time, with little cache left. */
     private static final double STALLED = 0.01;
 
-    private static final double LIMIT_MARGIN = 1.1;
-    /**
-     * Page cache that the limit includes if the container had more than that. Without it, the kernel would have to make room for each page that
-     * is read from a file, which takes CPU time from the container's quota.
-     */
-    private static final long READ_CACHE = 4 << 20;
+    /** The share of an amount that is negligible. */
+    private static final double LITTLE = 0.1;
+
+    /** A shorter time may be one pass over a file. The kernel counts refaults also for pages that another cgroup has lost. */
+    private static final int REFAULTING_MINUTES = 5;
+
+    /** A request is not raised for less. */
+    private static final long FEW_BYTES = 16 << 20;
+
+    /** CRI-O does not start containers with a lower memory limit (VerifyMemoryIsEnough). */
+    private static final long LEAST_LIMIT = 12 << 20;
 
     /** Longer than the time between two scrapes. */
     private static final long MAX_BETWEEN_SAMPLES_NANOS = 90_000_000_000L;
@@ -20,65 +32,106 @@ public final class MemoryAdvice {
     /** After ten seconds a container is sampled every second, and after two minutes every 12 s. */
     private static final int SAMPLES_PER_AGE = 10;
 
-    private static final double NANOS_PER_MICRO = 1_000;
+    private static final double NANOS_PER_MICRO = 1e3;
+    private static final double NANOS_PER_MINUTE = 60e9;
 
-    private final long startNanos;
-    private final long windowNanos;
-    private final HighestOfHour needs;
-    /** By its working set, which includes active page cache, the kubelet chooses the pods to evict. */
-    private final HighestOfHour workingSets;
+    /** Usage and swap without cold cache. At least the working set, by which the kubelet chooses the pods to evict. */
+    private final HighestOfHour needs = new HighestOfHour(Advice.WINDOW.toNanos());
+
+    private final MinutesOfHour refaulting = new MinutesOfHour();
 
     private boolean hasBegun;
     private long firstTime;
     private long lastTime;
     private long lastPeak = Value.ABSENT;
+    private long lastCold;
     private long lastReclaimed;
+    private long lastRefaulted;
     private long lastStalled = Value.ABSENT;
     private long lastLimitHits;
-    private long stalledAt;
-    private boolean readsFiles;
-    private boolean wasStalled;
 
-    /**
-     * The highest need in the first minutes of the container, or in a short peak since. Kept forever: memory.peak does not show a second peak
-     * that is lower.
-     */
-    long peakNeed;
-    /** Page cache of the last sample that neither the request nor the limit includes. */
-    long unneededCache;
+    /** Why a limit held the container back in the last hour. */
+    private @Nullable Kind shortage;
 
-    MemoryAdvice(long startNanos, long windowNanos) {
-        this.startNanos = startNanos;
-        this.windowNanos = windowNanos;
-        needs = new HighestOfHour(windowNanos);
-        workingSets = new HighestOfHour(windowNanos);
-    }
+    private long shortageAt;
+
+    /** The highest need at the start or in a peak since. Kept forever: memory.peak does not show a second peak that is lower. */
+    private long peakNeed;
+    /** The most memory that the kernel could not have reclaimed. */
+    private long peakWithoutCache;
+    /** memory.peak before the agent saw the container; {@link Value#ABSENT} if unknown. Any part of it may have been cache. */
+    private long unseenPeak;
+    /** memory.peak if it was read after the last sample. */
+    private long laterPeak;
+
+    MemoryAdvice() {}
 
     public void sample(long now, MemoryUse use, boolean isSeenFromBirth) {
         boolean isFirst = lastPeak == Value.ABSENT;
-        if (isStalled(now, use.stalledMicros) && use.limitHits > lastLimitHits) {
-            stalledAt = now;
-            wasStalled = true;
+        long need = Math.max(0, use.usage - use.coldCache) + use.swapped;
+        if (isFirst && !isSeenFromBirth) {
+            unseenPeak = use.peak == Value.ABSENT ? Value.ABSENT : use.peak + use.swapped;
+            peakNeed = Math.max(0, use.peak) - use.coldCache - use.reclaimed;
+        } else {
+            addPeak(use);
         }
-        long reclaimable = stalledAt == now && wasStalled ? 0 : Math.max(0, use.cache - use.neededCache);
-        readsFiles |= reclaimable > READ_CACHE;
-        long need = Math.max(0, use.usage - reclaimable);
-        unneededCache = Math.max(0, use.usage - Math.max(need, use.workingSet));
-        // A higher peak since the last sample included page cache: the cache of now, and what was reclaimed since.
-        long reclaimed = isFirst ? use.reclaimed : Math.max(0, use.reclaimed - lastReclaimed);
-        if (use.peak > lastPeak) {
-            peakNeed = Math.max(peakNeed, use.peak - reclaimable - reclaimed);
-        }
+        needs.add(now, need + (isFirst || now - lastTime <= 0 ? 0 : missingCache(now, use)));
         skip(now);
-        if (isFirst || (isSeenFromBirth && now - firstTime < startNanos)) {
+        if (isFirst || (isSeenFromBirth && now - firstTime < Advice.START_NANOS)) {
             peakNeed = Math.max(peakNeed, need);
         }
-        needs.add(now, need);
-        workingSets.add(now, use.workingSet);
+        peakWithoutCache = Math.max(peakWithoutCache, use.usage - use.cache + use.swapped);
         lastPeak = Math.max(use.peak, use.usage);
+        lastCold = use.coldCache;
         lastReclaimed = use.reclaimed;
+        lastRefaulted = use.refaulted;
         lastStalled = use.stalledMicros;
         lastLimitHits = use.limitHits;
+    }
+
+    /** Estimates the need at a peak since the last sample. At a limit, a peak replaces cache and memory.peak stays the same. */
+    private void addPeak(MemoryUse use) {
+        boolean wasAtLimit = use.limitHits > lastLimitHits;
+        long reclaimed = Math.max(0, use.reclaimed - lastReclaimed);
+        if (use.peak == Value.ABSENT || !(use.peak > lastPeak || (wasAtLimit && reclaimed > 0))) {
+            return;
+        }
+        // If the peak is over, new cache may have come after it.
+        boolean isOver = use.peak - use.usage > LITTLE * use.peak;
+        long cold = isOver ? Math.min(lastCold, use.coldCache) : use.coldCache;
+        peakNeed = Math.max(peakNeed, use.peak - cold + (wasAtLimit ? use.swapped : -reclaimed));
+        if (!wasAtLimit) {
+            peakWithoutCache = Math.max(peakWithoutCache, use.peak - use.cache - reclaimed);
+        }
+    }
+
+    /** Notes a shortage. Returns the cache that is needed although it looks cold or was reclaimed. */
+    private long missingCache(long now, MemoryUse use) {
+        long nanos = now - lastTime;
+        boolean wasAtLimit = use.limitHits > lastLimitHits;
+        long perMinute = (long) ((use.refaulted - lastRefaulted) * NANOS_PER_MINUTE / nanos);
+        boolean refaults = use.reclaimed > lastReclaimed && perMinute > LITTLE * Math.max(use.cache, FEW_BYTES);
+        boolean isStalled = lastStalled != Value.ABSENT && (use.stalledMicros - lastStalled) * NANOS_PER_MICRO > STALLED * nanos;
+        refaulting.add(nanos, refaults && wasAtLimit);
+        if (refaults && wasAtLimit && refaulting.count() >= REFAULTING_MINUTES) {
+            shortage = Kind.REFAULTS;
+            shortageAt = now;
+            return use.coldCache + Math.min(perMinute, use.cache / 2);
+        }
+        if (isStalled && wasAtLimit && use.cache < LITTLE * use.usage) {
+            shortage = Kind.MEMORY_PRESSURE;
+            shortageAt = now;
+            return use.coldCache;
+        }
+        if (now - shortageAt >= Advice.WINDOW.toNanos()) {
+            shortage = null;
+        }
+        return refaults ? use.coldCache : 0;
+    }
+
+    /** Adds a reading of memory.peak alone. A job may end before its next sample. */
+    public void peaked(long bytes) {
+        laterPeak = Math.max(laterPeak, bytes);
     }
 
     /** True if the last sample is old. Samples of a new container become rarer with its age. */
@@ -99,27 +152,45 @@ public final class MemoryAdvice {
         lastStalled = Value.ABSENT;
     }
 
-    private boolean isStalled(long now, long stalledMicros) {
-        boolean isKnown = lastStalled != Value.ABSENT && stalledMicros >= lastStalled && now - lastTime > 0;
-        return isKnown && (stalledMicros - lastStalled) * NANOS_PER_MICRO > STALLED * (now - lastTime);
+    private long highestOfHour() {
+        return Math.max(needs.get(), laterPeak > lastPeak ? laterPeak - lastCold : 0);
     }
 
-    /** {@link Value#ABSENT} if no sample exists. */
-    long request() {
-        return lastPeak == Value.ABSENT ? Value.ABSENT : Math.max(needs.get(), workingSets.get());
+    Need request(long now, Need limit, AdviceSettings settings) {
+        if (lastPeak == Value.ABSENT) {
+            return Need.UNKNOWN;
+        }
+        long need = Math.min(highestOfHour(), limit.amount());
+        Basis basis = shortage != null
+                ? new Basis(shortage)
+                : new Basis(Kind.WORKING_SET, lastCold > LITTLE * need ? lastCold : Value.ABSENT);
+        return new Need(Math.max(1, need), basis, null)
+                .settled(now, Math.max(FEW_BYTES, LITTLE * now))
+                .atLeast(Advice.withoutRaising(settings.minMemoryBytes(), now), Kind.FLOOR);
     }
 
-    long limit() {
-        return lastPeak == Value.ABSENT ? Value.ABSENT : leastLimit() + (readsFiles ? READ_CACHE : 0);
-    }
-
-    /** The limit without {@link #READ_CACHE}. If the container has it and does not wait for memory, it is good. */
-    long leastLimit() {
-        return (long) (LIMIT_MARGIN * Math.max(peakNeed, needs.get()));
-    }
-
-    /** True if tasks waited for memory at a limit in the last hour. */
-    boolean isLowerBound() {
-        return wasStalled && lastTime - stalledAt < windowNanos;
+    Need limit(long now, AdviceSettings settings, boolean isCacheUseKnown) {
+        if (lastPeak == Value.ABSENT) {
+            return Need.UNKNOWN;
+        }
+        double margin = settings.memoryMargin();
+        long floor = Math.max(LEAST_LIMIT, settings.minMemoryBytes());
+        long seen = Math.max(Math.max(peakNeed, peakWithoutCache), highestOfHour());
+        // An upper bound is safe, but far above the known need it is of no use.
+        long bound = Math.max(unseenPeak, isCacheUseKnown ? 0 : lastPeak);
+        boolean isVague = bound > 2 * Math.max(seen, floor);
+        long most = isVague ? seen : Math.max(seen, bound);
+        Basis basis = most > (1 + LITTLE) * highestOfHour() ? new Basis(Kind.MEMORY_PEAK, most) : new Basis(Kind.MEMORY_NEED);
+        long amount = (long) ((1 + margin) * most);
+        if (shortage != null) {
+            basis = new Basis(shortage);
+        } else if ((1 + margin / 2) * peakWithoutCache <= now) {
+            amount = Math.min(amount, now);
+        }
+        return new Need(amount, basis, null)
+                .settled(now, 0)
+                .atLeast(Advice.withoutRaising(floor, now), Kind.FLOOR)
+                .doubted(isVague || unseenPeak == Value.ABSENT ? Kind.START_NOT_SEEN : null)
+                .doubted(isVague && !isCacheUseKnown ? Kind.CACHE_USE_UNKNOWN : null);
     }
 }

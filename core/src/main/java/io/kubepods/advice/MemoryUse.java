@@ -6,14 +6,16 @@ import io.kubepods.cgroup.Value;
 public final class MemoryUse {
     /** memory.current. */
     public long usage;
-    /** The usage without inactive page cache. */
-    public long workingSet;
-    /** memory.peak; the usage if the kernel has none. */
+    /** Memory that is only in swap. */
+    public long swapped;
+    /** memory.peak; {@link Value#ABSENT} if the kernel has none. */
     public long peak;
     /** Page cache and slab that the kernel can reclaim. */
     public long cache;
-    /** The part of the cache that is needed all the time. */
-    public long neededCache;
+    /** The part of the cache that is neither mapped nor was used twice. */
+    public long coldCache;
+    /** Page cache that was read again after it had been reclaimed, since the container was created. */
+    public long refaulted;
     /** Memory reclaimed since the container was created. */
     public long reclaimed;
     /** Time in which tasks waited for memory, in microseconds; {@link Value#ABSENT} if unknown. */

@@ -5,7 +5,15 @@ import io.kubepods.procfs.AdaptiveRuntime;
 
 /** Something else that changes with the recommended values. */
 public sealed interface SideEffect {
-    record BecomesBurstable(QosClass from) implements SideEffect {}
+    /** The pod is BestEffort, so all values are optional. */
+    record BecomesBurstable() implements SideEffect {}
+
+    /**
+     * The alternative to a higher CPU limit, and its cost.
+     *
+     * @param memoryBytes the memory request and limit; negative if there is no limit
+     */
+    record WithoutCpuLimit(long memoryBytes, QosClass from, QosClass to, int oomScoreAdjFrom, int oomScoreAdjTo) implements SideEffect {}
 
     record RuntimeAdapts(AdaptiveRuntime runtime) implements SideEffect {}
 

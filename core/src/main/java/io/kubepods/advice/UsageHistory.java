@@ -11,7 +11,6 @@ final class UsageHistory {
     private static final double TOLERANCE_MICROS = 0.5e6;
 
     private static final int SPANS = 180;
-    private static final int PER_MINUTE = 3;
 
     private byte[] spans = {};
     private int next;
@@ -40,14 +39,10 @@ final class UsageHistory {
         pendingUsage = 0;
     }
 
-    private int step(int age) {
-        return spans[Math.floorMod(next - 1 - age, SPANS)] & 0xff;
-    }
-
-    /** Returns the usage that was exceeded in at most this share of the time, in cores; NaN without a complete span. */
+    /** Returns the usage that was exceeded in at most this share of the time, in cores; the average before a span is complete. */
     double exceeded(double share) {
         if (size == 0) {
-            return Double.NaN;
+            return pendingUsage / pendingMicros;
         }
         int low = 0;
         int high = CpuScale.AVERAGES.steps() - 1;
@@ -64,21 +59,5 @@ final class UsageHistory {
             }
         }
         return CpuScale.AVERAGES.cores(low);
-    }
-
-    /** Returns the highest average usage of a minute, in cores; NaN in the first minute. */
-    double highestMinute() {
-        double highest = Double.NaN;
-        double sum = 0;
-        for (int age = 0; age < size; age++) {
-            sum += CpuScale.AVERAGES.cores(step(age));
-            if (age >= PER_MINUTE) {
-                sum -= CpuScale.AVERAGES.cores(step(age - PER_MINUTE));
-            }
-            if (age >= PER_MINUTE - 1 && !(sum / PER_MINUTE <= highest)) {
-                highest = sum / PER_MINUTE;
-            }
-        }
-        return highest;
     }
 }

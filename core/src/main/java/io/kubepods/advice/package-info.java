@@ -1,6 +1,6 @@
 /**
- * Recommended requests and limits of one container: numbers in, values out.
- * {@link io.kubepods.advice.Advice} observes, {@link io.kubepods.advice.Recommendation} decides.
+ * Recommended requests and limits: numbers in, values out.
+ * {@link io.kubepods.advice.Advice} observes, {@link io.kubepods.advice.PodSizer} decides.
  */
 @NullMarked
 package io.kubepods.advice;

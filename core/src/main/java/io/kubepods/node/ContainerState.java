@@ -1,7 +1,6 @@
 package io.kubepods.node;
 
 import io.kubepods.advice.Advice;
-import io.kubepods.advice.ObservedContainer;
 import io.kubepods.advice.Recommendation;
 import io.kubepods.audit.Audit;
 import io.kubepods.audit.AuditedContainer;
@@ -292,29 +291,6 @@ public final class ContainerState implements AuditedContainer {
         return advice;
     }
 
-    /** Returns null until the container was observed long enough. */
-    public @Nullable Recommendation recommendation() {
-        return Recommendation.of(
-                observed(),
-                pod.containers.stream()
-                        .filter(other -> other != this && !other.isSandbox() && other.isNamed())
-                        .map(ContainerState::observed)
-                        .toList());
-    }
-
-    private ObservedContainer observed() {
-        return new ObservedContainer(
-                pod.namespace(),
-                pod.name(),
-                name(),
-                pod.spec(),
-                pod.qosClass(),
-                advice(),
-                AdaptiveRuntime.of(init),
-                isHeldByPod(),
-                isHeldOnlyByPod());
-    }
-
     /** The CPU limit that throttles the container in more than 1 % of the periods; 0 if none does. */
     private double throttledAt() {
         boolean isThrottled = throttle.ratio() > Advice.MAX_THROTTLED || isHeldOnlyByPod();
@@ -327,7 +303,7 @@ public final class ContainerState implements AuditedContainer {
     }
 
     /** True if the pod's CPU limit throttles the container. The kubelet gives a container without a limit the pod's quota. */
-    private boolean isHeldByPod() {
+    public boolean isHeldByPod() {
         boolean hasOwnLimit = pod.spec().container(name()).resources().limits().hasCpu();
         return podThrottleRatio() > Advice.MAX_THROTTLED || (!hasOwnLimit && throttle.ratio() > Advice.MAX_THROTTLED);
     }
@@ -346,7 +322,7 @@ public final class ContainerState implements AuditedContainer {
         if (ticksSeen == 0 && cgroup.isSeenFromBirth()) {
             throttle.tick(tickBefore, 0, 0, 0, 0, 0);
             if (!isSandbox()) {
-                advice().cpu().poll(tickBefore, 0, 0);
+                advice().cpu().started(tickBefore);
             }
         }
         ticksSeen++;

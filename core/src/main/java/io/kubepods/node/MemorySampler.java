@@ -12,22 +12,16 @@ import io.kubepods.kernel.PosixFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the memory that containers need. Usually scrapes read the files. This class reads them too if a container is new, because many
+ * Measures the memory that containers need, and their wait for a CPU. Usually scrapes read the files. This class reads them too if a container is new, because many
  * need the most memory at their start, and if there are no scrapes.
  */
 final class MemorySampler {
     private static final CgroupFile[] FILES = {
-        CgroupFile.MEMORY_CURRENT, CgroupFile.MEMORY_PEAK, CgroupFile.MEMORY_STAT, CgroupFile.MEMORY_PRESSURE
+        CgroupFile.MEMORY_CURRENT, CgroupFile.MEMORY_PEAK, CgroupFile.MEMORY_STAT, CgroupFile.MEMORY_PRESSURE, CgroupFile.MEMORY_SWAP_CURRENT, CgroupFile.CPU_PRESSURE
     };
 
     /** Containers read in a tick, because the kernel adds up many counters for memory.stat. */
     private static final int PER_TICK = 4;
-
-    /**
-     * The kernel maps 16 pages for each one that a program needs (fault_around_bytes). A JVM with 18 MB of mapped files ran without
-     * refaults with half of them.
-     */
-    private static final int MAPPED_PER_NEEDED = 2;
 
     private final CgroupReader reader;
     private final long pageSize = PosixFiles.pageSize();
@@ -60,6 +54,7 @@ final class MemorySampler {
 
     /** Adds the memory files that were read now. */
     void add(ContainerState container, CgroupSample sample, long now) {
+        container.advice().cpu().pressure(now, sample.pressure(CgroupFile.CPU_PRESSURE).someMicros());
         long usage = sample.single(CgroupFile.MEMORY_CURRENT);
         long active = sample.memoryStat(MemoryStat.ACTIVE_FILE);
         long inactive = sample.memoryStat(MemoryStat.INACTIVE_FILE);
@@ -68,14 +63,21 @@ final class MemorySampler {
             return;
         }
         use.usage = usage;
-        use.workingSet = Math.max(0, usage - inactive);
-        use.peak = Math.max(usage, sample.single(CgroupFile.MEMORY_PEAK));
-        use.cache = active + inactive + Math.max(0, sample.memoryStat(MemoryStat.SLAB_RECLAIMABLE));
-        use.neededCache = Math.max(0, sample.memoryStat(MemoryStat.FILE_MAPPED)) / MAPPED_PER_NEEDED;
-        use.reclaimed = pageSize * Math.max(0, sample.memoryStat(MemoryStat.PGSTEAL));
+        use.swapped = Math.max(0, Math.max(0, sample.single(CgroupFile.MEMORY_SWAP_CURRENT)) - stat(sample, MemoryStat.SWAPCACHED));
+        use.peak = sample.single(CgroupFile.MEMORY_PEAK);
+        use.cache = active + inactive + stat(sample, MemoryStat.SLAB_RECLAIMABLE);
+        // Mapped pages stay inactive until reclaim looks at them. file_mapped includes an unknown part of shmem.
+        long mapped = stat(sample, MemoryStat.FILE_MAPPED);
+        use.coldCache = Math.max(0, inactive - Math.max(0, mapped - Math.min(active, stat(sample, MemoryStat.SHMEM))));
+        use.refaulted = pageSize * (stat(sample, MemoryStat.WORKINGSET_REFAULT_FILE) + stat(sample, MemoryStat.WORKINGSET_REFAULT));
+        use.reclaimed = pageSize * stat(sample, MemoryStat.PGSTEAL);
         use.stalledMicros = sample.pressure(CgroupFile.MEMORY_PRESSURE).someMicros();
         use.limitHits = limitHits(container.pod().cgroup()) + limitHits(container.cgroup());
         container.advice().memory().sample(now, use, container.cgroup().isSeenFromBirth());
+    }
+
+    private static long stat(CgroupSample sample, MemoryStat key) {
+        return Math.max(0, sample.memoryStat(key));
     }
 
     private static long limitHits(@Nullable Cgroup cgroup) {

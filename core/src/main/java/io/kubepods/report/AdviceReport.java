@@ -1,5 +1,6 @@
 package io.kubepods.report;
 
+import io.kubepods.advice.SideEffect;
 import io.kubepods.advice.Basis;
 import io.kubepods.advice.ResourceSetting;
 import java.util.List;
@@ -28,9 +29,11 @@ public record AdviceReport(
             String namespace,
             String pod,
             String container,
+            @Nullable Integer observedMinutes,
             double savings,
             List<Setting> settings,
-            List<Setting> podSettings)
+            List<Setting> podSettings,
+ List<Reason<SideEffect>> notes)
             implements PodName {
         /** The settings that should change in this direction, those of the pod last. */
         public List<Setting> changes(ResourceSetting.Change change) {
@@ -40,12 +43,12 @@ public record AdviceReport(
         }
     }
 
-    /** A {@link ResourceSetting} with its amounts as Kubernetes quantities, such as {@code 450m}. */
+    /** A {@link ResourceSetting} with its amounts as Kubernetes quantities, such as {@code 450m}. A withheld one has no need. */
     public record Setting(
             String setting,
             @Nullable String now,
-            String recommended,
-            String need,
+            @Nullable String recommended,
+ @Nullable String need,
             ResourceSetting.@Nullable Change change,
             Reason<Basis> reason) {}
 }

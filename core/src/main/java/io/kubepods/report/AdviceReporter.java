@@ -1,122 +1,99 @@
 package io.kubepods.report;
 
-import io.kubepods.advice.Recommendation;
-import io.kubepods.advice.ResourceSetting;
-import io.kubepods.kubelet.Pod;
-import io.kubepods.kubelet.Quantities;
-import io.kubepods.node.ContainerState;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import java.util.List;
 import io.kubepods.node.NodeModel;
 import io.kubepods.node.NodeState;
-import io.kubepods.oom.OomCause;
-import io.kubepods.oom.OomIncident;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import io.kubepods.advice.PodRecommendation;
+import io.kubepods.node.PodState;
+import io.kubepods.kubelet.Quantities;
+import io.kubepods.advice.Recommendation;
+import io.kubepods.advice.Resource;
+import io.kubepods.advice.ResourceSetting;
+import java.util.Set;
+import io.kubepods.advice.SideEffect;
+import java.util.stream.Stream;
 
 /** Computes the {@link AdviceReport}. */
 public final class AdviceReporter {
     private static final double MILLIS = 1e3;
 
+    private record Row(PodRecommendation pod, Recommendation advice) {
+        String name() {
+            return pod.namespace() + "/" + pod.pod() + "/" + advice.container();
+        }
+    }
+
     private AdviceReporter() {}
 
-    /**
-     * @param ooms the last OOM incidents, the newest first
-     * @param pods finds a pod by its uid; null if the API does not have it
-     */
-    public static AdviceReport report(NodeModel model, List<OomIncident> ooms, Function<String, @Nullable Pod> pods) {
-        List<Recommendation> all = new ArrayList<>(recommendations(model.shownContainers(), ooms, pods));
-        Set<String> known = all.stream().map(Recommendation::name).collect(Collectors.toSet());
+    public static AdviceReport report(NodeModel model, List<PodRecommendation> pods) {
+        List<Row> all = pods.stream()
+                .flatMap(pod -> pod.containers().stream().map(each -> new Row(pod, each)))
+                .sorted(Comparator.comparingDouble((Row each) -> -each.advice.risk())
+                        .thenComparingDouble(each -> -each.advice.savings())
+                        .thenComparing(Row::name))
+                .toList();
+        Set<String> known = all.stream().map(Row::name).collect(Collectors.toSet());
         long unobserved = model.shownContainers().stream()
-                .filter(container -> !known.contains(container.toString()))
+                .filter(container -> !container.advice().isEnough() && !known.contains(container.toString()))
                 .count();
-        all.sort(Comparator.comparingDouble((Recommendation each) -> -each.risk())
-                .thenComparingDouble(each -> -each.savings())
-                .thenComparing(Recommendation::name));
+        Set<String> names = model.pods().stream().map(PodState::toString).collect(Collectors.toSet());
+        List<PodRecommendation> running = pods.stream().filter(pod -> names.contains(pod.namespace() + "/" + pod.pod())).toList();
+        NodeState node = model.node().get(0);
         return new AdviceReport(
-                sum(all, each -> each.surplus("requests.cpu")) / MILLIS,
-                sum(all, each -> each.surplus("requests.memory")),
+                all.stream().mapToLong(each -> each.advice.surplus().cpuMillis()).sum() / MILLIS,
+                all.stream().mapToLong(each -> each.advice.surplus().memoryBytes()).sum(),
                 unobserved,
-                requestedShares(model.node().get(0), all),
+                new AdviceReport.Shares(share(node, running, Resource.CPU), share(node, running, Resource.MEMORY)),
                 all.stream().map(AdviceReporter::container).toList());
     }
 
-    private static AdviceReport.Shares requestedShares(NodeState node, List<Recommendation> all) {
-        Quantities allocatable = node.status().allocatable();
-        Quantities now = node.totals().requests();
-        long cpuChange = sum(all, each -> each.requestChange("requests.cpu"));
-        long memoryChange = sum(all, each -> each.requestChange("requests.memory"));
-        return new AdviceReport.Shares(
-                share(now.cpuMillis(), cpuChange, allocatable.cpuMillis()),
-                share(now.memoryBytes(), memoryChange, allocatable.memoryBytes()));
-    }
-
-    private static long sum(List<Recommendation> all, ToLongFunction<Recommendation> amount) {
-        return all.stream().mapToLong(amount).sum();
-    }
-
-    private static AdviceReport.@Nullable Share share(long now, long change, long allocatable) {
+    private static AdviceReport.@Nullable Share share(NodeState node, List<PodRecommendation> pods, Resource resource) {
+        long allocatable = resource.in(node.status().allocatable());
+        long now = resource.in(node.totals().requests());
+        long added = pods.stream().mapToLong(pod -> resource.in(pod.addedRequests())).sum();
         return now == Quantities.ABSENT || allocatable <= 0
                 ? null
-                : new AdviceReport.Share((double) now / allocatable, (double) (now + change) / allocatable);
+                : new AdviceReport.Share((double) now / allocatable, (double) (now + added) / allocatable);
     }
 
-    /**
-     * Returns one for each container that was observed long enough or OOM-killed.
-     *
-     * @param ooms the newest first
-     * @param pods finds a pod by its uid; null if the API does not have it
-     */
-    static List<Recommendation> recommendations(
-            List<ContainerState> containers, List<OomIncident> ooms, Function<String, @Nullable Pod> pods) {
-        Map<String, Recommendation> byContainer = new LinkedHashMap<>();
-        for (ContainerState container : containers) {
-            Recommendation observed = container.recommendation();
-            if (observed != null) {
-                byContainer.put(observed.name(), observed);
-            }
-        }
-        for (OomIncident oom : ooms) {
-            Pod pod = pods.apply(oom.podUid());
-            if (pod != null && hasLowLimit(oom, pod)) {
-                Recommendation higher = Recommendation.afterOom(pod, oom.container());
-                byContainer.merge(higher.name(), higher, Recommendation::withMemoryOf);
-            }
-        }
-        return List.copyOf(byContainer.values());
-    }
-
-    /** False if another limit was hit, or the spec has a new one. */
-    private static boolean hasLowLimit(OomIncident oom, Pod pod) {
-        return oom.cause() == OomCause.CONTAINER_LIMIT
-                && pod.info().spec().container(oom.container()).limits().memoryBytes() == oom.limitBytes();
-    }
-
-    private static AdviceReport.Container container(Recommendation advice) {
+    private static AdviceReport.Container container(Row row) {
+        Recommendation advice = row.advice;
         return new AdviceReport.Container(
-                advice.namespace(),
-                advice.pod(),
+                row.pod.namespace(),
+                row.pod.pod(),
                 advice.container(),
+                minutes(advice),
                 advice.savings(),
-                settings(advice.settings()),
-                settings(advice.podSettings()));
+                settings(advice),
+                advice.podSettings().stream().map(each -> setting(each.nameInPod(), each)).toList(),
+                Reason.all(advice.notes()));
     }
 
-    static List<AdviceReport.Setting> settings(List<ResourceSetting> settings) {
-        return settings.stream()
-                .map(each -> new AdviceReport.Setting(
-                        each.name(),
-                        each.now() == Quantities.ABSENT ? null : each.text(each.now()),
-                        each.text(each.recommended()),
-                        each.text(each.need()),
-                        each.change(),
-                        Reason.of(each.reason())))
+    /** The container's block. */
+    public static PodReport.Recommended recommended(Recommendation advice) {
+        List<SideEffect> notes = Stream.concat(advice.podSettings().stream().map(SideEffect.PodNeedsMore::new), advice.notes().stream()).toList();
+        return new PodReport.Recommended(advice.container(), minutes(advice), settings(advice), Reason.all(notes));
+    }
+
+    private static @Nullable Integer minutes(Recommendation advice) {
+        return advice.observed().isZero() ? null : (int) Math.max(1, advice.observed().toMinutes());
+    }
+
+    private static List<AdviceReport.Setting> settings(Recommendation advice) {
+        return advice.settings().stream()
+                .filter(each -> each.recommended() != Quantities.ABSENT || each.isWithheld())
+                .map(each -> setting(each.name(), each))
                 .toList();
+    }
+
+    private static AdviceReport.Setting setting(String name, ResourceSetting of) {
+        return new AdviceReport.Setting(name, text(of, of.now()), text(of, of.recommended()), text(of, of.need()), of.change(), Reason.of(of.reason()));
+    }
+
+    private static @Nullable String text(ResourceSetting setting, long amount) {
+        return amount == Quantities.ABSENT ? null : setting.text(amount);
     }
 }

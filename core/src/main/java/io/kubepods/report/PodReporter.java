@@ -69,8 +69,8 @@ public final class PodReporter {
                 List.copyOf(restarts(pod, all, isAsked)),
                 whole == null ? null : Known.amount(UnattributedMemory.of(whole)),
                 whole == null ? null : leftoverFiles(whole, pod.spec()),
-                AdviceReporter.recommendations(asked, ooms, uid -> pod.pod()).stream()
-                        .map(PodReporter::recommended)
+                pod.recommendations().stream().filter(each -> isAsked.test(each.container()))
+                        .map(AdviceReporter::recommended)
                         .toList());
     }
 
@@ -153,16 +153,5 @@ public final class PodReporter {
         return UnattributedMemory.isLarge(bytes, limit)
                 ? Reason.of(new Bottleneck.LeftoverFiles(bytes, limit, PodMemoryLimit.of(spec)))
                 : null;
-    }
-
-    private static PodReport.Recommended recommended(Recommendation advice) {
-        List<SideEffect> notes = Stream.concat(
-                        advice.podSettings().stream().map(SideEffect.PodNeedsMore::new), advice.notes().stream())
-                .toList();
-        return new PodReport.Recommended(
-                advice.container(),
-                Known.positive(advice.observedMinutes()),
-                AdviceReporter.settings(advice.settings()),
-                Reason.all(notes));
     }
 }

@@ -1,5 +1,7 @@
 package io.kubepods.sampler;
 
+import io.kubepods.procfs.RuntimeFinder;
+import io.kubepods.kernel.ValueReader;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupName;
@@ -60,6 +62,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     private final HeapCapacity room;
     private final NodeReader reader;
     private final NamespaceCheck namespaces;
+    private final Advisor advisor;
     private int ticksToSearch;
 
     /** True if there is a new cgroup, which must be read before it is shown. */
@@ -120,6 +123,13 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         oomHistory = new OomHistory(clock);
         oomLedger = new OomLedger(oomHistory, new NestedCgroups(directories, reader.cgroups()), pods);
         namespaces = new NamespaceCheck(cgroupfs, tree, reader.processes());
+        RuntimeFinder runtimes = new RuntimeFinder(new ValueReader(files, readErrors, malformed), procfs);
+        advisor = new Advisor(model, pods, reader.cgroups(), runtimes);
+    }
+
+    /** Configure it before the first tick, and read it within {@link #sample}. */
+    public Advisor advisor() {
+        return advisor;
     }
 
     /** Uses inotify so that unchanged cgroups are not read again. Call before the first tick. */
@@ -235,6 +245,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         oomHistory.readLog(now); // after memory.events, whose kills are then in the log by the next tick
         oomLedger.endTick(reader.cgroups(), now, reader.cgroups().takeEventsRose());
         rename();
+        advisor.tick(now);
     }
 
     /**
@@ -260,6 +271,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         } else {
             reader.readFormerSandboxes(sampledAt);
         }
+        advisor.update(ooms(), now);
         return look.apply(model);
     }
 
@@ -268,7 +280,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     }
 
     public AdviceReport adviceReport() {
-        return sample(model -> AdviceReporter.report(model, ooms(), pods::find));
+        return sample(model -> AdviceReporter.report(model, advisor.recommendations()));
     }
 
     /** Leaves out files that no metric needs. Call before the first sample. */
@@ -369,6 +381,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
 
     @Override
     public void vanished(Cgroup cgroup) {
+        advisor.removed(cgroup, clock.getAsLong());
         oomLedger.removed(cgroup);
         reader.remove(cgroup);
     }

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command line flags as given. {@link Environment} reads them from environment variables. */
@@ -166,6 +167,9 @@ public final class Options {
                             + " network, pressure, throttle-histograms.")
     private String disabledMetrics = "";
 
+    @Mixin
+    private AdviceOptions advice = new AdviceOptions();
+
     @Option(
             names = "--sample.interval",
             paramLabel = "DURATION",
@@ -259,7 +263,7 @@ public final class Options {
                 duration("--sample.interval", sampleInterval, MAX_INTERVAL),
                 stateFile,
                 demo,
-                new MetricSettings(podLabels(), disabled));
+                new MetricSettings(podLabels(), disabled, advice.check()));
     }
 
     private static List<String> list(String text) {

@@ -45,7 +45,6 @@ final class ContainerFamilies {
                         + " and page tables plus oom_score_adj thousandths of all memory (/proc/PID/status,"
                         + " oom_score_adj). No series if the processes are hidden.");
         findings(all);
-        advice(all);
         status(all);
         return all.toList();
     }
@@ -132,34 +131,6 @@ final class ContainerFamilies {
         all.add("memory_scanned_pages_total", container -> stat(container, MemoryStat.PGSCAN))
                 .help("Pages of the container that the kernel scanned for reclaim (memory.stat pgscan).");
         all.memoryEvents(ContainerState::localEvents);
-    }
-
-    /** Recommended requests and limits. */
-    private static void advice(CgroupFamilies<ContainerState> all) {
-        all.add("cpu_recommended_request_cores", container -> container.advice().cpuRequestCores())
-                .help("Recommended CPU request: the usage that the container exceeded in only 5 % of the last hour"
-                        + " (averages of 20 s, including the time for which it was throttled). No series in the first"
-                        + " 10 minutes.");
-        all.add("cpu_recommended_limit_cores", container -> container.advice().newCpuLimitCores())
-                .help("Recommended CPU limit: the smallest one that would have throttled the container in less than"
-                        + " 1 % of its periods in the last hour, with a margin, but at least 0.1. Computed from"
-                        + " samples of 100 ms. No series in the first 10 minutes.");
-        all.amount(
-                        "memory_recommended_request_bytes",
-                        container -> container.advice().memoryRequestBytes())
-                .help("Recommended memory request: the highest working set of the last hour. The kubelet first"
-                        + " evicts pods that exceed their request. No series in the first 10 minutes.");
-        all.amount(
-                        "memory_recommended_limit_bytes",
-                        container -> container.advice().memoryLimitBytes())
-                .help("Recommended memory limit: the most that the container needed in the last hour, in its first"
-                        + " minutes or in a short peak since, with a margin. Page cache that the kernel can"
-                        + " reclaim without harm is not included. No series in the first 10 minutes.");
-        all.add("recommendation_lower_bound", "resource")
-                .help("1 if the container is throttled or waits for memory now, so that it may need more than the"
-                        + " recommended values. No series otherwise.")
-                .with("cpu", container -> container.advice().isCpuLowerBound() ? 1 : Double.NaN)
-                .with("memory", container -> container.advice().isMemoryLowerBound() ? 1 : Double.NaN);
     }
 
     private static void processes(CgroupFamilies<ContainerState> all) {

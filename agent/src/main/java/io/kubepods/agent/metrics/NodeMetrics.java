@@ -39,6 +39,7 @@ public final class NodeMetrics implements MetricSource {
                     container.pod().namespace(),
                     "pod",
                     container.pod().name()));
+    private final AdviceFamilies advice = new AdviceFamilies();
     private final Table<PodState> pods;
     private final Table<SliceState> slices = new Table<>(SliceFamilies.ALL, slice -> Labels.of("slice", slice.label()));
     private final Table<OomSeries> containerOoms = new Table<>(
@@ -73,6 +74,7 @@ public final class NodeMetrics implements MetricSource {
             Table.@Nullable Exemplars<OomSeries> exemplars = found.isEmpty() ? null : found::of;
             OomTotals ooms = sampler.oomTotals();
             containers.collect(model.shownContainers(), scrape);
+            advice.collect(sampler.advisor().recommendations(), scrape);
             containerOoms.collect(ooms.containers(), exemplars, scrape);
             pods.collect(model.shownPods(), scrape);
             podOoms.collect(ooms.pods(), exemplars, scrape);

@@ -15,37 +15,56 @@ final class AdviceSentences {
     static String of(Basis basis) {
         long amount = basis.amount();
         return switch (basis.kind()) {
-            case UNCHANGED -> "";
             case THROTTLED -> "at least, because it is throttled now";
             case THROTTLED_BY_POD -> "at least, because it throttles the container now";
-            case USUAL_CPU -> "enough for 95 % of the time" + busiest("minute", amount);
-            case CPU_BURSTS -> "throttles less than 1 % of periods" + busiest("100 ms", amount);
+            case CPU_CONTENTION -> "at least, because it waited for a free CPU " + amount + " % of the time";
+            case USUAL_CPU -> "enough for 95 % of the time";
+            case CPU_BURSTS -> "throttles less than 1 % of periods" + busiest(amount);
+            case CPU_START -> "less would slow down its start";
             case WORKING_SET -> "the highest working set" + cache(amount);
-            case MEMORY_PEAK -> "its highest peak needed " + QuantityText.measured(amount);
-            case MEMORY_NEED -> "the highest need and at least a tenth more";
-            case MEMORY_PRESSURE -> "at least, because it waits for memory now";
+            case MEMORY_PEAK -> "its highest peak took " + QuantityText.measured(amount);
+            case MEMORY_NEED -> "the highest need and a margin";
+            case MEMORY_PRESSURE -> "at least, because it waited for memory at a limit";
+            case REFAULTS -> "at least, because a limit makes it read the same files again and again";
             case OOM_KILL -> "at least, because it was OOM-killed. Look again after the change";
+            case FLOOR -> "the smallest value that is recommended";
+            case EXCLUSIVE_CPUS -> "its whole cores may be exclusive";
+            case NODE_SIZE -> "it needs more, but the node is too small";
             case HIGHEST_CONTAINER_LIMIT -> "no container may have more";
-            case SUM_OF_REQUESTS -> "its containers request that much";
+            case SUM_OF_REQUESTS -> "it must cover the requests of its containers";
+            case NOT_OBSERVED -> "no advice, because it was not observed long enough";
+            case START_NOT_SEEN -> "no advice, because the agent did not see its start";
+            case HEAP_FOLLOWS_LIMIT -> "no advice, because a lower limit may shrink its heap";
+            case PROCESSES_HIDDEN -> "no advice, because the agent cannot see whether it runs a JVM or a similar runtime";
+            case CACHE_USE_UNKNOWN -> "no advice, because this kernel does not show how much of its page cache is in use";
+            case KILLED -> "no advice, because an OOM kill hid how much it needs";
         };
     }
 
     static String of(SideEffect effect) {
-        if (effect instanceof SideEffect.BecomesBurstable change) {
-            return "The pod's QoS class would change from " + change.from().apiName() + " to Burstable"
-                    + (change.from() == QosClass.GUARANTEED
-                            ? ". To keep it, set each container's requests to its limits."
-                            : ", so that it is evicted later.");
+        if (effect instanceof SideEffect.BecomesBurstable) {
+            return "With any of these values, the pod's QoS class changes from BestEffort to Burstable, so that it is evicted later.";
+        }
+        if (effect instanceof SideEffect.WithoutCpuLimit other) {
+            return "Often better: remove limits.cpu and keep requests.cpu"
+                    + (other.memoryBytes() < 0 ? "" : ", with a memory request and limit of " + QuantityText.bytes(other.memoryBytes()))
+                    + ". The QoS class " + change(other.from().apiName(), other.to().apiName())
+                    + (other.from() == QosClass.GUARANTEED ? ", which has no exclusive CPUs" : "")
+                    + ", and oom_score_adj " + change(other.oomScoreAdjFrom(), other.oomScoreAdjTo()) + ".";
         }
         if (effect instanceof SideEffect.RuntimeAdapts adapts) {
             return behaviour(adapts.runtime()) + ": its need may change with a new limit, so look again after a day.";
         }
         if (effect instanceof SideEffect.PodNeedsMore pod) {
             ResourceSetting setting = pod.setting();
-            return "Also raise " + setting.name() + " from " + setting.text(setting.now()) + " to "
+            return "Also raise " + setting.nameInPod() + " from " + setting.text(setting.now()) + " to "
                     + setting.text(setting.recommended()) + ": " + of(setting.reason()) + ".";
         }
         throw Sentences.missing(effect);
+    }
+
+    private static String change(Object from, Object to) {
+        return from.equals(to) ? "stays " + to : "changes from " + from + " to " + to;
     }
 
     private static String behaviour(AdaptiveRuntime runtime) {
@@ -53,16 +72,18 @@ final class AdviceSentences {
             case JVM ->
                 "The JVM sizes its heap, its threads and its garbage collector by the limits, unless options set them";
             case NODE -> "Node.js sizes its heap by the memory limit, unless --max-old-space-size sets it";
+            case DOTNET -> ".NET sizes its heap by the memory limit, unless GCHeapHardLimit sets it";
+            case HIDDEN -> "Its runtime may size its heap by the memory limit";
         };
     }
 
-    private static String busiest(String time, long millis) {
-        return millis == Value.ABSENT ? "" : "; the busiest " + time + " took " + QuantityText.milliCpu(millis);
+    private static String busiest(long millis) {
+        return millis == Value.ABSENT ? "" : "; the busiest 100 ms took " + QuantityText.milliCpu(millis);
     }
 
     private static String cache(long bytes) {
         return bytes == Value.ABSENT
                 ? ""
-                : "; another " + QuantityText.measured(bytes) + " are page cache that it does not need";
+                : "; another " + QuantityText.measured(bytes) + " are page cache that looks unused";
     }
 }

@@ -1,5 +1,6 @@
 package io.kubepods.agent.view;
 
+import io.kubepods.advice.Basis;
 import io.kubepods.advice.ResourceSetting.Change;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.AdviceReport.Container;
@@ -17,11 +18,13 @@ import java.util.stream.Stream;
  *
  * <pre>
  * 1 container needs more than it has:
- *   shop/cart-0/cart
+ *   shop/cart-0/cart, observed for 40 minutes
  *     limits.cpu 200m → 450m: at least, because it is throttled now
  * </pre>
  */
 public final class AdviceText {
+    static final String LOWER_VALUES = "Lower values need days of all replicas: see the dashboard \"Recommended resources\".";
+
     record Group(String heading, Change change, List<Container> containers) {}
 
     private AdviceText() {}
@@ -30,7 +33,8 @@ public final class AdviceText {
         StringBuilder text = new StringBuilder();
         for (Group group : groups(node)) {
             text.append(group.heading() + ":\n");
-            group.containers().forEach(each -> container(each, each.changes(group.change()), text));
+            group.containers().forEach(each -> container(each, group.change(), text));
+            text.append(group.change() == Change.LOWER ? LOWER_VALUES + "\n" : "");
         }
         String shares = requestedShares(node);
         return text.append(shares.isEmpty() ? "" : shares + "\n")
@@ -48,21 +52,53 @@ public final class AdviceText {
 
     private static Group group(AdviceReport node, Change change) {
         List<Container> found = new ArrayList<>(node.containers());
-        found.removeIf(container -> container.changes(change).isEmpty());
+        found.removeIf(container -> listed(container, change).isEmpty());
         boolean isOne = found.size() == 1;
         String count = found.size() + (isOne ? " container " : " containers ");
         if (change == Change.RAISE) {
             return new Group(count + (isOne ? "needs more than it has" : "need more than they have"), change, found);
         }
         found.sort(Comparator.comparing(container -> -container.savings()));
-        String heading = count + (isOne ? "requests more than it needs" : "request more than they need") + ": "
-                + HumanUnits.cores(node.surplusCores()) + " CPU and " + HumanUnits.bytes(node.surplusBytes())
-                + " memory together";
-        return new Group(heading, change, found);
+        return new Group(count + (isOne ? "may request more than it needs" : "may request more than they need"), change, found);
+    }
+
+    /** Includes what should rise but cannot on this node. Leaves out lower requests that would free nothing. */
+    static List<Setting> listed(Container container, Change change) {
+        if (change == Change.LOWER) {
+            return container.savings() > 0 ? container.changes(change) : List.of();
+        }
+        return Stream.concat(container.settings().stream(), container.podSettings().stream())
+                .filter(setting -> setting.change() == change || isAtNodeSize(setting))
+                .toList();
+    }
+
+    private static boolean isAtNodeSize(Setting setting) {
+        return Sentences.of(setting.reason()).equals(AdviceSentences.of(new Basis(Basis.Kind.NODE_SIZE)));
     }
 
     static String change(Setting setting) {
-        return setting.setting() + " " + Objects.toString(setting.now(), "none") + " → " + setting.recommended();
+        return setting.setting() + " " + Objects.toString(setting.now(), "none") + (isKept(setting) ? "" : " → " + setting.recommended());
+    }
+
+    private static boolean isKept(Setting setting) {
+        return Objects.equals(setting.now(), setting.recommended());
+    }
+
+    static String reason(Setting setting) {
+        return setting.change() == Change.LOWER && isKept(setting) ? "may be too high" : Sentences.of(setting.reason());
+    }
+
+    static String observed(Container container) {
+        Integer minutes = container.observedMinutes();
+        return minutes == null ? "" : ", observed for " + minutes(minutes);
+    }
+
+    private static String minutes(int minutes) {
+        return minutes + (minutes == 1 ? " minute" : " minutes");
+    }
+
+    static List<String> notes(Container container, Change change) {
+        return change == Change.RAISE ? container.notes().stream().map(Sentences::of).toList() : List.of();
     }
 
     /** Says how full the node would be with the recommended requests; "" if that is unknown or nothing changes. */
@@ -92,22 +128,17 @@ public final class AdviceText {
                         + " no recommendation yet. It takes ten minutes without a restart. ";
     }
 
-    private static void container(Container container, List<Setting> changes, StringBuilder text) {
-        text.append("  " + TopText.plain(container.podPath() + "/" + container.container()) + "\n");
-        for (Setting setting : changes) {
-            String reason = Sentences.of(setting.reason());
-            text.append("    " + change(setting) + ": " + reason + "\n");
-        }
+    private static void container(Container container, Change change, StringBuilder text) {
+        text.append("  " + TopText.plain(container.podPath() + "/" + container.container()) + observed(container) + "\n");
+        listed(container, change).forEach(each -> text.append("    " + change(each) + ": " + reason(each) + "\n"));
+        notes(container, change).forEach(note -> text.append("    " + note + "\n"));
     }
 
-    /** A block to copy into a manifest, with a reason in each line. A limit that the spec does not have is only a comment. */
+    /** A block to copy into a manifest, with a reason in each line. An optional value is only a comment. */
     static List<String> block(PodReport.Recommended container) {
         List<String> lines = new ArrayList<>();
         Integer minutes = container.observedMinutes();
-        lines.add(
-                minutes == null
-                        ? "  Recommended after its OOM kill:"
-                        : "  Recommended from the last " + minutes + " minutes:");
+        lines.add(minutes == null ? "  Recommended after its OOM kill:" : "  Recommended, observed for " + minutes(minutes) + ":");
         lines.add("  resources:");
         String before = "";
         for (Setting setting : container.settings()) {
@@ -116,26 +147,28 @@ public final class AdviceText {
                 lines.add("    " + name[0] + ":");
                 before = name[0];
             }
-            String value = setting.recommended();
-            String now = Objects.toString(setting.now(), "");
-            String reason = Sentences.of(setting.reason());
-            boolean isGood = setting.change() == null && !now.isEmpty();
-            boolean isOptional = now.isEmpty() && name[0].equals("limits");
-            String comment;
-            if (isGood) {
-                String need = setting.need();
-                comment = reason.isEmpty() ? "as now" : "as now; needs " + need + ": " + reason;
-            } else if (isOptional) {
-                comment = "only if you want a limit; " + reason;
-            } else {
-                comment = (now.isEmpty() ? "none now; " : "now " + now + "; ") + reason;
-            }
+            String value = Objects.toString(setting.recommended(), "none");
+            boolean isOptional = setting.now() == null && setting.change() == null;
             lines.add(String.format(
                     "      %-14s # %s",
                     (isOptional ? "# " : "") + name[1] + ": " + (value.matches("\\d+") ? '"' + value + '"' : value),
-                    comment));
+                    comment(setting)));
         }
         container.notes().forEach(note -> lines.add("  " + Sentences.of(note)));
+        if (container.settings().stream().anyMatch(each -> each.change() == Change.LOWER && isKept(each))) {
+            lines.add("  " + LOWER_VALUES);
+        }
         return lines;
+    }
+
+    private static String comment(Setting setting) {
+        if (isKept(setting)) {
+            boolean isPlenty = setting.change() == null && setting.need() != null && !setting.need().equals(setting.now());
+            return isPlenty ? "as now; enough" : "as now; " + reason(setting);
+        }
+        if (setting.change() == null) {
+            return "optional, check it over days first; " + reason(setting);
+        }
+        return (setting.now() == null ? "none now; " : "now " + setting.now() + "; ") + reason(setting);
     }
 }

@@ -1,0 +1,41 @@
+package io.kubepods.agent.cli;
+
+import io.kubepods.advice.AdviceSettings;
+import java.util.Map;
+import picocli.CommandLine.Option;
+
+/** The flags for margins and floors of recommended values. */
+final class AdviceOptions {
+    @Option(names = "--advice.cpu-margin", paramLabel = "PERCENT", defaultValue = "20",
+            description = "Margin of recommended CPU limits. Default: ${DEFAULT-VALUE}")
+    private String cpuMargin = "";
+
+    @Option(names = "--advice.memory-margin", paramLabel = "PERCENT", defaultValue = "15",
+            description = "Margin of recommended memory limits. Default: ${DEFAULT-VALUE}")
+    private String memoryMargin = "";
+
+    @Option(names = "--advice.min-cpu", paramLabel = "CPU", defaultValue = "10m",
+            description = "Recommend no less CPU, unless a container has less already. Default: ${DEFAULT-VALUE}")
+    private String minCpu = "";
+
+    @Option(names = "--advice.min-memory", paramLabel = "MEMORY", defaultValue = "100Mi",
+            description = "Recommend no less memory, unless a container has less already. Default: ${DEFAULT-VALUE}")
+    private String minMemory = "";
+
+    AdviceSettings check() {
+        Map<String, Long> percent = Map.of("", 1L, "%", 1L);
+        Map<String, Long> bytes = Map.of("Mi", 1L << 20, "Gi", 1L << 30, "M", 1_000_000L, "G", 1_000_000_000L);
+        return new AdviceSettings(
+                whole(cpuMargin, percent, "--advice.cpu-margin must be a whole percentage, such as 20") / 100.0,
+                whole(memoryMargin, percent, "--advice.memory-margin must be a whole percentage, such as 15") / 100.0,
+                whole(minCpu, Map.of("m", 1L, "", 1_000L), "--advice.min-cpu must be a whole number of cores or millicores, such as 10m"),
+                whole(minMemory, bytes, "--advice.min-memory must be a whole number of Mi, Gi, M or G, such as 100Mi"));
+    }
+
+    private static long whole(String text, Map<String, Long> units, String rule) {
+        String unit = text.replaceFirst("^\\d{1,4}", "");
+        boolean isValid = text.equals("0") || (!unit.equals(text) && units.containsKey(unit));
+        Options.refuse(!isValid, rule + ", but is " + (text.isEmpty() ? "empty" : text) + ".");
+        return Long.parseLong(text.substring(0, text.length() - unit.length())) * units.getOrDefault(unit, 0L);
+    }
+}

@@ -1,0 +1,100 @@
+package io.kubepods.advice;
+
+import java.time.Duration;
+import io.kubepods.advice.Basis.Kind;
+import org.jspecify.annotations.Nullable;
+import io.kubepods.kubelet.Quantities;
+
+/** What one container needed, with margins. The source may be an agent's hour or the days of a workload. */
+public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need memoryLimit, Duration observed) {
+    public static final Needs UNKNOWN = new Needs(Need.UNKNOWN, Need.UNKNOWN, Need.UNKNOWN, Need.UNKNOWN, Duration.ZERO);
+
+    private static final long MIN_RAISE_AFTER_OOM = 100L << 20;
+
+    /**
+     * @param amount thousandths of a core, or bytes; {@link Quantities#ABSENT} if unknown
+     * @param doubt why the amount may be too low. It can then raise a value, but is otherwise withheld.
+     */
+    public record Need(long amount, Basis basis, @Nullable Kind doubt) {
+        public static final Need UNKNOWN = new Need(Quantities.ABSENT, new Basis(Kind.NOT_OBSERVED), Kind.NOT_OBSERVED);
+
+        public Need(long amount, Kind kind) {
+            this(amount, new Basis(kind), null);
+        }
+
+        Need withAmount(long other) {
+            return new Need(other, basis, doubt);
+        }
+
+        Need doubted(@Nullable Kind reason) {
+            return reason == null ? this : new Need(amount, basis, reason);
+        }
+
+        Need atLeast(Need other) {
+            return other.amount > amount ? new Need(other.amount, other.basis, doubt) : this;
+        }
+
+        Need atLeast(long least, Kind kind) {
+            return least > amount ? new Need(least, new Basis(kind), doubt) : this;
+        }
+
+        /** Small differences are not worth a rollout. */
+        Need settled(long now, double tolerance) {
+            if (basis.kind().isLowerBound()) {
+                return withAmount(Math.max(amount, now));
+            }
+            return now > 0 && amount >= 0.9 * now && amount <= now + tolerance ? withAmount(now) : this;
+        }
+
+        /** One start that was seen is enough. Other doubts stay. */
+        private Need and(Need earlier) {
+            if (amount == Quantities.ABSENT || earlier.amount == Quantities.ABSENT) {
+                return amount == Quantities.ABSENT ? earlier : this;
+            }
+            return atLeast(earlier).doubted(earlier.doubt == Kind.START_NOT_SEEN ? null : earlier.doubt);
+        }
+    }
+
+    Need request(Resource resource) {
+        return resource == Resource.CPU ? cpuRequest : memoryRequest;
+    }
+
+    Need limit(Resource resource) {
+        return resource == Resource.CPU ? cpuLimit : memoryLimit;
+    }
+
+    /** A shorter time may miss the busy hours. */
+    boolean allowsLowering() {
+        return observed.toDays() >= 1;
+    }
+
+    /** Adds another instance of the container that ran on this node in the last hour. */
+    public Needs and(Needs earlier) {
+        Duration both = observed.plus(earlier.observed);
+        return new Needs(
+                cpuRequest.and(earlier.cpuRequest),
+                cpuLimit.and(earlier.cpuLimit),
+                memoryRequest.and(earlier.memoryRequest),
+                memoryLimit.and(earlier.memoryLimit),
+                both.compareTo(Advice.WINDOW) < 0 ? both : Advice.WINDOW);
+    }
+
+    /**
+     * Adds an OOM kill.
+     *
+     * @param killedAt the container's limit at that time; {@link Quantities#ABSENT} if another limit was hit
+     * @param limit its limit now
+     */
+    public Needs afterKill(long killedAt, long limit) {
+        if (killedAt == Quantities.ABSENT || limit > killedAt) {
+            return new Needs(cpuRequest, cpuLimit, memoryRequest.doubted(Kind.KILLED), memoryLimit.doubted(Kind.KILLED), observed);
+        }
+        Need more = new Need(Math.max(raisedAfterKill(killedAt), memoryLimit.amount), Kind.OOM_KILL);
+        return new Needs(cpuRequest, cpuLimit, more, more, observed);
+    }
+
+    /** As in Kubernetes' Vertical Pod Autoscaler: a fifth more, but at least 100 MiB. */
+    static long raisedAfterKill(long limit) {
+        return limit + Math.max(limit / 5, MIN_RAISE_AFTER_OOM);
+    }
+}

@@ -1,0 +1,57 @@
+package io.kubepods.procfs;
+
+import io.kubepods.cgroup.Cgroup;
+import io.kubepods.kernel.KernelDirectory;
+import io.kubepods.kernel.KernelFile;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.nio.file.Path;
+import io.kubepods.kernel.ValueReader;
+
+/**
+ * Finds an {@link AdaptiveRuntime} among the processes and threads of a container, also behind tini or a shell. Reads only names: cmdline,
+ * exe and maps may block on the process's memory or files.
+ */
+public final class RuntimeFinder {
+    /** A runtime starts its own threads before those of the program, and the kernel lists the oldest first. */
+    private static final int MAX_SEARCHED = 64;
+
+    private static final List<KernelFile.Name> LISTS = List.of(new KernelFile.Name("cgroup.procs"), new KernelFile.Name("cgroup.threads"));
+
+    private final ValueReader reader;
+    private final Path procfs;
+    private final ProcessIds ids = new ProcessIds();
+
+    public RuntimeFinder(ValueReader reader, Path procfs) {
+        this.reader = reader;
+        this.procfs = procfs;
+    }
+
+    /** Returns null if there is none. */
+    public @Nullable AdaptiveRuntime find(Cgroup cgroup, long now) {
+        boolean isListed = false;
+        boolean isSeen = false;
+        for (KernelFile.Name list : LISTS) {
+            ids.clear();
+            int length = reader.readText(new KernelFile(cgroup.directory(), list, KernelFile.Use.IN_PIECES), 0, now);
+            ids.parse(reader.text(), length);
+            isListed |= ids.size() > 0 || ids.isOutsideOurNamespace();
+            for (int i = 0; i < Math.min(ids.size(), MAX_SEARCHED); i++) {
+                String name = name(ids.get(i), now);
+                AdaptiveRuntime runtime = AdaptiveRuntime.of(name);
+                if (runtime != null) {
+                    return runtime;
+                }
+                isSeen |= !name.isEmpty();
+            }
+        }
+        return isListed && !isSeen ? AdaptiveRuntime.HIDDEN : null;
+    }
+
+    /** /proc has a directory for each thread too, although it does not list them. */
+    private String name(int id, long now) {
+        KernelDirectory directory = new KernelDirectory(procfs.resolve(Integer.toString(id)));
+        int length = reader.readText(new KernelFile(directory, InitProcessReader.STATUS, KernelFile.Use.RARELY), 0, now);
+        return ProcessStatus.parse(reader.text(), Math.max(0, length)).name();
+    }
+}
