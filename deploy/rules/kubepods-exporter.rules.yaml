@@ -15,8 +15,8 @@ groups:
   - record: namespace_pod_container:kubepods_working_set:ratio
     expr: kubepods_container_memory_working_set_bytes / kubepods_container_memory_limit_bytes
 
-# What the containers of a workload should request, and their limits: the highest recommendation of its pods. A workload keeps its name while
-# its pods come and go, so that max_over_time over days or weeks covers all of them.
+# What the containers of a workload needed in the last hour: the highest value of its pods. A workload keeps its name while its pods come and
+# go. README.md has the query that says whether a lower value is safe. A job that has ended has no kubepods_pod_info.
 - name: kubepods-exporter.recommendations
   rules:
   - record: workload_container:kubepods_cpu_recommended_request_cores:max
@@ -24,28 +24,58 @@ groups:
       max by (cluster, namespace, workload_kind, workload, container) (
         kubepods_container_cpu_recommended_request_cores
         * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
-          max by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_info)
+          group by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_info or kubepods_pod_recommendation_observed_seconds)
       )
   - record: workload_container:kubepods_cpu_recommended_limit_cores:max
     expr: |
       max by (cluster, namespace, workload_kind, workload, container) (
         kubepods_container_cpu_recommended_limit_cores
         * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
-          max by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_info)
+          group by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_info or kubepods_pod_recommendation_observed_seconds)
       )
   - record: workload_container:kubepods_memory_recommended_request_bytes:max
     expr: |
       max by (cluster, namespace, workload_kind, workload, container) (
         kubepods_container_memory_recommended_request_bytes
         * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
-          max by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_info)
+          group by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_info or kubepods_pod_recommendation_observed_seconds)
       )
   - record: workload_container:kubepods_memory_recommended_limit_bytes:max
     expr: |
       max by (cluster, namespace, workload_kind, workload, container) (
         kubepods_container_memory_recommended_limit_bytes
         * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
-          max by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_info)
+          group by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_info or kubepods_pod_recommendation_observed_seconds)
+      )
+  - record: workload_container:kubepods_recommendation_withheld:max
+    expr: |
+      max by (cluster, namespace, workload_kind, workload, container, setting, reason) (
+        kubepods_container_recommendation_withheld
+        * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
+          group by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_recommendation_observed_seconds)
+      )
+  # Present while the container is observed. A run of a CronJob counts for eight more hours, so that three nightly runs make a day.
+  - record: workload_container:kubepods_recommendation_observed:group
+    expr: |
+      group by (cluster, namespace, workload_kind, workload, container) (
+        (workload_container:kubepods_memory_recommended_request_bytes:max or workload_container:kubepods_recommendation_withheld:max)
+        and on (cluster, namespace, workload_kind, workload) kubepods_pod_recommendation_observed_seconds > 0
+        or last_over_time(workload_container:kubepods_memory_recommended_request_bytes:max{workload_kind="CronJob"}[8h])
+      )
+  # What one pod needs to request. Init containers and the pod's own resources make it differ from the sum of its containers.
+  - record: workload:kubepods_cpu_recommended_request_cores:max
+    expr: |
+      max by (cluster, namespace, workload_kind, workload) (
+        kubepods_pod_cpu_recommended_request_cores
+        * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
+          group by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_recommendation_observed_seconds)
+      )
+  - record: workload:kubepods_memory_recommended_request_bytes:max
+    expr: |
+      max by (cluster, namespace, workload_kind, workload) (
+        kubepods_pod_memory_recommended_request_bytes
+        * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
+          group by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_recommendation_observed_seconds)
       )
   # The current values, to compare with: limits of each container, requests of each pod.
   - record: workload_container:kubepods_cpu_limit_cores:min

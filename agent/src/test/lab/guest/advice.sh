@@ -1,144 +1,174 @@
 #!/bin/bash
-# advice.sh [ROUNDS]: ten workloads, and an agent that recommends their memory limits. With CPU=1 also their CPU limits, which needs a kernel with
-# an exact clock: `run-counted`, not `run`. Leaves
-#
-#   learned.http   the agent's metrics, of containers without limits
-#   series.tsv     what other tools see: workload, memory.current, inactive_file
-#   applied.tsv    a second run with the recommended limits: workload, limit, OOM kills, seconds and microseconds of memory pressure; with CPU=1
-#                  also the CPU limit in thousandths of a core, the periods after the start and how many were throttled
-#   search.tsv     runs with other limits. Each of the ROUNDS halves the interval in which the smallest good one is.
+# advice.sh SECONDS ROUNDS SEARCHES PROGRAM ...: runs each program without limits, and then ROUNDS times with what it needed in the run before.
+# Each run is a new pod with an empty page cache, and works for SECONDS after a warm-up. Each of the SEARCHES then halves the interval in which
+# the smallest good memory limit is. Leaves runs.tsv, whose columns KernelLabAdviceLiveTest names.
 set -u
 . "$(dirname "$0")/tree.sh"
 . "$guest/agent.sh"
 
-rounds=${1-0} cpu=${CPU-0}
-seconds=20 settled=5
-((!cpu)) || seconds=100 settled=90 # one workload has its peak every 45 s
-# advice.pl describes them. jvm holds 16 MiB and produces garbage.
-workloads=(steady bursts threads peak leak start reader tmpfs jvm exporter)
+seconds=$1 rounds=$2 searches=$3
+shift 3
+data=/run/data
+postgres=(setpriv --reuid postgres --regid postgres --clear-groups env -C / PATH=/usr/lib/postgresql/15/bin PGHOST=127.0.0.1)
+fetch() { busybox wget -q -T 60 -O /dev/null "$@"; }
 
-root=kubepods.slice
-declare -A cgroup id
-for i in "${!workloads[@]}"; do
-  name=${workloads[i]}
-  printf -v pod '%s/kubepods-pod11111111_2222_4333_8444_%012d.slice' "$root" "$((400 + i))"
-  cgroup[$name]=$(scope "$pod" "$i") id[$name]=$i
-  mkdir -p "/sys/fs/cgroup/${cgroup[$name]}"
-  ((i)) || inner "$root"
+# Each program has: prepare, which writes its files and sets its command; ready; and work, which is a client outside its cgroup.
+postgres_prepare() {
+  install -d -o postgres $data/pg
+  "${postgres[@]}" initdb -N -A trust $data/pg
+  "${postgres[@]}" postgres --single -F -D $data/pg <<<"create table t as select i, repeat('x', 1000) from generate_series(1, 140000) i
+    create index on t (i)
+    vacuum analyze"
+  command=("${postgres[@]}" postgres -D "$data/pg" -k '')
+}
+postgres_ready() { "${postgres[@]}" pg_isready; }
+postgres_work() { "${postgres[@]}" psql -c 'set enable_seqscan = off; set jit = off; select sum(octet_length(repeat)) from t where i > 0'; }
+
+redis_prepare() {
+  command=(redis-server --bind 127.0.0.1 --dir "$data" --save '' --enable-debug-command local)
+  "${command[@]}" &
+  await redis_ready
+  redis-cli debug populate 120000 key 1000
+  redis-cli shutdown save
+  wait $!
+}
+redis_ready() { [[ $(redis-cli ping) == PONG ]]; }
+redis_work() { redis-benchmark -q -t set,get -n 2000 -r 2000 -d 1000 -P 50 -c 2; }
+
+nginx_prepare() {
+  mkdir $data/www
+  head -c 120M /dev/zero | split -d -b 4M - $data/www/
+  echo "daemon off; pid /run/nginx.pid; events {} http { access_log off; sendfile on; server { listen 127.0.0.1:80; root $data/www; } }" >$data/nginx.conf
+  touch $data/www/ready
+  command=(nginx -c "$data/nginx.conf")
+}
+nginx_ready() { fetch http://127.0.0.1/ready; }
+nginx_work() { curl -fsS --noproxy '*' 'http://127.0.0.1/[00-29]' >/dev/null; }
+
+prometheus_prepare() {
+  mkdir $data/target
+  seq -f 'requests_total{path="/%g"} 1' 40000 >$data/target/metrics
+  busybox httpd -p 127.0.0.1:8000 -h $data/target
+  echo 'scrape_configs: [{job_name: a, scrape_interval: 3s, static_configs: [{targets: ["127.0.0.1:8000"]}]}]' >$data/prometheus.yml
+  command=(sh -c "rm -rf $data/tsdb; exec prometheus --config.file=$data/prometheus.yml --storage.tsdb.path=$data/tsdb --web.listen-address=127.0.0.1:9090")
+}
+prometheus_ready() { fetch http://127.0.0.1:9090/-/ready; }
+prometheus_work() { fetch 'http://127.0.0.1:9090/api/v1/query?query=sum(requests_total)'; }
+
+# Under another name, so that only its threads show what it is.
+jvm_prepare() {
+  ln -s "$JAVA_HOME/bin/java" $data/launcher
+  command=(tini -s -- "$data/launcher" -cp "${JAR%/*}/test-classes" io.kubepods.agent.lab.kernel.KernelLabJvm "$state/ready")
+}
+jvm_ready() { [[ -e $state/ready ]]; }
+jvm_work() { :; }
+
+memcached_prepare() { command=(memcached -u nobody -l 127.0.0.1 -m 150); }
+memcached_ready() { (: <>/dev/tcp/127.0.0.1/11211); }
+memcached_work() { perl -e 'print "set k", rand, " 0 0 50000 noreply\r\n", "x" x 50000, "\r\n" for 1 .. 1200' >/dev/tcp/127.0.0.1/11211; }
+
+sqlite_prepare() {
+  sqlite3 $data/db 'create table t as select zeroblob(1000) b from generate_series(1, 130000)'
+  command=(sh -c "{ echo 'pragma mmap_size = 1000000000;'; while echo '.once $state/ready
+select sum(length(b)) from t;'; do sleep 2; done; } | sqlite3 $data/db")
+}
+sqlite_ready() { [[ -s $state/ready ]]; }
+sqlite_work() { :; }
+
+dd_prepare() {
+  truncate -s 400M $data/large
+  command=(sh -c "dd if=$data/large of=/dev/null bs=1M && touch $state/ready && exec sleep infinity")
+}
+dd_ready() { [[ -e $state/ready ]]; }
+dd_work() { :; }
+
+# key FILE KEY: a number of the container's flat-keyed file.
+key() { awk -v key="$2" '$1 == key { print $2 }' "/sys/fs/cgroup/$container/$1"; }
+has_ended() { says "$container" cgroup.events 'populated 0*'; }
+micros() { echo "${EPOCHREALTIME/./}"; }
+work() {
+  has_ended || "${program}_work" || failed=1
+  get agent /metrics >metrics.http
+  sleep 1
+}
+
+# need FAMILY FACTOR: 0 if it is withheld.
+need() {
+  awk -v family="kubepods_container_$1{" -v factor="$2" 'index($0, family) == 1 { n = $NF } END { printf "%.0f", n * factor }' metrics.http
+}
+
+# run ROUND CPU-REQUEST CPU-LIMIT MEMORY-REQUEST MEMORY-LIMIT: in thousandths of a core and MiB; a limit of 0 is none. Sets $needs and $good.
+number=0
+run() {
+  local uid id pod begin start held refaults kills failed=0
+  printf -v uid '11111111-2222-4333-8444-%012d' $((++number))
+  printf -v id '%064d' $number
+  pod=$slice/kubepods-burstable-pod${uid//-/_}.slice container=$pod/cri-containerd-$id.scope
+  cat >$state/next <<END
+{"kind": "List", "items": [{"kind": "Pod", "metadata": {"namespace": "lab", "name": "$program-$number", "uid": "$uid"},
+ "spec": {"containers": [{"name": "c", "resources": {"requests": {"cpu": "$2m", "memory": "$4Mi"}, "limits": {"cpu": "$3m", "memory": "$5Mi"}}}]},
+ "status": {"containerStatuses": [{"name": "c", "containerID": "containerd://$id"}]}}]}
+END
+  mv $state/next "$pods_file"
+  rm -f $state/ready
+  sync
+  echo 3 >/proc/sys/vm/drop_caches
+  mkdir "/sys/fs/cgroup/$pod"
   inner "$pod"
-done
+  mkdir "/sys/fs/cgroup/$container"
+  put "$container" memory.oom.group=1
+  ((!$3)) || put "$container" cpu.max="$(($3 * 100)) 100000"
+  ((!$5)) || put "$container" memory.max="$5M"
 
-# restart_all: with their whole page cache
-restart_all() {
-  local name path mount
-  for name in "${workloads[@]}"; do echo 1 >"/sys/fs/cgroup/${cgroup[$name]}/cgroup.kill"; done
-  for name in "${workloads[@]}"; do await says "${cgroup[$name]}" cgroup.events 'populated 0*'; done
-  rm -f $state/tmpfs $state/*.ready
-  for name in "${workloads[@]}"; do
-    path=${cgroup[$name]} mount=$state/$name
-    case $name in
-      jvm | reader)
-        ! mountpoint -q "$mount" || umount -l "$mount"
-        mkdir -p "$mount"
-        if grep -q hostfs /proc/filesystems; then
-          mount -r -t hostfs -o "$JAVA_HOME" hostfs "$mount" # read-only, because these are the machine's own files
-        else
-          mount --bind "$JAVA_HOME" "$mount"
-        fi
-        ;;&
-      jvm) set -- "$mount/bin/java" -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "${CLASSES-${JAR%/*}/test-classes}" io.kubepods.agent.lab.kernel.KernelLabJvm $state/jvm.ready ;;
-      reader) set -- perl "$guest/advice.pl" reader $state/reader.ready "$mount/lib/modules" ;;
-      *) set -- perl "$guest/advice.pl" "$name" "$state/$name.ready" $state/tmpfs ;;
-    esac
-    (
-      echo 0 >"/sys/fs/cgroup/$path/cgroup.procs"
-      exec "$@"
-    ) 2>/dev/null &
-  done
+  begin=$(micros)
+  run_shared "$container" 900 "${command[@]}"
+  until has_ended || "${program}_ready"; do sleep 0.1; done
+  start=$(($(micros) - begin))
+  held=$(($(key cpu.stat throttled_usec) + $(sed -n 's/^some.*=//p' "/sys/fs/cgroup/$container/memory.pressure")))
+  work
+  work
+  refaults=$(key memory.stat workingset_refault_file) begin=$SECONDS
+  until has_ended || ((SECONDS - begin > seconds)); do work; done
+  until has_ended || (($(need memory_recommended_request_bytes 1))) || grep -q 'withheld{.*requests.memory' metrics.http; do work; done
+  refaults=$((($(key memory.stat workingset_refault_file) - refaults) / 256)) kills=$(key memory.events oom_kill)
+  ! has_ended || failed=1
+  good=$((!failed && !kills && refaults < 5))
+  needs=("$(need cpu_recommended_request_cores 1000)" "$(need cpu_recommended_limit_cores 1000)"
+    $(($(need memory_recommended_request_bytes 1) >> 20)) $(($(need memory_recommended_limit_bytes 1) >> 20)))
+  echo "$program $1 $5 $good $kills $refaults $start $held ${needs[*]} $(grep -c 'withheld{.*heap_follows_limit' metrics.http)" | tr ' ' '\t' >>runs.tsv
+
+  put "$container" cgroup.kill=1
+  await has_ended
+  rmdir "/sys/fs/cgroup/$container" "/sys/fs/cgroup/$pod"
 }
 
-# await_all: until each workload has needed as much memory as it ever will, or was killed.
-await_all() {
-  local name
-  for name in "${workloads[@]}"; do await has_ended_or_is_ready "$name"; done
-}
-has_ended_or_is_ready() { [[ -e $state/$1.ready ]] || says "${cgroup[$1]}" cgroup.events 'populated 0*'; }
+# The machine's files lose their page cache when they are closed, so the programs get a disk.
+mkdir $data
+fallocate -l 640M /run/disk
+mkfs.ext4 -q -b 4096 -E nodiscard /run/disk
+mount -o loop /run/disk $data || exit
 
-# key WORKLOAD KEY FILE: a number of a flat-keyed file.
-key() {
-  local name number
-  while read -r name number; do [[ $name != "$2" ]] || echo "$number"; done <"/sys/fs/cgroup/${cgroup[$1]}/$3"
-}
-# stalled WORKLOAD: 0 if the kernel does not measure it.
-stalled() {
-  local some=0 file=/sys/fs/cgroup/${cgroup[$1]}/memory.pressure
-  [[ ! -e $file ]] || read -r some <"$file"
-  echo "${some##*=}"
-}
-
-# attempt FILE: restarts all with ${memory[WORKLOAD]}.
-declare -A memory millis
-attempt() {
-  local name begin
-  local -A kills pressure periods throttled
-  for name in "${workloads[@]}"; do
-    put "${cgroup[$name]}" memory.max="${memory[$name]}"
-    ((!cpu)) || put "${cgroup[$name]}" cpu.max="$((millis[$name] * 100)) 100000"
-    kills[$name]=$(key "$name" oom_kill memory.events) pressure[$name]=$(stalled "$name")
-  done
-  begin=$SECONDS
-  restart_all
-  await_all
-  for name in "${workloads[@]}"; do periods[$name]=$(key "$name" nr_periods cpu.stat) throttled[$name]=$(key "$name" nr_throttled cpu.stat); done
-  sleep "$settled"
-  for name in "${workloads[@]}"; do
-    printf '%s\t%d\t%d\t%d\t%d' "$name" "${memory[$name]}" $(($(key "$name" oom_kill memory.events) - kills[$name])) \
-      $((SECONDS - begin)) $(($(stalled "$name") - pressure[$name]))
-    ((!cpu)) || printf '\t%d\t%d\t%d' "${millis[$name]}" $(($(key "$name" nr_periods cpu.stat) - periods[$name])) \
-      $(($(key "$name" nr_throttled cpu.stat) - throttled[$name]))
-    echo
-  done >"$1"
-}
-
-families=memory_recommended_limit_bytes
-((!cpu)) || families+="|cpu_recommended_limit_cores"
-# recommended WORKLOAD FAMILY FACTOR
-recommended() {
-  awk -v family="kubepods_container_$2{container=\"${id[$1]}${id[$1]}" -v factor="$3" \
-    'index($0, family) == 1 { printf "%d", $NF * factor + 0.5 }' learned.http
-}
-
-# learn: reads the memory as other tools do, and the agent's metrics. Succeeds when they have all values after all workloads were ready.
-learn() {
-  local name ready=1
-  for name in "${workloads[@]}"; do
-    has_ended_or_is_ready "$name" || ready=0
-    printf '%s\t%d\t%d\n' "$name" "$(<"/sys/fs/cgroup/${cgroup[$name]}/memory.current")" "$(key "$name" inactive_file memory.stat)"
-  done >>series.tsv
-  get agent /metrics >learned.http
-  ((ready && $(grep -cE "^kubepods_container_($families)\{" learned.http) == (1 + cpu) * ${#workloads[@]}))
-}
-
+slice=kubepods.slice/kubepods-burstable.slice
+mkdir -p /sys/fs/cgroup/$slice
+inner kubepods.slice $slice
+pods_file=$state/pods.json
+echo '{"kind": "List", "items": []}' >$pods_file
 JAVA_TOOL_OPTIONS=-Dkubepods.advice.seconds=$seconds start_agent agent
 await is_ready agent
-restart_all
-until learn; do sleep 3; done
+
+for program; do
+  {
+    "${program}_prepare"
+    needs=(500 0 1024 0)
+    for ((round = 0; round <= rounds; round++)); do run $round "${needs[@]}"; done
+    low=$((needs[3] / 2)) high=${needs[3]}
+    for ((round = 0; high && round < searches; round++)); do
+      limit=$(((low + high) / 2))
+      run -1 500 0 $limit $limit
+      if ((good)); then high=$limit; else low=$limit; fi
+    done
+    rm -rf "${data:?}"/*
+  } >"$program.log" 2>&1
+done
 stop_agents
-
-declare -A low high
-for name in "${workloads[@]}"; do
-  memory[$name]=$(recommended "$name" memory_recommended_limit_bytes 1)
-  millis[$name]=$(recommended "$name" cpu_recommended_limit_cores 1000)
-  low[$name]=$((memory[$name] / 2)) high[$name]=${memory[$name]}
-done
-attempt applied.tsv
-
-for ((round = 0; round < rounds; round++)); do
-  for name in "${workloads[@]}"; do memory[$name]=$(((low[$name] + high[$name]) / 2)); done
-  attempt round.tsv
-  while read -r name limit kills seconds stalled; do
-    if ((kills == 0 && stalled <= seconds * 10000)); then high[$name]=$limit; else low[$name]=$limit; fi
-  done <round.tsv
-  cat round.tsv >>search.tsv
-done
 exit 0

@@ -118,7 +118,8 @@ public final class Node implements LocalNode {
     private static boolean hasMultiGenLru(Path cgroupfs) {
         try {
             String features = Files.readString(Path.of("/sys/kernel/mm/lru_gen/enabled"));
-            return (Integer.decode(features.strip()) & 1) != 0 && Files.getFileStore(cgroupfs).type().equals("cgroup2");
+            return (Integer.decode(features.strip()) & 1) != 0
+                    && Files.getFileStore(cgroupfs).type().equals("cgroup2");
         } catch (IOException | NumberFormatException e) {
             return false; // the kernel was built without it
         }

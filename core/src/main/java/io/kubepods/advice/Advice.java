@@ -1,12 +1,10 @@
 package io.kubepods.advice;
 
-import io.kubepods.procfs.AdaptiveRuntime;
 import io.kubepods.advice.Basis.Kind;
-import org.jspecify.annotations.Nullable;
 import io.kubepods.kubelet.Resources;
-import io.kubepods.cgroup.Value;
+import io.kubepods.procfs.AdaptiveRuntime;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Observes one instance of a container. Its {@link Needs} describe the last hour, and those for limits also the container's start.
@@ -88,7 +86,8 @@ public final class Advice {
         Needs.Need cpuLimit = cpu.limit(Resource.CPU.limit(spec), throttledAt, settings);
         Needs.Need memoryLimit = memory.limit(Resource.MEMORY.limit(spec), settings, isCacheUseKnown);
         if (runtime != null) {
-            memoryLimit = memoryLimit.doubted(runtime == AdaptiveRuntime.HIDDEN ? Kind.PROCESSES_HIDDEN : Kind.HEAP_FOLLOWS_LIMIT);
+            memoryLimit = memoryLimit.doubted(
+                    runtime == AdaptiveRuntime.HIDDEN ? Kind.PROCESSES_HIDDEN : Kind.HEAP_FOLLOWS_LIMIT);
         }
         return new Needs(
                 cpu.request(Resource.CPU.request(spec), cpuLimit, settings),

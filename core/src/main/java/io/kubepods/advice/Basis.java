@@ -42,7 +42,8 @@ public record Basis(Kind kind, long amount) {
         /** True if the container was held back, so that its real need may be higher. */
         public boolean isLowerBound() {
             return switch (this) {
-                case THROTTLED, THROTTLED_BY_POD, CPU_CONTENTION, MEMORY_PRESSURE, REFAULTS, OOM_KILL, NODE_SIZE -> true;
+                case THROTTLED, THROTTLED_BY_POD, CPU_CONTENTION, MEMORY_PRESSURE, REFAULTS, OOM_KILL, NODE_SIZE ->
+                    true;
                 default -> false;
             };
         }

@@ -1,9 +1,9 @@
 package io.kubepods.advice;
 
 import io.kubepods.advice.Basis.Kind;
-import org.jspecify.annotations.Nullable;
-import io.kubepods.cgroup.Value;
 import io.kubepods.advice.Needs.Need;
+import io.kubepods.cgroup.Value;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The memory request and limit of one container. Used by {@link Advice}.
@@ -111,7 +111,8 @@ public final class MemoryAdvice {
         boolean wasAtLimit = use.limitHits > lastLimitHits;
         long perMinute = (long) ((use.refaulted - lastRefaulted) * NANOS_PER_MINUTE / nanos);
         boolean refaults = use.reclaimed > lastReclaimed && perMinute > LITTLE * Math.max(use.cache, FEW_BYTES);
-        boolean isStalled = lastStalled != Value.ABSENT && (use.stalledMicros - lastStalled) * NANOS_PER_MICRO > STALLED * nanos;
+        boolean isStalled =
+                lastStalled != Value.ABSENT && (use.stalledMicros - lastStalled) * NANOS_PER_MICRO > STALLED * nanos;
         refaulting.add(nanos, refaults && wasAtLimit);
         if (refaults && wasAtLimit && refaulting.count() >= REFAULTING_MINUTES) {
             shortage = Kind.REFAULTS;
@@ -180,7 +181,8 @@ public final class MemoryAdvice {
         long bound = Math.max(unseenPeak, isCacheUseKnown ? 0 : lastPeak);
         boolean isVague = bound > 2 * Math.max(seen, floor);
         long most = isVague ? seen : Math.max(seen, bound);
-        Basis basis = most > (1 + LITTLE) * highestOfHour() ? new Basis(Kind.MEMORY_PEAK, most) : new Basis(Kind.MEMORY_NEED);
+        Basis basis =
+                most > (1 + LITTLE) * highestOfHour() ? new Basis(Kind.MEMORY_PEAK, most) : new Basis(Kind.MEMORY_NEED);
         long amount = (long) ((1 + margin) * most);
         if (shortage != null) {
             basis = new Basis(shortage);

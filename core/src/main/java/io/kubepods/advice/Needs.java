@@ -1,13 +1,14 @@
 package io.kubepods.advice;
 
-import java.time.Duration;
 import io.kubepods.advice.Basis.Kind;
-import org.jspecify.annotations.Nullable;
 import io.kubepods.kubelet.Quantities;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** What one container needed, with margins. The source may be an agent's hour or the days of a workload. */
 public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need memoryLimit, Duration observed) {
-    public static final Needs UNKNOWN = new Needs(Need.UNKNOWN, Need.UNKNOWN, Need.UNKNOWN, Need.UNKNOWN, Duration.ZERO);
+    public static final Needs UNKNOWN =
+            new Needs(Need.UNKNOWN, Need.UNKNOWN, Need.UNKNOWN, Need.UNKNOWN, Duration.ZERO);
 
     private static final long MIN_RAISE_AFTER_OOM = 100L << 20;
 
@@ -87,7 +88,12 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
      */
     public Needs afterKill(long killedAt, long limit) {
         if (killedAt == Quantities.ABSENT || limit > killedAt) {
-            return new Needs(cpuRequest, cpuLimit, memoryRequest.doubted(Kind.KILLED), memoryLimit.doubted(Kind.KILLED), observed);
+            return new Needs(
+                    cpuRequest,
+                    cpuLimit,
+                    memoryRequest.doubted(Kind.KILLED),
+                    memoryLimit.doubted(Kind.KILLED),
+                    observed);
         }
         Need more = new Need(Math.max(raisedAfterKill(killedAt), memoryLimit.amount), Kind.OOM_KILL);
         return new Needs(cpuRequest, cpuLimit, more, more, observed);

@@ -1,9 +1,9 @@
 package io.kubepods.advice;
 
-import java.time.Duration;
-import java.util.List;
 import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.Workload;
+import java.time.Duration;
+import java.util.List;
 
 /**
  * The recommendations for the containers of one pod, and what they mean for the scheduler.

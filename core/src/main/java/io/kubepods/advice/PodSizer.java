@@ -1,33 +1,33 @@
 package io.kubepods.advice;
 
-import io.kubepods.procfs.AdaptiveRuntime;
-import java.util.ArrayList;
-import java.util.Comparator;
-import io.kubepods.kubelet.ContainerSpec;
-import java.time.Duration;
-import java.util.function.Function;
+import static io.kubepods.advice.Resource.CPU;
+import static io.kubepods.advice.Resource.MEMORY;
+import static io.kubepods.kubelet.Quantities.ABSENT;
+
 import io.kubepods.advice.Basis.Kind;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
+import io.kubepods.advice.Needs.Need;
+import io.kubepods.advice.ResourceSetting.Change;
+import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.kubelet.OomScoreAdj;
 import io.kubepods.kubelet.PodResources;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.QosClass;
 import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.Resources;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.function.ToLongFunction;
 import io.kubepods.kubelet.Workload;
-import static io.kubepods.advice.Resource.CPU;
-import static io.kubepods.advice.Resource.MEMORY;
-import static io.kubepods.kubelet.Quantities.ABSENT;
-
-import io.kubepods.advice.Needs.Need;
-import io.kubepods.advice.ResourceSetting.Change;
+import io.kubepods.procfs.AdaptiveRuntime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the {@link Needs} of a pod's containers, from any source, into round values that the API server accepts. The pod keeps its QoS class
@@ -44,7 +44,12 @@ public final class PodSizer {
     private final long memoryCapacity;
     private final Map<String, Sized> sized = new LinkedHashMap<>();
 
-    private record Sized(Needs needs, Pair cpu, Pair memory, Set<Resource> heldByPod, @Nullable AdaptiveRuntime runtime) {
+    private record Sized(
+            Needs needs,
+            Pair cpu,
+            Pair memory,
+            Set<Resource> heldByPod,
+            @Nullable AdaptiveRuntime runtime) {
         Pair of(Resource resource) {
             return resource == CPU ? cpu : memory;
         }
@@ -70,7 +75,9 @@ public final class PodSizer {
      */
     public void add(String name, Needs needs, Set<Resource> heldByPod, @Nullable AdaptiveRuntime runtime) {
         ContainerSpec container = spec.container(name);
-        sized.put(name, new Sized(needs, size(container, CPU, needs), size(container, MEMORY, needs), heldByPod, runtime));
+        sized.put(
+                name,
+                new Sized(needs, size(container, CPU, needs), size(container, MEMORY, needs), heldByPod, runtime));
     }
 
     private Pair size(ContainerSpec container, Resource resource, Needs needs) {
@@ -85,12 +92,14 @@ public final class PodSizer {
             if (request.basis().kind().isLowerBound() && !both.basis().kind().isLowerBound()) {
                 both = new Need(both.amount(), request.basis(), both.doubt());
             }
-            if (resource == CPU && limitNow % Resource.CORE == 0) { // the static CPU manager may have given it CPUs of its own
+            if (resource == CPU
+                    && limitNow % Resource.CORE == 0) { // the static CPU manager may have given it CPUs of its own
                 both = both.atLeast(limitNow, Kind.EXCLUSIVE_CPUS);
                 mostRequest -= mostRequest % Resource.CORE;
             }
             both = fit(both, resource.roundLimit(both.amount()), limitNow, mostRequest);
-            return new Pair(setting(resource, false, requestNow, both, needs), setting(resource, true, limitNow, both, needs));
+            return new Pair(
+                    setting(resource, false, requestNow, both, needs), setting(resource, true, limitNow, both, needs));
         }
         long gap = mustDiffer(now, resource) ? 1 : 0;
         request = fit(request, resource.roundUp(request.amount()), requestNow, mostRequest);
@@ -103,9 +112,11 @@ public final class PodSizer {
         limit = fit(limit, resource.roundLimit(limit.amount()), limitNow, resource.roundDown(nodeSize(resource)));
         long highest = (isWithheld(limit, limitNow) ? limitNow : limit.amount()) - gap;
         if (request.amount() > highest) {
-            request = request.withAmount(gap == 0 ? highest : Math.max(resource.roundDown(highest), Math.min(requestNow, highest)));
+            request = request.withAmount(
+                    gap == 0 ? highest : Math.max(resource.roundDown(highest), Math.min(requestNow, highest)));
         }
-        return new Pair(setting(resource, false, requestNow, request, needs), setting(resource, true, limitNow, limit, needs));
+        return new Pair(
+                setting(resource, false, requestNow, request, needs), setting(resource, true, limitNow, limit, needs));
     }
 
     private static boolean isEqual(Resources resources, Resource resource) {
@@ -124,7 +135,10 @@ public final class PodSizer {
         }
         return rounded <= most
                 ? need.withAmount(rounded)
-                : new Need(Math.max(now, most), need.amount() > most ? new Basis(Kind.NODE_SIZE) : need.basis(), need.doubt());
+                : new Need(
+                        Math.max(now, most),
+                        need.amount() > most ? new Basis(Kind.NODE_SIZE) : need.basis(),
+                        need.doubt());
     }
 
     private static boolean isWithheld(Need need, long now) {
@@ -145,11 +159,13 @@ public final class PodSizer {
         if (isLimit && recommended == now) {
             change = null; // a high limit costs nothing
         }
-        return new ResourceSetting(resource, isLimit, now, amount, isOptional && now == 0 ? 0 : recommended, change, need.basis());
+        return new ResourceSetting(
+                resource, isLimit, now, amount, isOptional && now == 0 ? 0 : recommended, change, need.basis());
     }
 
     private static ResourceSetting withheld(Resource resource, boolean isLimit, long now, Need need) {
-        return new ResourceSetting(resource, isLimit, now, ABSENT, now, null, new Basis(Objects.requireNonNull(need.doubt())));
+        return new ResourceSetting(
+                resource, isLimit, now, ABSENT, now, null, new Basis(Objects.requireNonNull(need.doubt())));
     }
 
     private ResourceSetting optionalLimit(Need limit, ResourceSetting request, long gap) {
@@ -157,7 +173,8 @@ public final class PodSizer {
         if (limit.doubt() != null) {
             return withheld(resource, true, ABSENT, limit);
         }
-        long need = resource.roundLimit(Math.max(limit.amount(), (request.isWithheld() ? request.now() : request.need()) + gap));
+        long need = resource.roundLimit(
+                Math.max(limit.amount(), (request.isWithheld() ? request.now() : request.need()) + gap));
         long value = resource.roundLimit(Math.max(need, request.recommended() + gap));
         boolean isUseless = resource.isSetIn(spec.podLevel()) || value > nodeSize(resource);
         return new ResourceSetting(resource, true, ABSENT, need, isUseless ? ABSENT : value, null, limit.basis());
@@ -165,12 +182,16 @@ public final class PodSizer {
 
     private long nodeSize(Resource resource) {
         long size = resource.in(allocatable);
-        return size <= 0 ? UNLIMITED : Math.max(0, size - Math.max(0, resource.in(spec.overhead().rounded())));
+        return size <= 0
+                ? UNLIMITED
+                : Math.max(0, size - Math.max(0, resource.in(spec.overhead().rounded())));
     }
 
     /** The highest round request with which the pod still fits an empty node. */
     private long room(ContainerSpec container, Resource resource) {
-        long beside = sum(each -> each.name().equals(container.name()) ? UNLIMITED : request(each, resource, PodSizer::higher)) - UNLIMITED;
+        long beside = sum(each ->
+                        each.name().equals(container.name()) ? UNLIMITED : request(each, resource, PodSizer::higher))
+                - UNLIMITED;
         return resource.roundDown(Math.max(0, nodeSize(resource) - beside));
     }
 
@@ -180,7 +201,11 @@ public final class PodSizer {
 
     private long request(ContainerSpec container, Resource resource, ToLongFunction<ResourceSetting> which) {
         Sized known = sized.get(container.name());
-        return Math.max(0, known == null ? resource.request(container.resources()) : which.applyAsLong(known.of(resource).request));
+        return Math.max(
+                0,
+                known == null
+                        ? resource.request(container.resources())
+                        : which.applyAsLong(known.of(resource).request));
     }
 
     /** The most that containers request at the same time, as in {@link PodResources}. */
@@ -213,7 +238,9 @@ public final class PodSizer {
         for (Sized each : sized.values()) {
             limit = limit.atLeast(each.of(resource).limit.applied(), Kind.HIGHEST_CONTAINER_LIMIT);
             if (each.heldByPod.contains(resource)) {
-                long more = resource == CPU ? (long) Math.ceil(CpuAdvice.LEAST_RAISE * limitNow) : Needs.raisedAfterKill(limitNow);
+                long more = resource == CPU
+                        ? (long) Math.ceil(CpuAdvice.LEAST_RAISE * limitNow)
+                        : Needs.raisedAfterKill(limitNow);
                 limit = limit.atLeast(Math.min(most, more), resource == CPU ? Kind.THROTTLED_BY_POD : Kind.OOM_KILL);
             }
         }
@@ -222,8 +249,14 @@ public final class PodSizer {
             limit = limit.atLeast(request.amount() + (mustDiffer(pod, resource) ? 1 : 0), Kind.SUM_OF_REQUESTS);
         }
         long rounded = resource.roundLimit(limit.amount());
-        limit = fit(limit, rounded, limitNow, isEqual(pod, resource) || limit.amount() <= most ? Math.max(most, limit.amount()) : rounded);
-        return Stream.of(raised(resource, false, requestNow, isEqual(pod, resource) ? limit : request), raised(resource, true, limitNow, limit))
+        limit = fit(
+                limit,
+                rounded,
+                limitNow,
+                isEqual(pod, resource) || limit.amount() <= most ? Math.max(most, limit.amount()) : rounded);
+        return Stream.of(
+                        raised(resource, false, requestNow, isEqual(pod, resource) ? limit : request),
+                        raised(resource, true, limitNow, limit))
                 .filter(setting -> setting.now() != ABSENT && setting.need() > setting.now())
                 .toList();
     }
@@ -233,7 +266,8 @@ public final class PodSizer {
     }
 
     /** What the scheduler reserves for the pod. */
-    private long podRequest(Resource resource, List<ResourceSetting> podSettings, ToLongFunction<ResourceSetting> which) {
+    private long podRequest(
+            Resource resource, List<ResourceSetting> podSettings, ToLongFunction<ResourceSetting> which) {
         long own = resource.request(spec.podLevel());
         for (ResourceSetting setting : podSettings) {
             own = setting.resource() == resource && !setting.isLimit() ? which.applyAsLong(setting) : own;
@@ -252,7 +286,8 @@ public final class PodSizer {
         for (Sized each : sized.values()) {
             all += unused(each.of(resource).request);
         }
-        long freed = podRequest(resource, List.of(), ResourceSetting::now) - podRequest(resource, List.of(), each -> each.now() - unused(each));
+        long freed = podRequest(resource, List.of(), ResourceSetting::now)
+                - podRequest(resource, List.of(), each -> each.now() - unused(each));
         return Math.round((double) freed / all * own);
     }
 
@@ -265,8 +300,10 @@ public final class PodSizer {
         ofPod.addAll(podSettings(MEMORY));
         List<Recommendation> containers = new ArrayList<>();
         sized.forEach((name, each) -> {
-            List<ResourceSetting> settings = List.of(each.cpu.request, each.memory.request, each.cpu.limit, each.memory.limit);
-            boolean needsMore = !each.heldByPod.isEmpty() || settings.stream().anyMatch(one -> one.change() == Change.RAISE);
+            List<ResourceSetting> settings =
+                    List.of(each.cpu.request, each.memory.request, each.cpu.limit, each.memory.limit);
+            boolean needsMore =
+                    !each.heldByPod.isEmpty() || settings.stream().anyMatch(one -> one.change() == Change.RAISE);
             containers.add(new Recommendation(
                     name,
                     settings,
@@ -275,7 +312,8 @@ public final class PodSizer {
                     both(resource -> surplus(each, resource)),
                     notes(name, each)));
         });
-        Duration observed = Stream.concat(spec.initContainers().stream().filter(ContainerSpec::sidecar), spec.containers().stream())
+        Duration observed = Stream.concat(
+                        spec.initContainers().stream().filter(ContainerSpec::sidecar), spec.containers().stream())
                 .map(each -> sized.get(each.name()))
                 .map(each -> each == null ? Duration.ZERO : each.needs.observed())
                 .min(Comparator.naturalOrder())
@@ -287,7 +325,8 @@ public final class PodSizer {
                 List.copyOf(containers),
                 observed,
                 both(each -> podRequest(each, ofPod, ResourceSetting::confirmed)),
-                both(each -> podRequest(each, ofPod, ResourceSetting::applied) - podRequest(each, ofPod, ResourceSetting::now)));
+                both(each -> podRequest(each, ofPod, ResourceSetting::applied)
+                        - podRequest(each, ofPod, ResourceSetting::now)));
     }
 
     private static Quantities both(ToLongFunction<Resource> amount) {
@@ -312,11 +351,14 @@ public final class PodSizer {
     }
 
     private SideEffect withoutCpuLimit(ContainerSpec now, long memoryLimit) {
-        boolean canRequestLimit = !MEMORY.isSetIn(spec.podLevel()) && memoryLimit <= Math.max(room(now, MEMORY), now.requests().memoryBytes());
+        boolean canRequestLimit = !MEMORY.isSetIn(spec.podLevel())
+                && memoryLimit <= Math.max(room(now, MEMORY), now.requests().memoryBytes());
         long memory = canRequestLimit ? memoryLimit : ABSENT;
-        Resources resources = new Resources(now.resources().requests().replacedBy(MEMORY.amounts(memory)), MEMORY.amounts(memoryLimit));
+        Resources resources = new Resources(
+                now.resources().requests().replacedBy(MEMORY.amounts(memory)), MEMORY.amounts(memoryLimit));
         ContainerSpec then = new ContainerSpec(now.name(), resources, now.sidecar());
-        Function<List<ContainerSpec>, List<ContainerSpec>> replace = all -> all.stream().map(each -> each.equals(now) ? then : each).toList();
+        Function<List<ContainerSpec>, List<ContainerSpec>> replace =
+                all -> all.stream().map(each -> each.equals(now) ? then : each).toList();
         PodSpec changed = new PodSpec(
                 replace.apply(spec.initContainers()),
                 replace.apply(spec.containers()),
@@ -329,6 +371,10 @@ public final class PodSizer {
                 spec.annotations(),
                 spec.refused());
         return new SideEffect.WithoutCpuLimit(
-                memory, qos, QosClass.of(changed), OomScoreAdj.of(spec, now, memoryCapacity), OomScoreAdj.of(changed, then, memoryCapacity));
+                memory,
+                qos,
+                QosClass.of(changed),
+                OomScoreAdj.of(spec, now, memoryCapacity),
+                OomScoreAdj.of(changed, then, memoryCapacity));
     }
 }

@@ -1,8 +1,8 @@
 package io.kubepods.advice;
 
+import io.kubepods.kubelet.Quantities;
 import java.time.Duration;
 import java.util.List;
-import io.kubepods.kubelet.Quantities;
 import java.util.stream.Stream;
 
 /**
@@ -33,12 +33,16 @@ public record Recommendation(
     }
 
     public boolean isLowerBound(Resource resource) {
-        return request(resource).reason().kind().isLowerBound() || limit(resource).reason().kind().isLowerBound();
+        return request(resource).reason().kind().isLowerBound()
+                || limit(resource).reason().kind().isLowerBound();
     }
 
     /** How urgently the container needs more; 0 if it does not. */
     public double risk() {
-        return Stream.concat(settings.stream(), podSettings.stream()).mapToDouble(ResourceSetting::risk).max().orElse(0);
+        return Stream.concat(settings.stream(), podSettings.stream())
+                .mapToDouble(ResourceSetting::risk)
+                .max()
+                .orElse(0);
     }
 
     /** The surplus of CPU and memory together, in cores. */

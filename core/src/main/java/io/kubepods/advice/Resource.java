@@ -1,9 +1,9 @@
 package io.kubepods.advice;
 
-import java.math.BigDecimal;
 import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.ResourceAmounts;
 import io.kubepods.kubelet.Resources;
+import java.math.BigDecimal;
 
 /** CPU in thousandths of a core, or memory in bytes. */
 public enum Resource {

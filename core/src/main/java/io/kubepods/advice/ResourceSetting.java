@@ -1,8 +1,8 @@
 package io.kubepods.advice;
 
-import org.jspecify.annotations.Nullable;
 import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.QuantityText;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request or a limit. Amounts are in the unit of the resource.
@@ -14,7 +14,13 @@ import io.kubepods.kubelet.QuantityText;
  * @param reason for the need, or for withholding it
  */
 public record ResourceSetting(
-        Resource resource, boolean isLimit, long now, long need, long recommended, @Nullable Change change, Basis reason) {
+        Resource resource,
+        boolean isLimit,
+        long now,
+        long need,
+        long recommended,
+        @Nullable Change change,
+        Basis reason) {
     public enum Change {
         RAISE,
         /** More than was needed. The recommended value is lower only if at least a day was observed. */

@@ -13,7 +13,8 @@ public sealed interface SideEffect {
      *
      * @param memoryBytes the memory request and limit; negative if there is no limit
      */
-    record WithoutCpuLimit(long memoryBytes, QosClass from, QosClass to, int oomScoreAdjFrom, int oomScoreAdjTo) implements SideEffect {}
+    record WithoutCpuLimit(long memoryBytes, QosClass from, QosClass to, int oomScoreAdjFrom, int oomScoreAdjTo)
+            implements SideEffect {}
 
     record RuntimeAdapts(AdaptiveRuntime runtime) implements SideEffect {}
 

@@ -1,7 +1,6 @@
 package io.kubepods.node;
 
 import io.kubepods.advice.Advice;
-import io.kubepods.advice.Recommendation;
 import io.kubepods.audit.Audit;
 import io.kubepods.audit.AuditedContainer;
 import io.kubepods.audit.Auditor;
@@ -14,7 +13,6 @@ import io.kubepods.cgroup.CpuStat;
 import io.kubepods.cgroup.MemoryEvents;
 import io.kubepods.cgroup.Value;
 import io.kubepods.kubelet.Pod;
-import io.kubepods.procfs.AdaptiveRuntime;
 import io.kubepods.procfs.InitProcess;
 import io.kubepods.throttling.CpuHistory;
 import io.kubepods.throttling.QuotaCounters;

@@ -17,7 +17,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemorySampler {
     private static final CgroupFile[] FILES = {
-        CgroupFile.MEMORY_CURRENT, CgroupFile.MEMORY_PEAK, CgroupFile.MEMORY_STAT, CgroupFile.MEMORY_PRESSURE, CgroupFile.MEMORY_SWAP_CURRENT, CgroupFile.CPU_PRESSURE
+        CgroupFile.MEMORY_CURRENT,
+        CgroupFile.MEMORY_PEAK,
+        CgroupFile.MEMORY_STAT,
+        CgroupFile.MEMORY_PRESSURE,
+        CgroupFile.MEMORY_SWAP_CURRENT,
+        CgroupFile.CPU_PRESSURE
     };
 
     /** Containers read in a tick, because the kernel adds up many counters for memory.stat. */
@@ -54,7 +59,10 @@ final class MemorySampler {
 
     /** Adds the memory files that were read now. */
     void add(ContainerState container, CgroupSample sample, long now) {
-        container.advice().cpu().pressure(now, sample.pressure(CgroupFile.CPU_PRESSURE).someMicros());
+        container
+                .advice()
+                .cpu()
+                .pressure(now, sample.pressure(CgroupFile.CPU_PRESSURE).someMicros());
         long usage = sample.single(CgroupFile.MEMORY_CURRENT);
         long active = sample.memoryStat(MemoryStat.ACTIVE_FILE);
         long inactive = sample.memoryStat(MemoryStat.INACTIVE_FILE);
@@ -63,13 +71,15 @@ final class MemorySampler {
             return;
         }
         use.usage = usage;
-        use.swapped = Math.max(0, Math.max(0, sample.single(CgroupFile.MEMORY_SWAP_CURRENT)) - stat(sample, MemoryStat.SWAPCACHED));
+        use.swapped = Math.max(
+                0, Math.max(0, sample.single(CgroupFile.MEMORY_SWAP_CURRENT)) - stat(sample, MemoryStat.SWAPCACHED));
         use.peak = sample.single(CgroupFile.MEMORY_PEAK);
         use.cache = active + inactive + stat(sample, MemoryStat.SLAB_RECLAIMABLE);
         // Mapped pages stay inactive until reclaim looks at them. file_mapped includes an unknown part of shmem.
         long mapped = stat(sample, MemoryStat.FILE_MAPPED);
         use.coldCache = Math.max(0, inactive - Math.max(0, mapped - Math.min(active, stat(sample, MemoryStat.SHMEM))));
-        use.refaulted = pageSize * (stat(sample, MemoryStat.WORKINGSET_REFAULT_FILE) + stat(sample, MemoryStat.WORKINGSET_REFAULT));
+        use.refaulted = pageSize
+                * (stat(sample, MemoryStat.WORKINGSET_REFAULT_FILE) + stat(sample, MemoryStat.WORKINGSET_REFAULT));
         use.reclaimed = pageSize * stat(sample, MemoryStat.PGSTEAL);
         use.stalledMicros = sample.pressure(CgroupFile.MEMORY_PRESSURE).someMicros();
         use.limitHits = limitHits(container.pod().cgroup()) + limitHits(container.cgroup());

@@ -3,10 +3,10 @@ package io.kubepods.procfs;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.kernel.KernelDirectory;
 import io.kubepods.kernel.KernelFile;
+import io.kubepods.kernel.ValueReader;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
-import io.kubepods.kernel.ValueReader;
 
 /**
  * Finds an {@link AdaptiveRuntime} among the processes and threads of a container, also behind tini or a shell. Reads only names: cmdline,
@@ -16,7 +16,8 @@ public final class RuntimeFinder {
     /** A runtime starts its own threads before those of the program, and the kernel lists the oldest first. */
     private static final int MAX_SEARCHED = 64;
 
-    private static final List<KernelFile.Name> LISTS = List.of(new KernelFile.Name("cgroup.procs"), new KernelFile.Name("cgroup.threads"));
+    private static final List<KernelFile.Name> LISTS =
+            List.of(new KernelFile.Name("cgroup.procs"), new KernelFile.Name("cgroup.threads"));
 
     private final ValueReader reader;
     private final Path procfs;
@@ -51,7 +52,8 @@ public final class RuntimeFinder {
     /** /proc has a directory for each thread too, although it does not list them. */
     private String name(int id, long now) {
         KernelDirectory directory = new KernelDirectory(procfs.resolve(Integer.toString(id)));
-        int length = reader.readText(new KernelFile(directory, InitProcessReader.STATUS, KernelFile.Use.RARELY), 0, now);
+        int length =
+                reader.readText(new KernelFile(directory, InitProcessReader.STATUS, KernelFile.Use.RARELY), 0, now);
         return ProcessStatus.parse(reader.text(), Math.max(0, length)).name();
     }
 }

@@ -1,8 +1,8 @@
 package io.kubepods.report;
 
-import io.kubepods.advice.SideEffect;
 import io.kubepods.advice.Basis;
 import io.kubepods.advice.ResourceSetting;
+import io.kubepods.advice.SideEffect;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ public record AdviceReport(
             double savings,
             List<Setting> settings,
             List<Setting> podSettings,
- List<Reason<SideEffect>> notes)
+            List<Reason<SideEffect>> notes)
             implements PodName {
         /** The settings that should change in this direction, those of the pod last. */
         public List<Setting> changes(ResourceSetting.Change change) {
@@ -48,7 +48,7 @@ public record AdviceReport(
             String setting,
             @Nullable String now,
             @Nullable String recommended,
- @Nullable String need,
+            @Nullable String need,
             ResourceSetting.@Nullable Change change,
             Reason<Basis> reason) {}
 }

@@ -1,20 +1,20 @@
 package io.kubepods.report;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.List;
-import io.kubepods.node.NodeModel;
-import io.kubepods.node.NodeState;
-import org.jspecify.annotations.Nullable;
 import io.kubepods.advice.PodRecommendation;
-import io.kubepods.node.PodState;
-import io.kubepods.kubelet.Quantities;
 import io.kubepods.advice.Recommendation;
 import io.kubepods.advice.Resource;
 import io.kubepods.advice.ResourceSetting;
-import java.util.Set;
 import io.kubepods.advice.SideEffect;
+import io.kubepods.kubelet.Quantities;
+import io.kubepods.node.NodeModel;
+import io.kubepods.node.NodeState;
+import io.kubepods.node.PodState;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Computes the {@link AdviceReport}. */
 public final class AdviceReporter {
@@ -40,11 +40,18 @@ public final class AdviceReporter {
                 .filter(container -> !container.advice().isEnough() && !known.contains(container.toString()))
                 .count();
         Set<String> names = model.pods().stream().map(PodState::toString).collect(Collectors.toSet());
-        List<PodRecommendation> running = pods.stream().filter(pod -> names.contains(pod.namespace() + "/" + pod.pod())).toList();
+        List<PodRecommendation> running = pods.stream()
+                .filter(pod -> names.contains(pod.namespace() + "/" + pod.pod()))
+                .toList();
         NodeState node = model.node().get(0);
         return new AdviceReport(
-                all.stream().mapToLong(each -> each.advice.surplus().cpuMillis()).sum() / MILLIS,
-                all.stream().mapToLong(each -> each.advice.surplus().memoryBytes()).sum(),
+                all.stream()
+                                .mapToLong(each -> each.advice.surplus().cpuMillis())
+                                .sum()
+                        / MILLIS,
+                all.stream()
+                        .mapToLong(each -> each.advice.surplus().memoryBytes())
+                        .sum(),
                 unobserved,
                 new AdviceReport.Shares(share(node, running, Resource.CPU), share(node, running, Resource.MEMORY)),
                 all.stream().map(AdviceReporter::container).toList());
@@ -53,7 +60,8 @@ public final class AdviceReporter {
     private static AdviceReport.@Nullable Share share(NodeState node, List<PodRecommendation> pods, Resource resource) {
         long allocatable = resource.in(node.status().allocatable());
         long now = resource.in(node.totals().requests());
-        long added = pods.stream().mapToLong(pod -> resource.in(pod.addedRequests())).sum();
+        long added =
+                pods.stream().mapToLong(pod -> resource.in(pod.addedRequests())).sum();
         return now == Quantities.ABSENT || allocatable <= 0
                 ? null
                 : new AdviceReport.Share((double) now / allocatable, (double) (now + added) / allocatable);
@@ -68,18 +76,24 @@ public final class AdviceReporter {
                 minutes(advice),
                 advice.savings(),
                 settings(advice),
-                advice.podSettings().stream().map(each -> setting(each.nameInPod(), each)).toList(),
+                advice.podSettings().stream()
+                        .map(each -> setting(each.nameInPod(), each))
+                        .toList(),
                 Reason.all(advice.notes()));
     }
 
     /** The container's block. */
     public static PodReport.Recommended recommended(Recommendation advice) {
-        List<SideEffect> notes = Stream.concat(advice.podSettings().stream().map(SideEffect.PodNeedsMore::new), advice.notes().stream()).toList();
+        List<SideEffect> notes = Stream.concat(
+                        advice.podSettings().stream().map(SideEffect.PodNeedsMore::new), advice.notes().stream())
+                .toList();
         return new PodReport.Recommended(advice.container(), minutes(advice), settings(advice), Reason.all(notes));
     }
 
     private static @Nullable Integer minutes(Recommendation advice) {
-        return advice.observed().isZero() ? null : (int) Math.max(1, advice.observed().toMinutes());
+        return advice.observed().isZero()
+                ? null
+                : (int) Math.max(1, advice.observed().toMinutes());
     }
 
     private static List<AdviceReport.Setting> settings(Recommendation advice) {
@@ -90,7 +104,13 @@ public final class AdviceReporter {
     }
 
     private static AdviceReport.Setting setting(String name, ResourceSetting of) {
-        return new AdviceReport.Setting(name, text(of, of.now()), text(of, of.recommended()), text(of, of.need()), of.change(), Reason.of(of.reason()));
+        return new AdviceReport.Setting(
+                name,
+                text(of, of.now()),
+                text(of, of.recommended()),
+                text(of, of.need()),
+                of.change(),
+                Reason.of(of.reason()));
     }
 
     private static @Nullable String text(ResourceSetting setting, long amount) {

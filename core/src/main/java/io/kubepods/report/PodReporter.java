@@ -1,7 +1,5 @@
 package io.kubepods.report;
 
-import io.kubepods.advice.Recommendation;
-import io.kubepods.advice.SideEffect;
 import io.kubepods.audit.Asked;
 import io.kubepods.audit.Audit;
 import io.kubepods.audit.EnforcedFile;
@@ -69,7 +67,8 @@ public final class PodReporter {
                 List.copyOf(restarts(pod, all, isAsked)),
                 whole == null ? null : Known.amount(UnattributedMemory.of(whole)),
                 whole == null ? null : leftoverFiles(whole, pod.spec()),
-                pod.recommendations().stream().filter(each -> isAsked.test(each.container()))
+                pod.recommendations().stream()
+                        .filter(each -> isAsked.test(each.container()))
                         .map(AdviceReporter::recommended)
                         .toList());
     }

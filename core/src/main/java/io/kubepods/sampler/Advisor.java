@@ -1,41 +1,41 @@
 package io.kubepods.sampler;
 
+import static io.kubepods.kubelet.Quantities.ABSENT;
+
 import io.kubepods.advice.Advice;
 import io.kubepods.advice.AdviceSettings;
-import java.util.ArrayList;
+import io.kubepods.advice.Needs;
+import io.kubepods.advice.PodRecommendation;
+import io.kubepods.advice.PodSizer;
+import io.kubepods.advice.Resource;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupReader;
 import io.kubepods.cgroup.CgroupSample;
+import io.kubepods.cgroup.MemoryEvents;
+import io.kubepods.cgroup.Value;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.ContainerSpec;
+import io.kubepods.kubelet.Pod;
+import io.kubepods.kubelet.PodSource;
+import io.kubepods.kubelet.PodSpec;
 import io.kubepods.node.ContainerState;
+import io.kubepods.node.NodeModel;
+import io.kubepods.node.NodeState;
+import io.kubepods.node.PodState;
+import io.kubepods.oom.OomCause;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.procfs.RuntimeFinder;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.kubepods.cgroup.MemoryEvents;
-import io.kubepods.advice.Needs;
-import io.kubepods.node.NodeModel;
-import io.kubepods.node.NodeState;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.kubepods.oom.OomCause;
-import io.kubepods.oom.OomIncident;
-import io.kubepods.kubelet.Pod;
-import io.kubepods.advice.PodRecommendation;
-import io.kubepods.advice.PodSizer;
-import io.kubepods.kubelet.PodSource;
-import io.kubepods.kubelet.PodSpec;
-import io.kubepods.node.PodState;
-import io.kubepods.advice.Resource;
-import io.kubepods.procfs.RuntimeFinder;
 import java.util.Set;
 import java.util.stream.Stream;
-import io.kubepods.cgroup.Value;
-import static io.kubepods.kubelet.Quantities.ABSENT;
-
-import java.util.EnumSet;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the recommendations for this node's pods from their running containers, ended instances and OOM kills. */
 public final class Advisor {
@@ -153,8 +153,10 @@ public final class Advisor {
     /** Computes the values once a minute, and at once after a kill or a change of pods. */
     void update(List<OomIncident> incidents, long now) {
         findJobs();
-        int enough = (int) shown.stream().filter(each -> each.advice().isEnough()).count();
-        boolean isSame = !isOutdated && enough == observed && generation == source.generation() && incidents.equals(ooms);
+        int enough =
+                (int) shown.stream().filter(each -> each.advice().isEnough()).count();
+        boolean isSame =
+                !isOutdated && enough == observed && generation == source.generation() && incidents.equals(ooms);
         if (isSame && now - updatedAt < Advice.MINUTE_NANOS) {
             return;
         }
@@ -174,7 +176,9 @@ public final class Advisor {
     /** The API reports the exit after the cgroup is gone. */
     private Ended withStatus(Ended instance) {
         Pod pod = source.find(instance.pod.uid());
-        return pod == null || !isJob(pod) ? instance : new Ended(pod, instance.name, instance.id, instance.needs, instance.time);
+        return pod == null || !isJob(pod)
+                ? instance
+                : new Ended(pod, instance.name, instance.id, instance.needs, instance.time);
     }
 
     /** A job that failed may not have come to its work. */
@@ -185,17 +189,23 @@ public final class Advisor {
         Pod.Container status = instance.pod.containers().get(instance.id);
         ContainerExit exit = status == null ? null : status.exit();
         boolean isSidecar = instance.pod.info().spec().container(instance.name).sidecar();
-        return exit != null && exit.code() != 0 && !exit.isOomKilled() && !isSidecar && instance.needs.observed().compareTo(Advice.ENOUGH) < 0;
+        return exit != null
+                && exit.code() != 0
+                && !exit.isOomKilled()
+                && !isSidecar
+                && instance.needs.observed().compareTo(Advice.ENOUGH) < 0;
     }
 
     private List<PodRecommendation> recommendAll(long now) {
         Map<PodState, List<ContainerState>> running = new LinkedHashMap<>();
         model.shownPods().forEach(pod -> running.put(pod, new ArrayList<>()));
-        shown.forEach(each -> running.computeIfAbsent(each.pod(), pod -> new ArrayList<>()).add(each));
+        shown.forEach(each ->
+                running.computeIfAbsent(each.pod(), pod -> new ArrayList<>()).add(each));
         Map<String, PodRecommendation> byName = new LinkedHashMap<>();
         List<Pod> advised = new ArrayList<>();
         running.forEach((state, containers) -> {
-            Pod pod = Objects.requireNonNullElseGet(state.pod(), () -> new Pod(state.uid(), "", state.name(), Map.of(), Pod.Info.UNKNOWN));
+            Pod pod = Objects.requireNonNullElseGet(
+                    state.pod(), () -> new Pod(state.uid(), "", state.name(), Map.of(), Pod.Info.UNKNOWN));
             PodRecommendation found = recommend(pod, containers, now);
             state.setRecommendations(found == null ? List.of() : found.containers());
             byName.putIfAbsent(state.toString(), found);
@@ -204,7 +214,9 @@ public final class Advisor {
         // Pods without a cgroup: the last run of each job, and those that a kill has ended.
         List<Pod> gone = new ArrayList<>();
         ended.stream().map(Ended::pod).filter(Advisor::isJob).forEach(gone::add);
-        ooms.stream().flatMap(oom -> Stream.ofNullable(source.find(oom.podUid()))).forEach(gone::add);
+        ooms.stream()
+                .flatMap(oom -> Stream.ofNullable(source.find(oom.podUid())))
+                .forEach(gone::add);
         for (Pod pod : gone) {
             if (advised.stream().noneMatch(other -> isSameWork(pod, other))) {
                 advised.add(pod);
@@ -216,7 +228,9 @@ public final class Advisor {
 
     private static boolean isSameWork(Pod one, Pod other) {
         return one.uid().equals(other.uid())
-                || (isJob(one) && one.namespace().equals(other.namespace()) && one.workload().equals(other.workload()));
+                || (isJob(one)
+                        && one.namespace().equals(other.namespace())
+                        && one.workload().equals(other.workload()));
     }
 
     private @Nullable PodRecommendation recommend(Pod pod, List<ContainerState> running, long now) {
@@ -224,7 +238,9 @@ public final class Advisor {
         NodeState node = model.node().get(0);
         PodSizer sizer = null;
         // The spec has no ephemeral containers, for which the API forbids resources.
-        Stream<String> names = spec.containers().isEmpty() ? running.stream().map(ContainerState::name) : spec.allContainers().map(ContainerSpec::name);
+        Stream<String> names = spec.containers().isEmpty()
+                ? running.stream().map(ContainerState::name)
+                : spec.allContainers().map(ContainerSpec::name);
         for (String name : names.toList()) {
             Set<Resource> heldByPod = EnumSet.noneOf(Resource.class);
             ContainerState container = named(running, name);
@@ -238,8 +254,15 @@ public final class Advisor {
             }
             needs = withKills(withEnded(needs, pod, name, container, now), pod, name, container, heldByPod);
             if (!needs.equals(Needs.UNKNOWN)) {
-                sizer = sizer != null ? sizer : new PodSizer(spec, node.status().allocatable(), node.memory().total());
-                sizer.add(name, needs, heldByPod, container == null ? null : container.advice().runtime());
+                sizer = sizer != null
+                        ? sizer
+                        : new PodSizer(
+                                spec, node.status().allocatable(), node.memory().total());
+                sizer.add(
+                        name,
+                        needs,
+                        heldByPod,
+                        container == null ? null : container.advice().runtime());
             }
         }
         return sizer == null ? null : sizer.result(pod.namespace(), pod.name(), pod.workload());
@@ -260,9 +283,16 @@ public final class Advisor {
         for (Ended each : ended) {
             if (each.name.equals(name)
                     && isSameWork(pod, each.pod)
-                    && each.pod.info().spec().container(name).equals(pod.info().spec().container(name))) {
+                    && each.pod
+                            .info()
+                            .spec()
+                            .container(name)
+                            .equals(pod.info().spec().container(name))) {
                 boolean isThisPod = each.pod.uid().equals(pod.uid());
-                needs = needs.and(isThisPod ? each.needs : withKills(each.needs, each.pod, name, null, EnumSet.noneOf(Resource.class)));
+                needs = needs.and(
+                        isThisPod
+                                ? each.needs
+                                : withKills(each.needs, each.pod, name, null, EnumSet.noneOf(Resource.class)));
             }
         }
         if (container != null && !container.advice().isEnough() && !needs.equals(own)) {
@@ -273,10 +303,12 @@ public final class Advisor {
     }
 
     /** @param heldByPod gets MEMORY if the pod's own limit was hit */
-    private Needs withKills(Needs observedNeeds, Pod pod, String name, @Nullable ContainerState container, Set<Resource> heldByPod) {
+    private Needs withKills(
+            Needs observedNeeds, Pod pod, String name, @Nullable ContainerState container, Set<Resource> heldByPod) {
         List<OomIncident> own = new ArrayList<>();
         for (OomIncident oom : ooms) {
-            if (oom.podUid().equals(pod.uid()) && (oom.container().equals(name) || oom.container().isEmpty())) {
+            if (oom.podUid().equals(pod.uid())
+                    && (oom.container().equals(name) || oom.container().isEmpty())) {
                 own.add(oom);
             }
         }
@@ -319,7 +351,9 @@ public final class Advisor {
                 ids.add(id);
             }
         });
-        if (container != null && container.cgroup().sample().memoryEvents(MemoryEvents.OOM_KILL) > 0 && !ids.contains(container.id())) {
+        if (container != null
+                && container.cgroup().sample().memoryEvents(MemoryEvents.OOM_KILL) > 0
+                && !ids.contains(container.id())) {
             ids.add(container.id());
         }
         return ids;
@@ -327,6 +361,9 @@ public final class Advisor {
 
     /** The kernel rounds a limit down to whole pages. */
     private long asInSpec(long ofKernel, long ofSpec) {
-        return ofKernel == Value.ABSENT || Math.abs(ofSpec - ofKernel) < model.node().get(0).pageSize() ? ofSpec : ofKernel;
+        return ofKernel == Value.ABSENT
+                        || Math.abs(ofSpec - ofKernel) < model.node().get(0).pageSize()
+                ? ofSpec
+                : ofKernel;
     }
 }

@@ -1,7 +1,5 @@
 package io.kubepods.sampler;
 
-import io.kubepods.procfs.RuntimeFinder;
-import io.kubepods.kernel.ValueReader;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupName;
@@ -16,6 +14,7 @@ import io.kubepods.kernel.KernelDirectory;
 import io.kubepods.kernel.KernelFiles;
 import io.kubepods.kernel.KernelLog;
 import io.kubepods.kernel.PosixFiles;
+import io.kubepods.kernel.ValueReader;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.node.ContainerState;
@@ -26,6 +25,7 @@ import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.OomLedger;
 import io.kubepods.oom.OomState;
 import io.kubepods.oom.OomTotals;
+import io.kubepods.procfs.RuntimeFinder;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.AdviceReporter;
 import io.kubepods.report.NodeReport;

@@ -1,34 +1,70 @@
 package io.kubepods.advice;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
-import java.util.concurrent.TimeUnit;
+import io.kubepods.advice.Basis.Kind;
+import io.kubepods.advice.Needs.Need;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CpuAdviceTest {
-    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+    private static final long SECOND = 1_000_000_000L;
 
-    private final CpuAdvice advice = new CpuAdvice(3_600 * SECOND);
+    private final CpuAdvice advice = new CpuAdvice();
+    private long now;
+    private long used;
+    private long missed;
+    private long waited;
 
-    /** Runs for ten minutes. */
-    private void run(double cores, double missedCores) {
-        for (int second = 0; second <= 600; second += 5) {
-            advice.poll(second * SECOND, Math.round(cores * 1e6 * second), Math.round(missedCores * 1e6 * second));
+    private void run(int seconds, double cores, double missedCores, double pressure) {
+        for (int i = 0; i < seconds; i++) {
+            now += SECOND;
+            used += Math.round(cores * 1e6);
+            missed += Math.round(missedCores * 1e6);
+            waited += Math.round(pressure * 1e6);
+            advice.poll(now, used, missed);
+            advice.pressure(now, waited);
+            advice.sampled(new double[] {cores, cores, 0}, 3);
         }
     }
 
-    /** 16 threads that use one core together, and wait in turn. */
-    @Test
-    void waitingThreadsAtMostDoubleTheRequest() {
-        run(1, 15);
-        advice.update(1);
-        assertEquals(2, advice.request, 0.11);
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "waiting threads at most double it, 1, 15, 1, 100, 2000, USUAL_CPU",
+        "throttled time counts once, 1, 0.3, 0.3, 100, 1300, USUAL_CPU",
+        "a full node, 0.1, 0, 0.84, 100, 200, CPU_CONTENTION",
+        "a full node that gives less than the request, 0.02, 0, 0.84, 100, 120, CPU_CONTENTION",
+        "waiting lowers nothing, 0.1, 0, 0.4, 2000, 2000, CPU_CONTENTION",
+        "short waits are normal, 0.1, 0, 0.1, 100, 100, USUAL_CPU",
+        "the floor, 0.001, 0, 0, 100, 10, FLOOR",
+        "the floor raises nothing, 0.001, 0, 0, 5, 5, FLOOR"
+    })
+    void request(
+            String name, double cores, double missedCores, double pressure, long spec, double expected, Kind kind) {
+        run(600, cores, missedCores, pressure);
+        Need need = advice.request(spec, Need.UNKNOWN, AdviceSettings.DEFAULT);
+        assertEquals(expected, (double) need.amount(), 0.056 * expected);
+        assertEquals(kind, need.basis().kind());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.05, -1, 100", "0.3, -1, 1000", "4, -1, 3000", "0.3, 500, 500"})
+    void theLimitCoversTheStartHoursLater(double startCores, long spec, long expected) {
+        advice.started(0);
+        run(3, startCores, 0, 0);
+        run(20_000, 0.01, 0, 0);
+        Need need = advice.limit(spec, 0, AdviceSettings.DEFAULT);
+        assertEquals(expected, need.amount());
+        assertNull(need.doubt());
     }
 
     @Test
-    void missedTimeCountsForTheRequest() {
-        run(1, 0.3);
-        advice.update(1);
-        assertEquals(1.3, advice.request, 0.07);
+    void anUnseenStartMayHaveNeededMore() {
+        run(600, 0.1, 0, 0);
+        assertEquals(
+                Kind.START_NOT_SEEN,
+                advice.limit(2_000, 0, AdviceSettings.DEFAULT).doubt());
     }
 }

@@ -2,65 +2,73 @@ package io.kubepods.advice;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.advice.Basis.Kind;
 import io.kubepods.cgroup.Value;
+import io.kubepods.kubelet.Quantities;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MemoryAdviceTest {
     private static final long MIB = 1 << 20;
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
-    private static final long START = 300 * SECOND;
-    private static final long HOUR = 3_600 * SECOND;
+    private static final AdviceSettings NO_FLOOR = new AdviceSettings(0.2, 0.15, 0, 0);
 
-    private final MemoryAdvice advice = new MemoryAdvice(START, HOUR);
+    private final MemoryAdvice advice = new MemoryAdvice();
     private final MemoryUse use = new MemoryUse();
-    private long highestCacheMib;
+    private boolean isSeenFromBirth = true;
+    private long hotMib;
+    private long limitNow = Quantities.ABSENT;
 
-    private void sample(long second, long neededMib, long cacheMib) {
-        use.usage = (neededMib + cacheMib) * MIB;
-        use.peak = Math.max(use.peak, use.usage);
-        use.cache = cacheMib * MIB;
-        highestCacheMib = Math.max(highestCacheMib, cacheMib);
-        advice.sample(second * SECOND, use, true);
+    private void sample(long second, long anonMib, long coldMib) {
+        use.coldCache = coldMib * MIB;
+        use.cache = use.coldCache + hotMib * MIB;
+        use.usage = anonMib * MIB + use.cache;
+        use.peak = use.peak == Value.ABSENT ? Value.ABSENT : Math.max(use.peak, use.usage);
+        advice.sample(second * SECOND, use, isSeenFromBirth);
     }
 
-    private void assertLimit(long needMib) {
-        double expected = 1.1 * needMib + (highestCacheMib > 4 ? 4 : 0);
-        assertEquals(expected * MIB, (double) advice.limit(), (double) MIB);
+    private Needs.Need limit() {
+        return advice.limit(limitNow, NO_FLOOR, true);
     }
 
-    @Test
-    void theLimitHasRoomForReadingFiles() {
-        sample(0, 100, 0);
-        assertEquals(110, advice.limit() / MIB);
-        sample(15, 100, 3);
-        assertEquals(110, advice.limit() / MIB);
-        sample(30, 100, 50);
-        assertEquals(114, advice.limit() / MIB);
+    private void assertNeeds(long requestMib, long peakMib) {
+        assertEquals(
+                requestMib * MIB,
+                advice.request(Quantities.ABSENT, limit(), NO_FLOOR).amount());
+        assertEquals(1.15 * peakMib * MIB, (double) limit().amount(), 1);
+        assertNull(limit().doubt());
+    }
+
+    /** Reads files at a limit of 100 MiB, and waits for reclaim. */
+    private void readAtLimit(int minutes, long anonMib, long refaultedMib) {
+        limitNow = 100 * MIB;
+        for (int second = 0; second <= 60 * minutes; second += 15) {
+            use.limitHits++;
+            use.reclaimed += 500 * MIB;
+            use.refaulted += refaultedMib * MIB;
+            use.stalledMicros += 900_000;
+            sample(second, anonMib, 100 - anonMib - hotMib);
+        }
     }
 
     @Test
     void isUnknownWithoutASample() {
-        assertEquals(Value.ABSENT, advice.request());
-        assertEquals(Value.ABSENT, advice.limit());
+        assertEquals(Needs.Need.UNKNOWN, limit());
     }
 
     @Test
-    void pageCacheIsNoNeed() {
-        sample(0, 100, 0);
-        sample(15, 100, 4_000);
-        assertEquals(100 * MIB, advice.request());
-        assertLimit(100);
-        assertEquals(4_000 * MIB, advice.unneededCache);
-    }
-
-    @Test
-    void mappedProgramsAreNeeded() {
-        use.neededCache = 20 * MIB;
-        sample(0, 100, 50);
-        assertEquals(120 * MIB, advice.request());
+    void hotFilesAreNeededAndColdOnesAreNot() {
+        sample(0, 4, 0);
+        hotMib = 120;
+        sample(15, 4, 4_000);
+        assertNeeds(124, 124);
+        assertEquals(
+                Kind.CACHE_USE_UNKNOWN, advice.limit(limitNow, NO_FLOOR, false).doubt());
     }
 
     @Test
@@ -70,33 +78,24 @@ class MemoryAdviceTest {
         for (int hour = 1; hour < 100; hour++) {
             sample(3_600L * hour, 60, 0);
         }
-        assertEquals(60 * MIB, advice.request());
-        assertLimit(900);
-        assertEquals(900 * MIB, advice.peakNeed);
+        assertNeeds(60, 900);
     }
 
     @Test
-    void aPeakBetweenTwoSamplesCounts() {
+    void aPeakBetweenTwoSamplesCountsAlsoIfCacheFollowsIt() {
         sample(0, 100, 50);
-        sample(400, 100, 50);
         use.peak = 350 * MIB;
-        sample(415, 100, 50);
-        assertEquals(100 * MIB, advice.request());
-        assertLimit(300);
-        for (int minute = 1; minute < 75; minute++) {
-            sample(415 + 60 * minute, 100, 50);
-        }
-        assertLimit(300); // memory.peak would not show the next one
+        sample(415, 100, 150);
+        assertNeeds(100, 300);
     }
 
-    /** The kubelet first evicts pods whose working set exceeds their request. */
     @Test
-    void theRequestIncludesActivePageCache() {
-        use.workingSet = 700 * MIB;
-        sample(0, 100, 4_000);
-        assertEquals(700 * MIB, advice.request());
-        assertLimit(100);
-        assertEquals(3_400 * MIB, advice.unneededCache);
+    void aPeakThatPushesCacheOutCounts() {
+        sample(0, 100, 900);
+        use.limitHits++;
+        use.reclaimed = 500 * MIB;
+        sample(400, 100, 400);
+        assertNeeds(100, 600);
     }
 
     /** The node was short of memory, and the kernel dropped the cache. */
@@ -106,24 +105,42 @@ class MemoryAdviceTest {
         use.peak = 1_100 * MIB;
         use.reclaimed = 950 * MIB;
         sample(400, 100, 50);
-        assertLimit(100);
+        assertNeeds(100, 100);
     }
 
-    /** It waits for page cache that the limit does not allow. */
     @Test
-    void aContainerThatWaitsForMemoryNeedsItsCacheToo() {
-        sample(0, 100, 50);
-        assertFalse(advice.isLowerBound());
-        use.stalledMicros += 200_000;
-        sample(15, 100, 50);
-        assertFalse(advice.isLowerBound()); // the node is short of memory
-        use.stalledMicros += 200_000;
-        use.limitHits++;
-        sample(30, 100, 50);
-        assertTrue(advice.isLowerBound());
-        assertEquals(150 * MIB, advice.request());
-        sample(3_700, 100, 50);
-        assertFalse(advice.isLowerBound());
+    void logsMayHideAnUnseenStart() {
+        isSeenFromBirth = false;
+        sample(0, 5, 150);
+        assertEquals(Kind.START_NOT_SEEN, limit().doubt());
+        Needs.Need withFloor = advice.limit(limitNow, AdviceSettings.DEFAULT, true);
+        assertEquals(178, withFloor.amount() / MIB);
+        assertNull(withFloor.doubt());
+    }
+
+    @Test
+    void anUnseenStartIsUnknownWithoutMemoryPeak() {
+        isSeenFromBirth = false;
+        use.peak = Value.ABSENT;
+        sample(0, 100, 0);
+        assertEquals(Kind.START_NOT_SEEN, limit().doubt());
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "one long pass, 30, 20, 0, 0, 23, MEMORY_NEED",
+        "a pass over what an earlier container has read, 2, 20, 0, 500, 100, MEMORY_NEED",
+        "hot files that fit, 30, 20, 78, 0, 100, MEMORY_NEED",
+        "hot files that do not fit, 10, 20, 0, 500, 161, REFAULTS",
+        "no room for cache, 1, 97, 0, 0, 115, MEMORY_PRESSURE"
+    })
+    void atALimit(String name, int minutes, long anon, long hot, long refaulted, double expected, Kind kind) {
+        hotMib = hot;
+        readAtLimit(minutes, anon, refaulted);
+        assertEquals(expected, (double) limit().amount() / MIB, 0.01);
+        assertEquals(kind, limit().basis().kind());
+        sample(7_200, anon, 0);
+        assertFalse(limit().basis().kind().isLowerBound());
     }
 
     @Test

@@ -16,12 +16,10 @@ class UsageHistoryTest {
     }
 
     @Test
-    void isUnknownUntilTheFirstSpanIsComplete() {
-        seconds(19, 1);
+    void aShortRunHasItsAverage() {
         assertEquals(Double.NaN, history.exceeded(0.05));
         seconds(1, 1);
         assertEquals(1, history.exceeded(0.05), STEP);
-        assertEquals(Double.NaN, history.highestMinute());
     }
 
     @Test
@@ -32,7 +30,6 @@ class UsageHistoryTest {
         }
         assertEquals(2, history.exceeded(0.05), 2 * STEP);
         assertEquals(0.1, history.exceeded(0.07), 0.1 * STEP);
-        assertEquals(2, history.highestMinute(), 2 * STEP);
         seconds(3_600, 0.1);
         assertEquals(0.1, history.exceeded(0), 0.1 * STEP);
     }
@@ -43,8 +40,8 @@ class UsageHistoryTest {
         for (int i = 0; i < 12; i++) {
             history.add(5e6, 1e6);
         }
-        assertEquals(0.2, history.highestMinute(), 0.2 * STEP);
+        assertEquals(0.2, history.exceeded(0), 0.2 * STEP);
         history.add(60e6, 30e6);
-        assertEquals(0.5, history.highestMinute(), 0.5 * STEP);
+        assertEquals(0.5, history.exceeded(0), 0.5 * STEP);
     }
 }

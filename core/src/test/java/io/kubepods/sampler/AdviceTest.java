@@ -8,7 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.advice.Advice;
-import io.kubepods.cgroup.Value;
+import io.kubepods.advice.AdviceSettings;
+import io.kubepods.advice.Basis;
+import io.kubepods.advice.Basis.Kind;
+import io.kubepods.advice.Needs;
+import io.kubepods.kubelet.Resources;
 import io.kubepods.node.ContainerState;
 import java.nio.file.Path;
 import java.util.Map;
@@ -73,12 +77,11 @@ class AdviceTest {
     @Test
     void theLimitCoversBurstsThatAreShorterThanATick() {
         run(590, 60_000);
-        assertEquals(Double.NaN, advice.cpuLimitCores());
-        assertEquals(Value.ABSENT, advice.memoryLimitBytes());
+        assertFalse(advice.isEnough());
         run(20, 60_000);
-        assertEquals(0.06, advice.cpuRequestCores(), 0.004);
-        assertTrue(advice.cpuLimitCores() > 0.6 && advice.cpuLimitCores() < 0.75, advice.cpuLimitCores() + " cores");
-        assertFalse(advice.isCpuLowerBound());
+        assertTrue(advice.isEnough());
+        assertEquals(60, (double) needs().cpuRequest().amount(), 4);
+        assertEquals(675, (double) needs().cpuLimit().amount(), 75);
     }
 
     @Test
@@ -88,9 +91,24 @@ class AdviceTest {
         run(100, 1_000);
         memory(120, 700);
         run(220, 1_000);
-        assertEquals(300 * MIB, advice.memoryRequestBytes());
-        assertEquals((double) (334 * MIB), (double) advice.memoryLimitBytes(), (double) MIB); // 4 MiB to read files
-        assertEquals(700 * MIB, advice.unneededCacheBytes());
+        assertEquals(new Needs.Need(300 * MIB, new Basis(Kind.WORKING_SET, 700 * MIB), null), needs().memoryRequest());
+    }
+
+    @Test
+    void swapAndMappedFilesAreNeeded() {
+        memory(11, 100);
+        node.files.write(
+                API,
+                "memory.stat",
+                "inactive_file %d\nactive_file 0\nfile_mapped %d\nswapcached %d\n"
+                        .formatted(100 * MIB, 30 * MIB, 5 * MIB));
+        node.files.write(API, "memory.swap.current", 145 * MIB + "\n");
+        run(100, 1_000);
+        assertEquals((151 + 30) * MIB, needs().memoryRequest().amount());
+    }
+
+    private Needs needs() {
+        return advice.needs(Resources.NONE, AdviceSettings.DEFAULT, true);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.kubepods.sampler;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.kubepods.advice.Advice;
+import io.kubepods.advice.AdviceSettings;
 import io.kubepods.kernel.Errno;
 import io.kubepods.kernel.KernelFiles;
 import io.kubepods.kernel.PosixFiles;
@@ -233,8 +234,9 @@ class CpuAdviceBenchmark {
             sampler.sample(model -> {
                 model.containers()
                         .forEach(container ->
-                                workloads.get(Integer.parseInt(container.id().substring(55))).limit =
-                                        container.advice().cpuLimitCores());
+                                workloads.get(Integer.parseInt(container.id().substring(55))).limit = (1
+                                                + AdviceSettings.DEFAULT.cpuMargin())
+                                        * container.advice().cpu().burstCores());
                 return model;
             });
         }

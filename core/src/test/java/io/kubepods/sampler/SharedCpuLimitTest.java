@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.advice.Basis;
 import io.kubepods.advice.Recommendation;
+import io.kubepods.advice.Resource;
 import io.kubepods.advice.ResourceSetting;
 import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.kubelet.CrioAnnotations;
@@ -210,21 +211,17 @@ class SharedCpuLimitTest {
             node.now += 5_000_000_000L;
             node.tick();
         }
-        return Objects.requireNonNull(container("api").recommendation());
+        return container("api").pod().recommendations().get(0);
     }
 
-    private static final ResourceSetting RAISED =
-            new ResourceSetting("spec.resources.limits.cpu", 500, 600, true, new Basis(Basis.Kind.THROTTLED_BY_POD));
+    private static final ResourceSetting RAISED = new ResourceSetting(
+            Resource.CPU, true, 500, 600, 600, ResourceSetting.Change.RAISE, new Basis(Basis.Kind.THROTTLED_BY_POD));
 
-    /** A higher limit of the container would not help. */
+    /** A higher limit of the container alone would not help. */
     @Test
     void thePodsLimitIsRecommendedToRise() {
-        Recommendation api = recommended(cpuLimit("1"), 0);
-        assertTrue(
-                api.settings()
-                        .contains(new ResourceSetting(
-                                "limits.cpu", 1_000, 1_000, false, new Basis(Basis.Kind.UNCHANGED))),
-                api::toString);
+        Recommendation api = recommended(cpuLimit("0.5"), 0);
+        assertEquals(600, api.limit(Resource.CPU).recommended());
         assertEquals(List.of(RAISED), api.podSettings());
     }
 

@@ -86,8 +86,8 @@ final class RequestsDashboard {
                             Rows.PODS,
                             "Unused CPU requests",
                             "CPU request minus the 95 % quantile of usage. Other pods cannot request this unused "
-                                    + "CPU. Choose a time range with the busiest hours, and lower the request towards the "
-                                    + "quantile. A negative value means that the pod uses more than it requests: raise the "
+                                    + "CPU. The dashboard of recommended resources has safe lower "
+                                    + "values. A negative value means that the pod uses more than it requests: raise the "
                                     + "request.",
                             column(
                                     "Not used",
@@ -103,9 +103,9 @@ final class RequestsDashboard {
                             Rows.PODS,
                             "Memory used above the request",
                             "The 95 % quantile of the working set minus the memory request. Pods at the top are "
-                                    + "evicted and killed first: raise their request to the quantile. Pods far below zero "
-                                    + "block memory that others could request: sort in the other direction to find them, and "
-                                    + "lower their request.",
+                                    + "evicted and killed first: raise their request. Pods far below zero "
+                                    + "block memory that others could request: sort in the other direction to find them. "
+                                    + "The dashboard of recommended resources has safe values.",
                             column(
                                     "Above request",
                                     "bytes",
@@ -151,8 +151,8 @@ final class RequestsDashboard {
                                     Rows.CONTAINERS,
                                     "Memory limits that are too small",
                                     "Highest working set as a share of the limit. At 90 % or more, or after OOMs, look for a "
-                                            + "leak on the pod's dashboard. If there is none, set the limit to the highest working set "
-                                            + "plus 25 %.",
+                                            + "leak on the pod's dashboard. If there is none, raise the limit as the dashboard of "
+                                            + "recommended resources says.",
                                     column(
                                             "Most of limit",
                                             "percentunit",

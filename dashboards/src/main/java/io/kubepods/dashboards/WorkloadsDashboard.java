@@ -8,12 +8,16 @@ import java.util.List;
 final class WorkloadsDashboard {
     private static final String EACH = "workload_container:kubepods_";
     private static final String RANGE = "{@}[$__range])";
+    private static final String WITHHELD = EACH + "recommendation_withheld:max";
+    private static final String TEN_MINUTES_OBSERVED =
+            "count_over_time(" + EACH + "recommendation_observed:group{@}[$__range:10m])";
+    private static final String A_DAY_OBSERVED = TEN_MINUTES_OBSERVED + " >= 144";
 
     static final Dashboard DASHBOARD = new Dashboard(
             "kubepods-workloads",
             "kubepods / Recommended resources",
             "Which workloads request more than they need, and whose limits are too low. Choose a time range of 1 to 30"
-                    + " days that includes the busiest hours. Needs the recording rules of kubepods-exporter.",
+                    + " days that includes the busiest hours. Lower values appear after a day. Needs the recording rules of kubepods-exporter.",
             "now-7d",
             List.of(Variable.CLUSTER, Variable.NAMESPACES),
             List.of(),
@@ -56,7 +60,7 @@ final class WorkloadsDashboard {
                                     "bytes",
                                     "memory_",
                                     "limit_bytes",
-                                    "Above 100 %, the container may be OOM-killed: raise its limits.memory to the"
+                                    "The container may be OOM-killed: raise its limits.memory to the"
                                             + " recommended value.")
                             .levels(1, 1.2),
                     limits(
@@ -64,29 +68,61 @@ final class WorkloadsDashboard {
                                     "suffix:cores",
                                     "cpu_",
                                     "limit_cores",
-                                    "Above 100 %, the container is throttled in more than 1 % of periods: raise its"
+                                    "The container is throttled in more than 1 % of periods: raise its"
                                             + " limits.cpu to the recommended value.")
                             .levels(1, 2),
-                    Panel.most(
-                            100,
-                            Rows.WORKLOAD_CONTAINERS,
+                    Panel.of(
+                            Panel.Kind.TABLE,
                             "Requests to write into the manifests",
-                            "What each container needs in each pod: the highest recommendation of the time range, for"
-                                    + " requests.cpu and requests.memory of the container.",
-                            column("requests.cpu", "suffix:cores", recommendedRequest("cpu_request_cores")),
-                            column("requests.memory", "bytes", recommendedRequest("memory_request_bytes")))));
+                            "",
+                            "The highest need of all replicas in the time range. Apply a whole row, so that the QoS class stays; only a BestEffort"
+                                    + " pod becomes Burstable. Do not lower a value whose cell is empty: less than a day was observed, or it is withheld.",
+                            observed(),
+                            safeRequest("requests.cpu", "suffix:cores", "cpu_recommended_request_cores"),
+                            safeRequest("requests.memory", "bytes", "memory_recommended_request_bytes"),
+                            safeLimit("limits.cpu", "suffix:cores", "cpu_recommended_limit_cores"),
+                            safeLimit("limits.memory", "bytes", "memory_recommended_limit_bytes")),
+                    Panel.of(
+                            Panel.Kind.TABLE,
+                            "Withheld values",
+                            "",
+                            "Values whose need was unknown in a replica at some time of the range, and why. Keep them as they are, unless a"
+                                    + " table of low limits lists them.",
+                            column(
+                                    "Withheld",
+                                    "bool_yes_no",
+                                    "max by (@workload, container, setting, reason) (max_over_time(" + WITHHELD + RANGE
+                                            + ")"))));
 
     private WorkloadsDashboard() {}
 
-    /** The highest recommendation of the time range, for all pods of a workload together. */
-    private static String recommended(String request) {
-        return "workload:kubepods_pods:count{@} * on (@workload) sum without (container) ("
-                + recommendedRequest(request) + ")";
+    private static Query observed() {
+        return column("Observed", "s", Rows.WORKLOAD_CONTAINERS.each("600 * " + TEN_MINUTES_OBSERVED));
     }
 
-    /** The same for each container of one pod. */
-    private static String recommendedRequest(String request) {
-        return "max_over_time(" + EACH + request.replace("_request", "_recommended_request") + ":max" + RANGE;
+    private static Query safeRequest(String setting, String unit, String need) {
+        return column(setting, unit, Rows.WORKLOAD_CONTAINERS.each(safe(setting, need)));
+    }
+
+    /** Only for containers that have a limit. */
+    private static Query safeLimit(String setting, String unit, String need) {
+        String current = "last_over_time(" + EACH + need.replace("_recommended", "") + ":min" + RANGE;
+        return column(setting, unit, Rows.WORKLOAD_CONTAINERS.each(safe(setting, need), current));
+    }
+
+    /** The query of deploy/rules/README.md. */
+    private static String safe(String setting, String need) {
+        return "max_over_time(" + EACH + need + ":max" + RANGE + " and " + A_DAY_OBSERVED
+                + " unless ignoring (setting, reason) max_over_time(" + WITHHELD + "{@, setting=\"" + setting
+                + "\"}[$__range])";
+    }
+
+    /** The highest need of the time range, for all pods of a workload together. In the first day, only a need above the requests. */
+    private static String recommended(String request) {
+        String need = "workload:kubepods_" + request.replace("_request", "_recommended_request") + ":max";
+        String pods = "workload:kubepods_pods:count{@} * ";
+        return "(" + pods + "max_over_time(" + need + RANGE + " and on (@workload) " + A_DAY_OBSERVED + " or " + pods
+                + need + "{@} > workload:kubepods_" + request + ":sum{@})";
     }
 
     private static String surplus(String request) {
@@ -99,7 +135,7 @@ final class WorkloadsDashboard {
                 Rows.WORKLOADS,
                 "Possible savings of " + resource,
                 "What each workload requests minus what its pods need, by the highest recommendation of the time"
-                        + " range. A negative value means that it should request more. The last table has the values for"
+                        + " range. A negative value means that it should request more. A table below has the values for"
                         + " the manifests.",
                 column("To free", unit, surplus(request)),
                 column("Requested", unit, "workload:kubepods_" + request + ":sum{@}"),
@@ -111,9 +147,11 @@ final class WorkloadsDashboard {
         return "max_over_time(" + EACH + resource + "recommended_" + limit + ":max" + RANGE;
     }
 
+    /** The factor allows for the kernel's limit, which is rounded down to whole pages. */
     private static String below(String resource, String limit) {
         String current = EACH + resource + limit + ":min{@}";
-        return "count(" + recommendedLimit(resource, limit) + " > " + current + ") or 0 * count(" + current + ")";
+        return "count(" + recommendedLimit(resource, limit) + " > 1.001 * " + current + ") or 0 * count(" + current
+                + ")";
     }
 
     private static Panel limits(String name, String unit, String resource, String limit, String advice) {
@@ -122,8 +160,9 @@ final class WorkloadsDashboard {
                 30,
                 Rows.WORKLOAD_CONTAINERS,
                 "Low " + name + " limits of workloads",
-                "The recommended limit as a share of the current one. " + advice,
-                column("Need", "percentunit", recommendedLimit(resource, limit) + " / " + current),
+                "The recommended limit as a share of the current one. Raise a request that equals the limit with it. "
+                        + advice,
+                column("Need", "percentunit", recommendedLimit(resource, limit) + " / " + current + " > 1.001"),
                 column("Limit", unit, current),
                 column("Recommended", unit, recommendedLimit(resource, limit)));
     }

@@ -6,19 +6,31 @@ import picocli.CommandLine.Option;
 
 /** The flags for margins and floors of recommended values. */
 final class AdviceOptions {
-    @Option(names = "--advice.cpu-margin", paramLabel = "PERCENT", defaultValue = "20",
+    @Option(
+            names = "--advice.cpu-margin",
+            paramLabel = "PERCENT",
+            defaultValue = "20",
             description = "Margin of recommended CPU limits. Default: ${DEFAULT-VALUE}")
     private String cpuMargin = "";
 
-    @Option(names = "--advice.memory-margin", paramLabel = "PERCENT", defaultValue = "15",
+    @Option(
+            names = "--advice.memory-margin",
+            paramLabel = "PERCENT",
+            defaultValue = "15",
             description = "Margin of recommended memory limits. Default: ${DEFAULT-VALUE}")
     private String memoryMargin = "";
 
-    @Option(names = "--advice.min-cpu", paramLabel = "CPU", defaultValue = "10m",
+    @Option(
+            names = "--advice.min-cpu",
+            paramLabel = "CPU",
+            defaultValue = "10m",
             description = "Recommend no less CPU, unless a container has less already. Default: ${DEFAULT-VALUE}")
     private String minCpu = "";
 
-    @Option(names = "--advice.min-memory", paramLabel = "MEMORY", defaultValue = "100Mi",
+    @Option(
+            names = "--advice.min-memory",
+            paramLabel = "MEMORY",
+            defaultValue = "100Mi",
             description = "Recommend no less memory, unless a container has less already. Default: ${DEFAULT-VALUE}")
     private String minMemory = "";
 
@@ -28,7 +40,10 @@ final class AdviceOptions {
         return new AdviceSettings(
                 whole(cpuMargin, percent, "--advice.cpu-margin must be a whole percentage, such as 20") / 100.0,
                 whole(memoryMargin, percent, "--advice.memory-margin must be a whole percentage, such as 15") / 100.0,
-                whole(minCpu, Map.of("m", 1L, "", 1_000L), "--advice.min-cpu must be a whole number of cores or millicores, such as 10m"),
+                whole(
+                        minCpu,
+                        Map.of("m", 1L, "", 1_000L),
+                        "--advice.min-cpu must be a whole number of cores or millicores, such as 10m"),
                 whole(minMemory, bytes, "--advice.min-memory must be a whole number of Mi, Gi, M or G, such as 100Mi"));
     }
 

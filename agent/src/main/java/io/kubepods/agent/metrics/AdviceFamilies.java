@@ -1,23 +1,23 @@
 package io.kubepods.agent.metrics;
 
-import io.kubepods.advice.Basis.Kind;
-import java.util.List;
-import java.util.Locale;
-import io.kubepods.advice.PodRecommendation;
-import io.kubepods.kubelet.Quantities;
-import io.kubepods.advice.Recommendation;
-import io.kubepods.advice.Resource;
-import io.kubepods.advice.ResourceSetting;
 import static io.kubepods.advice.Resource.CPU;
 import static io.kubepods.advice.Resource.MEMORY;
 
+import io.kubepods.advice.Basis.Kind;
+import io.kubepods.advice.PodRecommendation;
+import io.kubepods.advice.Recommendation;
+import io.kubepods.advice.Resource;
+import io.kubepods.advice.ResourceSetting;
 import io.kubepods.agent.exposition.Families;
 import io.kubepods.agent.exposition.Family;
 import io.kubepods.agent.exposition.MetricUnits;
 import io.kubepods.agent.exposition.Scrape;
 import io.kubepods.agent.exposition.Table;
+import io.kubepods.kubelet.Quantities;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
 
 /**
  * Metric families of what containers needed. A container that was killed, or a job that has ended, has them without a cgroup.
@@ -27,7 +27,8 @@ import java.util.EnumSet;
  * </pre>
  */
 final class AdviceFamilies {
-    private static final String OF_AN_HOUR = " Lower a value only to the highest one of all replicas and of days. No series in the first 10 minutes, or if withheld.";
+    private static final String OF_AN_HOUR =
+            " Lower a value only to the highest one of all replicas and of days. No series in the first 10 minutes, or if withheld.";
 
     static final List<Family<Row>> CONTAINERS = containers();
     static final List<Family<PodRecommendation>> PODS = pods();
@@ -35,15 +36,20 @@ final class AdviceFamilies {
     record Row(PodRecommendation pod, Recommendation advice) {}
 
     private final Table<Row> containers = new Table<>(
-            CONTAINERS, row -> Labels.of("container", row.advice.container(), "namespace", row.pod.namespace(), "pod", row.pod.pod()));
-    private final Table<PodRecommendation> pods = new Table<>(PODS, pod -> Labels.of("namespace", pod.namespace(), "pod", pod.pod()));
+            CONTAINERS,
+            row -> Labels.of(
+                    "container", row.advice.container(), "namespace", row.pod.namespace(), "pod", row.pod.pod()));
+    private final Table<PodRecommendation> pods =
+            new Table<>(PODS, pod -> Labels.of("namespace", pod.namespace(), "pod", pod.pod()));
     private List<PodRecommendation> latest = List.of();
     private List<Row> rows = List.of();
 
     void collect(List<PodRecommendation> all, Scrape scrape) {
         if (!all.equals(latest)) {
             latest = all;
-            rows = all.stream().flatMap(pod -> pod.containers().stream().map(each -> new Row(pod, each))).toList();
+            rows = all.stream()
+                    .flatMap(pod -> pod.containers().stream().map(each -> new Row(pod, each)))
+                    .toList();
         }
         containers.collect(rows, scrape);
         pods.collect(latest, scrape);
@@ -51,21 +57,37 @@ final class AdviceFamilies {
 
     private static List<Family<Row>> containers() {
         Families<Row> all = new Families<>("kubepods_container_");
-        all.add("cpu_recommended_request_cores", row -> cores(row.advice.request(CPU).need()))
-                .help("CPU request that was enough for 95 % of the last hour, including time that the container waited." + OF_AN_HOUR);
-        all.add("cpu_recommended_limit_cores", row -> cores(row.advice.limit(CPU).need()))
-                .help("CPU limit that covers the container's start and 99 % of its periods in the last hour, with a margin." + OF_AN_HOUR);
-        all.amount("memory_recommended_request_bytes", row -> row.advice.request(MEMORY).need())
-                .help("Memory request that covers the working set and swap of the last hour; more after an OOM kill." + OF_AN_HOUR);
-        all.amount("memory_recommended_limit_bytes", row -> row.advice.limit(MEMORY).need())
-                .help("Memory limit that covers the container's peaks and its page cache in use, with a margin; more after an OOM kill." + OF_AN_HOUR);
+        all.add(
+                        "cpu_recommended_request_cores",
+                        row -> cores(row.advice.request(CPU).need()))
+                .help("CPU request that was enough for 95 % of the last hour, including time that the container waited."
+                        + OF_AN_HOUR);
+        all.add(
+                        "cpu_recommended_limit_cores",
+                        row -> cores(row.advice.limit(CPU).need()))
+                .help(
+                        "CPU limit that covers the container's start and 99 % of its periods in the last hour, with a margin."
+                                + OF_AN_HOUR);
+        all.amount(
+                        "memory_recommended_request_bytes",
+                        row -> row.advice.request(MEMORY).need())
+                .help("Memory request that covers the working set and swap of the last hour; more after an OOM kill."
+                        + OF_AN_HOUR);
+        all.amount(
+                        "memory_recommended_limit_bytes",
+                        row -> row.advice.limit(MEMORY).need())
+                .help(
+                        "Memory limit that covers the container's peaks and its page cache in use, with a margin; more after an OOM kill."
+                                + OF_AN_HOUR);
         all.add("recommendation_lower_bound", "resource")
-                .help("1 if the container was throttled, waited for CPU or memory, or was OOM-killed, so that it may need more than the"
-                        + " recommended values. No series otherwise.")
+                .help(
+                        "1 if the container was throttled, waited for CPU or memory, or was OOM-killed, so that it may need more than the"
+                                + " recommended values. No series otherwise.")
                 .with("cpu", row -> row.advice.isLowerBound(CPU) ? 1 : Double.NaN)
                 .with("memory", row -> row.advice.isLowerBound(MEMORY) ? 1 : Double.NaN);
         all.add("recommendation_withheld", "reason", "setting")
-                .help("1 if the need for this request or limit is not known, so that it must not be lowered. No series otherwise.");
+                .help(
+                        "1 if the need for this request or limit is not known, so that it must not be lowered. No series otherwise.");
         for (Kind reason : EnumSet.range(Kind.NOT_OBSERVED, Kind.KILLED)) {
             String label = reason.name().toLowerCase(Locale.ROOT);
             boolean isOfBoth = reason == Kind.NOT_OBSERVED || reason == Kind.START_NOT_SEEN;
@@ -79,20 +101,30 @@ final class AdviceFamilies {
 
     private static List<Family<PodRecommendation>> pods() {
         Families<PodRecommendation> all = new Families<>("kubepods_pod_");
-        String ofPod = " request of the pod with the needs of its containers in the last hour. Init containers, withheld values and the pod's own"
-                + " resources count as in the spec.";
+        String ofPod =
+                " request of the pod with the needs of its containers in the last hour. Init containers, withheld values and the pod's own"
+                        + " resources count as in the spec.";
         all.add("cpu_recommended_request_cores", pod -> cores(needed(pod, CPU))).help("CPU" + ofPod);
-        all.amount("memory_recommended_request_bytes", pod -> needed(pod, MEMORY)).help("Memory" + ofPod);
-        all.add("recommendation_observed_seconds", pod -> Math.ceil(pod.observed().toMillis() / 1e3))
-                .help("Shortest time for which a container of the pod was observed for its recommended values, at most an hour.")
-                .text("workload", pod -> pod.namespace().isEmpty() ? "" : pod.workload().name())
-                .text("workload_kind", pod -> pod.namespace().isEmpty() ? "" : pod.workload().kind());
+        all.amount("memory_recommended_request_bytes", pod -> needed(pod, MEMORY))
+                .help("Memory" + ofPod);
+        all.add(
+                        "recommendation_observed_seconds",
+                        pod -> Math.ceil(pod.observed().toMillis() / 1e3))
+                .help(
+                        "Shortest time for which a container of the pod was observed for its recommended values, at most an hour.")
+                .text(
+                        "workload",
+                        pod -> pod.namespace().isEmpty() ? "" : pod.workload().name())
+                .text(
+                        "workload_kind",
+                        pod -> pod.namespace().isEmpty() ? "" : pod.workload().kind());
         return all.toList();
     }
 
     /** Absent while a container is too new, unless another one was killed. Its request would hide the week's savings. */
     private static long needed(PodRecommendation pod, Resource resource) {
-        boolean isTooNew = pod.observed().isZero() && pod.containers().stream().noneMatch(each -> each.observed().isZero());
+        boolean isTooNew = pod.observed().isZero()
+                && pod.containers().stream().noneMatch(each -> each.observed().isZero());
         return isTooNew || pod.namespace().isEmpty() ? Quantities.ABSENT : resource.in(pod.neededRequests());
     }
 

@@ -35,8 +35,10 @@ final class AdviceSentences {
             case NOT_OBSERVED -> "no advice, because it was not observed long enough";
             case START_NOT_SEEN -> "no advice, because the agent did not see its start";
             case HEAP_FOLLOWS_LIMIT -> "no advice, because a lower limit may shrink its heap";
-            case PROCESSES_HIDDEN -> "no advice, because the agent cannot see whether it runs a JVM or a similar runtime";
-            case CACHE_USE_UNKNOWN -> "no advice, because this kernel does not show how much of its page cache is in use";
+            case PROCESSES_HIDDEN ->
+                "no advice, because the agent cannot see whether it runs a JVM or a similar runtime";
+            case CACHE_USE_UNKNOWN ->
+                "no advice, because this kernel does not show how much of its page cache is in use";
             case KILLED -> "no advice, because an OOM kill hid how much it needs";
         };
     }
@@ -47,8 +49,11 @@ final class AdviceSentences {
         }
         if (effect instanceof SideEffect.WithoutCpuLimit other) {
             return "Often better: remove limits.cpu and keep requests.cpu"
-                    + (other.memoryBytes() < 0 ? "" : ", with a memory request and limit of " + QuantityText.bytes(other.memoryBytes()))
-                    + ". The QoS class " + change(other.from().apiName(), other.to().apiName())
+                    + (other.memoryBytes() < 0
+                            ? ""
+                            : ", with a memory request and limit of " + QuantityText.bytes(other.memoryBytes()))
+                    + ". The QoS class "
+                    + change(other.from().apiName(), other.to().apiName())
                     + (other.from() == QosClass.GUARANTEED ? ", which has no exclusive CPUs" : "")
                     + ", and oom_score_adj " + change(other.oomScoreAdjFrom(), other.oomScoreAdjTo()) + ".";
         }

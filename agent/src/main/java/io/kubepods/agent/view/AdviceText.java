@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  * </pre>
  */
 public final class AdviceText {
-    static final String LOWER_VALUES = "Lower values need days of all replicas: see the dashboard \"Recommended resources\".";
+    static final String LOWER_VALUES =
+            "Lower values need days of all replicas: see the dashboard \"Recommended resources\".";
 
     record Group(String heading, Change change, List<Container> containers) {}
 
@@ -59,7 +60,8 @@ public final class AdviceText {
             return new Group(count + (isOne ? "needs more than it has" : "need more than they have"), change, found);
         }
         found.sort(Comparator.comparing(container -> -container.savings()));
-        return new Group(count + (isOne ? "may request more than it needs" : "may request more than they need"), change, found);
+        return new Group(
+                count + (isOne ? "may request more than it needs" : "may request more than they need"), change, found);
     }
 
     /** Includes what should rise but cannot on this node. Leaves out lower requests that would free nothing. */
@@ -77,7 +79,8 @@ public final class AdviceText {
     }
 
     static String change(Setting setting) {
-        return setting.setting() + " " + Objects.toString(setting.now(), "none") + (isKept(setting) ? "" : " → " + setting.recommended());
+        return setting.setting() + " " + Objects.toString(setting.now(), "none")
+                + (isKept(setting) ? "" : " → " + setting.recommended());
     }
 
     private static boolean isKept(Setting setting) {
@@ -98,7 +101,9 @@ public final class AdviceText {
     }
 
     static List<String> notes(Container container, Change change) {
-        return change == Change.RAISE ? container.notes().stream().map(Sentences::of).toList() : List.of();
+        return change == Change.RAISE
+                ? container.notes().stream().map(Sentences::of).toList()
+                : List.of();
     }
 
     /** Says how full the node would be with the recommended requests; "" if that is unknown or nothing changes. */
@@ -129,7 +134,8 @@ public final class AdviceText {
     }
 
     private static void container(Container container, Change change, StringBuilder text) {
-        text.append("  " + TopText.plain(container.podPath() + "/" + container.container()) + observed(container) + "\n");
+        text.append(
+                "  " + TopText.plain(container.podPath() + "/" + container.container()) + observed(container) + "\n");
         listed(container, change).forEach(each -> text.append("    " + change(each) + ": " + reason(each) + "\n"));
         notes(container, change).forEach(note -> text.append("    " + note + "\n"));
     }
@@ -138,7 +144,10 @@ public final class AdviceText {
     static List<String> block(PodReport.Recommended container) {
         List<String> lines = new ArrayList<>();
         Integer minutes = container.observedMinutes();
-        lines.add(minutes == null ? "  Recommended after its OOM kill:" : "  Recommended, observed for " + minutes(minutes) + ":");
+        lines.add(
+                minutes == null
+                        ? "  Recommended after its OOM kill:"
+                        : "  Recommended, observed for " + minutes(minutes) + ":");
         lines.add("  resources:");
         String before = "";
         for (Setting setting : container.settings()) {
@@ -163,7 +172,9 @@ public final class AdviceText {
 
     private static String comment(Setting setting) {
         if (isKept(setting)) {
-            boolean isPlenty = setting.change() == null && setting.need() != null && !setting.need().equals(setting.now());
+            boolean isPlenty = setting.change() == null
+                    && setting.need() != null
+                    && !setting.need().equals(setting.now());
             return isPlenty ? "as now; enough" : "as now; " + reason(setting);
         }
         if (setting.change() == null) {

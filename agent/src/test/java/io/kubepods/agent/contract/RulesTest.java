@@ -44,8 +44,7 @@ class RulesTest {
     @Test
     void rulesAreOfWhatIsServed(@TempDir Path directory) throws Exception {
         ServedSeries served = ServedSeries.of(directory);
-        Set<String> recorded = new HashSet<>();
-        Rules.all().forEach(rule -> recorded.add(text(rule, "record")));
+        served.addRecorded(Rules.all());
         Set<String> unknown = new TreeSet<>();
         for (JsonNode rule : Rules.all()) {
             PromQl query = PromQl.of(text(rule, "expr"));
@@ -56,9 +55,8 @@ class RulesTest {
                 Set<String> own = new HashSet<>(served.labels(selector.metric()));
                 own.addAll(OF_THE_SCRAPE);
                 labels.addAll(own);
-                boolean isKnown = served.has(selector.metric())
-                        || recorded.contains(selector.metric())
-                        || selector.metric().equals("up");
+                boolean isKnown =
+                        served.has(selector.metric()) || selector.metric().equals("up");
                 if (!isKnown || !own.containsAll(selector.labels())) {
                     unknown.add(selector.toString());
                 }

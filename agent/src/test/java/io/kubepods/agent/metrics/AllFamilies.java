@@ -12,8 +12,10 @@ public final class AllFamilies {
     public static Stream<Family<?>> ofTheNode() {
         return Stream.of(
                         ContainerFamilies.ALL,
+                        AdviceFamilies.CONTAINERS,
                         OomFamilies.CONTAINERS,
                         PodFamilies.ALL,
+                        AdviceFamilies.PODS,
                         OomFamilies.PODS,
                         SliceFamilies.ALL,
                         OomFamilies.SLICES,

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
+import io.kubepods.Seed;
 import io.kubepods.agent.contract.Contract;
 import io.kubepods.agent.contract.JsonFields;
 import io.kubepods.agent.pods.PodsFile;
@@ -16,11 +17,15 @@ import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Recommended requests and limits as people see them. */
 @Tag("any-jdk")
@@ -32,9 +37,6 @@ class AdviceApiTest {
     private static final long SECOND = 1_000_000_000L;
 
     private final AtomicLong now = new AtomicLong();
-    private long usedByLog = 90 * MIB;
-    private long cacheOfLog;
-    private boolean isSampled = true;
     private final PlainNode node;
     private final Path list;
     private final PodsFile pods;
@@ -64,8 +66,8 @@ class AdviceApiTest {
         long sampleDue = 0;
         for (int period = 0; period <= 10 * seconds; period++) {
             use(API, 50_000L * period, 300 * MIB, 200 * MIB);
-            use(LOG, 2_000L * period, usedByLog, cacheOfLog);
-            if (isSampled && now.get() >= sampleDue) {
+            use(LOG, 2_000L * period, 90 * MIB, 0);
+            if (now.get() >= sampleDue) {
                 sampleDue = now.get() + sampler.samplePeriods();
             }
             if (period % 10 == 0) {
@@ -83,21 +85,27 @@ class AdviceApiTest {
                 containerPath(UID, container),
                 "cpu.stat",
                 "usage_usec " + cpuMicros + "\nuser_usec 0\nsystem_usec 0\n");
+        if (now.get() % (10 * SECOND) != 0) {
+            return;
+        }
         node.write(containerPath(UID, container), "memory.current", anon + cache + "\n");
+        node.write(containerPath(UID, container), "memory.peak", anon + cache + "\n");
         node.write(
                 containerPath(UID, container),
                 "memory.stat",
                 "anon " + anon + "\nfile " + cache + "\nshmem 0\ninactive_file " + cache + "\nactive_file 0\n");
     }
 
-    private void oomKill() throws IOException {
-        node.write(containerPath(UID, LOG), "memory.max", 64 * MIB + "\n");
+    private void oomKill(long limit) throws IOException {
+        node.write(containerPath(UID, LOG), "memory.max", limit + "\n");
         node.oomKills(UID, LOG, 0);
         run(10);
         node.oomKills(UID, LOG, 1);
+        run(10);
     }
 
     private void changePods(String from, String to) throws IOException {
+        assertTrue(Files.readString(list).contains(from), from);
         Files.writeString(list, Files.readString(list).replace(from, to));
         pods.refresh();
     }
@@ -123,140 +131,156 @@ class AdviceApiTest {
             """, advice());
     }
 
+    private double gauge(String container, String name) throws IOException {
+        return RandomAdvice.gauges(sampler).getOrDefault("order-0/" + container + "/" + name, Double.NaN);
+    }
+
+    private static void assertHas(String part, String text) {
+        assertTrue(text.contains(part), text);
+    }
+
     @Test
-    void listsWhatIsTooLowAndWhatIsTooHigh() throws IOException {
+    void raisesButDoesNotLower() throws IOException {
         run(700);
         assertEquals("""
             1 container needs more than it has:
-              shop/order-0/log
-                requests.memory 64Mi → 90Mi: the highest working set
-                limits.memory 64Mi → 99Mi: the highest need and at least a tenth more
-            2 containers request more than they need: 1.50 CPU and 1.71 Gi memory together:
-              shop/order-0/api
-                requests.cpu 2 → 530m: enough for 95 % of the time; the busiest minute took 503m
-                requests.memory 2Gi → 300Mi: the highest working set; another 200Mi are page cache that it does not need
-              shop/order-0/log
-                requests.cpu 50m → 21m: enough for 95 % of the time; the busiest minute took 20m
-            With all of these values, the pods request 14 % of the node's CPU (now 51 %) and 10 % of its memory (now 52 %).
+              shop/order-0/log, observed for 11 minutes
+                requests.memory 64Mi → 104Mi: the highest need and a margin
+                limits.memory 64Mi → 104Mi: the highest need and a margin
+            2 containers may request more than they need:
+              shop/order-0/api, observed for 11 minutes
+                requests.cpu 2: may be too high
+                requests.memory 2Gi: may be too high
+              shop/order-0/log, observed for 11 minutes
+                requests.cpu 50m: may be too high
+            Lower values need days of all replicas: see the dashboard "Recommended resources".
+            With all of these values, the pods request 51 % of the node's CPU (now 51 %) and 53 % of its memory (now 52 %).
             `kubepods-exporter explain POD` prints a resources block to copy.
             """, advice());
-    }
-
-    /** It never runs long enough to be observed. */
-    @Test
-    void aContainerThatIsOomKilledNeedsMoreMemory() throws IOException {
-        oomKill();
-        run(10);
-        assertEquals("""
-            1 container needs more than it has:
-              shop/order-0/log
-                limits.memory 64Mi → 164Mi: at least, because it was OOM-killed. Look again after the change
-            1 container has no recommendation yet. It takes ten minutes without a restart. `kubepods-exporter explain POD` prints a\
-             resources block to copy.
-            """, advice());
-        String text = explain("shop/order-0/log");
-        assertEquals("""
-              Recommended after its OOM kill:
+        assertHas("""
+              Recommended, observed for 11 minutes:
               resources:
                 requests:
-                  cpu: 50m       # as now
-                  memory: 64Mi   # as now
+                  cpu: "2"       # as now; may be too high
+                  memory: 2Gi    # as now; may be too high
                 limits:
-                  memory: 164Mi  # now 64Mi; at least, because it was OOM-killed. Look again after the change
-            """, text.substring(text.indexOf("  Recommended")));
+                  cpu: "2"       # as now; no advice, because the agent did not see its start
+                  memory: 2Gi    # as now; enough
+            """, explain("shop/order-0/api"));
     }
 
-    /** It has not had its peak again yet. */
+    /** The values stay while it waits for its restart without a cgroup. */
+    @ParameterizedTest
+    @CsvSource({"64Mi, 67108864, 168", "500M, 499998720, 608", "512Mi, 536870912, 640"})
+    void aKillRaisesRequestAndLimitAtOnce(String limit, long ofKernel, long expected) throws IOException {
+        changePods("{\"memory\": \"64Mi\"}", "{\"memory\": \"" + limit + "\"}");
+        oomKill(ofKernel);
+        node.remove(containerPath(UID, LOG));
+        sampler.tick();
+        assertHas("requests.memory 64Mi → " + expected + "Mi: at least, because it was OOM-killed", advice());
+        assertHas("memory: " + expected + "Mi  # now " + limit + ";", explain("shop/order-0"));
+        assertEquals((double) (expected * MIB), gauge("log", "memory_recommended_limit_bytes"));
+    }
+
     @Test
-    void anOomKillCountsUntilTheLimitIsRaised() throws IOException {
-        oomKill();
+    void aKillBeforeTheAgentRaisesOnce() throws IOException {
+        changePods("{\"name\": \"api\", \"containerID\"", """
+            {"lastState": {"terminated": {"containerID": "containerd://%s", "exitCode": 137, "reason": "OOMKilled"}},
+             "name": "api", "containerID\"""".formatted("c".repeat(64)));
         run(700);
-        assertTrue(advice().contains("limits.memory 64Mi → 164Mi: at least, because it was OOM-killed."), advice());
+        assertHas("limits.memory 2Gi → 2560Mi", advice());
+        changePods("2Gi", "2560Mi");
+        run(2);
+        assertHas("memory: 2560Mi # as now; no advice, because an OOM kill", explain("shop/order-0/api"));
     }
 
-    /** It may have CPUs of its own. */
+    @ParameterizedTest
+    @CsvSource({
+        "cgroup.procs, java",
+        "cgroup.threads, VM Thread",
+        "cgroup.threads, node",
+        "cgroup.threads, .NET Finalizer"
+    })
+    void aHeapBehindAnotherProcessKeepsItsLimit(String file, String name) throws IOException {
+        node.init(containerPath(UID, API), 70, "tini");
+        node.process(containerPath(UID, API), 71, new PlainNode.ProcessFiles(name, 70, "71\t2", 500));
+        node.write(containerPath(UID, API), "cgroup.procs", "70\n");
+        node.write(containerPath(UID, API), file, "70\n71\n");
+        run(610);
+        assertHas(
+                "memory: 2Gi    # as now; no advice, because a lower limit may shrink its heap",
+                explain("shop/order-0/api"));
+        assertEquals(Double.NaN, gauge("api", "memory_recommended_limit_bytes"));
+    }
+
     @Test
-    void wholeCoresOfAGuaranteedPodAreNotLowered() throws IOException {
-        changePods("\"containerStatuses\"", "\"qosClass\": \"Guaranteed\", \"containerStatuses\"");
-        run(700);
-        String advice = advice();
-        assertFalse(advice.contains("requests.cpu 2 →"), advice);
-        assertTrue(advice.contains("requests.cpu 50m → 21m"), advice);
+    void hiddenProcessesMayHaveSuchAHeap() throws IOException {
+        node.write(containerPath(UID, API), "cgroup.procs", "0\n");
+        run(610);
+        assertHas("the agent cannot see whether it runs a JVM", explain("shop/order-0/api"));
     }
 
-    /** Its limit was recommended before, and has since filled with page cache. */
+    /** Its peak comes in its last second. */
     @Test
-    void aLimitThatIsEnoughIsNotRaisedForPageCache() throws IOException {
-        changePods("\"limits\": {\"memory\": \"64Mi\"}", "\"limits\": {\"memory\": \"56Mi\"}");
-        usedByLog = 50 * MIB;
-        cacheOfLog = 6 * MIB;
-        run(700);
-        assertFalse(advice().contains("limits.memory"), advice());
+    void aShortJobGetsAdviceFromItsRunForAnHour() throws IOException {
+        changePods("\"name\": \"order-0\"", """
+            "name": "order-0", "ownerReferences": [{"kind": "Job", "name": "order-29000000", "controller": true}]""");
+        node.remove(PlainNode.podPath(UID));
+        sampler.tick();
+        node.add(UID, API);
+        node.add(UID, LOG);
+        run(60);
+        node.write(containerPath(UID, API), "memory.peak", 600 * MIB + "\n");
+        sampler.tick();
+        node.remove(PlainNode.podPath(UID));
+        sampler.tick();
+        assertHas("shop/order-0/api, observed for 1 minute\n", advice());
+        assertEquals(464.0 * MIB, gauge("api", "memory_recommended_limit_bytes"));
+        now.addAndGet(3_700 * SECOND);
+        assertEquals(Map.of(), RandomAdvice.gauges(sampler));
     }
 
-    /** CRI-O does not start a container with less than 12Mi. */
     @Test
-    void aNewMemoryLimitIsNotTooSmallToStart() throws IOException {
-        changePods(", \"limits\": {\"memory\": \"64Mi\"}", "");
-        usedByLog = 2 * MIB;
-        run(700);
-        String text = explain("shop/order-0/log");
-        assertTrue(text.contains("memory: 12Mi "), text);
+    void anInitContainerWithTheSameRequestLeavesNothingToSave() throws IOException {
+        changePods("\"spec\": {", """
+            "spec": {"initContainers": [{"name": "init", "resources": {"requests": {"memory": "2112Mi"}}}],""");
+        run(610);
+        assertEquals(0, sampler.adviceReport().surplusBytes());
+        assertEquals(2_112.0 * MIB, gauge("", "memory_recommended_request_bytes"));
     }
 
-    /** The API server rejects a container's limit above the pod's. */
     @Test
-    void saysThatThePodsOwnLimitMustRiseToo() throws IOException {
-        changePods("\"spec\": {", "\"spec\": {\"resources\": {\"limits\": {\"memory\": \"80Mi\"}}, ");
-        run(700);
-        String text = explain("shop/order-0/log");
-        assertTrue(
-                text.endsWith(
-                        "  Also raise spec.resources.limits.memory from 80Mi to 99Mi: no container may have more.\n"),
-                text);
-        assertTrue(
-                advice().contains("\n    spec.resources.limits.memory 80Mi → 99Mi: no container may have more\n"),
-                advice());
+    void anEphemeralContainerGetsNoAdvice() throws IOException {
+        changePods(
+                ",\n   {\"name\": \"log\", \"resources\"",
+                "], \"ephemeralContainers\": [{\"name\": \"log\", \"unused\"");
+        run(610);
+        assertFalse(advice().contains("/log") || advice().contains("no recommendation yet"), advice());
+        assertEquals(Double.NaN, gauge("log", "memory_recommended_request_bytes"));
     }
 
-    /** The API server rejects a pod whose containers request more than the pod. */
-    @Test
-    void saysWhatThePodMustRequest() throws IOException {
-        changePods("\"spec\": {", "\"spec\": {\"resources\": {\"requests\": {\"memory\": \"2112Mi\"}}, ");
-        run(700);
-        String text = explain("shop/order-0/log");
-        assertTrue(text.contains("spec.resources.requests.memory from 2112Mi to 2138Mi: "), text);
-    }
-
-    /** 90Mi for this container, and 300Mi for the other one, which should request more too. */
+    /** 104Mi for this container, 60Mi for the sidecar, and 304Mi for the other one, which should request more too. */
     @Test
     void thePodMustRequestWhatAllContainersNeed() throws IOException {
-        changePods("\"spec\": {", "\"spec\": {\"resources\": {\"requests\": {\"memory\": \"164Mi\"}}, ");
-        changePods(
-                "\"requests\": {\"cpu\": \"2\", \"memory\": \"2Gi\"}",
-                "\"requests\": {\"cpu\": \"2\", \"memory\": \"100Mi\"}");
-        run(700);
-        String text = explain("shop/order-0/log");
-        assertTrue(text.contains("spec.resources.requests.memory from 164Mi to 390Mi: "), text);
+        changePods("\"spec\": {", """
+            "spec": {"resources": {"requests": {"memory": "224Mi"}},
+             "initContainers": [{"name": "proxy", "restartPolicy": "Always", "resources": {"requests": {"memory": "60Mi"}}}],""");
+        changePods("\"memory\": \"2Gi\"}, ", "\"memory\": \"100Mi\"}, ");
+        run(610);
+        assertHas("Also raise spec.resources.requests.memory from 224Mi to 480Mi: ", explain("shop/order-0/log"));
+        assertHas("    spec.resources.requests.memory 224Mi → 480Mi: ", advice());
     }
 
-    /** Without samples of 100 ms, its need is not known. */
     @Test
-    void theBlockKeepsACpuLimitWhoseNeedIsUnknown() throws IOException {
-        isSampled = false;
-        run(700);
-        String text = explain("shop/order-0/api");
-        assertTrue(text.contains("      cpu: \"2\"       # as now\n"), text);
-    }
-
-    /** 164Mi after the OOM kill are more than the pod has; the 99Mi that it needed since are not. */
-    @Test
-    void saysSoAlsoAfterAnOomKill() throws IOException {
-        changePods("\"spec\": {", "\"spec\": {\"resources\": {\"limits\": {\"memory\": \"120Mi\"}}, ");
-        oomKill();
-        run(700);
-        String text = explain("shop/order-0/log");
-        assertTrue(text.contains("spec.resources.limits.memory from 120Mi to 164Mi: "), text);
+    void randomPodsGetValidBlocksAndAllOutputsAgree(@TempDir Path directory) throws IOException {
+        Random random = Seed.random(AdviceApiTest.class);
+        for (int i = 0; i < Integer.getInteger("kubepods.test.nodes", 2); i++) {
+            assertEquals(
+                    RandomAdvice.PODS,
+                    RandomAdvice.checkedPods(directory.resolve("random"), random)
+                            .size());
+            PlainNode.deleteTree(directory.resolve("random"));
+        }
     }
 
     /** They could move the cursor of a terminal. */
@@ -267,22 +291,6 @@ class AdviceApiTest {
               {"setting": "limits.cpu", "now": "1", "recommended": "2", "change": "raise", "reason": "more"}]}]}
             """, AdviceReport.class));
         assertEquals("  shop/order?[2J/api", text.lines().toList().get(1));
-    }
-
-    @Test
-    void explainEndsWithABlockToCopy() throws IOException {
-        run(700);
-        String text = explain("shop/order-0/api");
-        assertEquals("""
-              Recommended from the last 11 minutes:
-              resources:
-                requests:
-                  cpu: 530m      # now 2; enough for 95 % of the time; the busiest minute took 503m
-                  memory: 300Mi  # now 2Gi; the highest working set; another 200Mi are page cache that it does not need
-                limits:
-                  cpu: "2"       # as now; needs 610m: throttles less than 1 % of periods; the busiest 100 ms took 503m
-                  memory: 2Gi    # as now; needs 340Mi: the highest need and at least a tenth more
-            """, text.substring(text.indexOf("  Recommended")));
     }
 
     /** These fields appear only after ten minutes, which {@code AgentContractTest} cannot wait for. */

@@ -101,11 +101,8 @@ class SentencesTest {
     void advice() {
         says(new Basis(Basis.Kind.THROTTLED_BY_POD), "at least, because it throttles the container now");
         says(
-                new SideEffect.BecomesBurstable(QosClass.GUARANTEED),
-                "The pod's QoS class would change from Guaranteed to Burstable. To keep it, set each"
-                        + " container's requests to its limits.");
-        says(
-                new SideEffect.BecomesBurstable(QosClass.BESTEFFORT),
-                "The pod's QoS class would change from BestEffort to Burstable, so that it is evicted later.");
+                new SideEffect.WithoutCpuLimit(1L << 30, QosClass.GUARANTEED, QosClass.BURSTABLE, -997, 875),
+                "Often better: remove limits.cpu and keep requests.cpu, with a memory request and limit of 1Gi. The QoS class changes from"
+                        + " Guaranteed to Burstable, which has no exclusive CPUs, and oom_score_adj changes from -997 to 875.");
     }
 }

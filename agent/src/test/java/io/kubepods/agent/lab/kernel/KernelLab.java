@@ -90,7 +90,8 @@ final class KernelLab {
         // wait for other guests.
         boolean isMeasured = script.equals("throttle.sh") || script.equals("advice.sh");
         List<String> command = new ArrayList<>(List.of("nice", "-n", isMeasured ? "-10" : "0"));
-        command.addAll(List.of("env", "KERNEL=" + kernel, Lab.RUN, "bare"));
+        String memory = script.equals("advice.sh") ? "MEM=2048" : "MEM=1024";
+        command.addAll(List.of("env", memory, "KERNEL=" + kernel, Lab.RUN, "bare"));
         command.addAll(List.of(
                 "env",
                 "JAVA_HOME=" + System.getProperty("java.home"),

@@ -3,100 +3,129 @@ package io.kubepods.agent.lab.kernel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
+import io.kubepods.agent.lab.Lab;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Applies recommended memory limits on a real kernel: {@code ./mvnw -Pkernel-lab verify}, as root on Debian 12.
- *
- * <p>With {@code -Dkernel.lab.search=5} it also finds the smallest good limit of each workload, in ten minutes, and prints a table. For CPU
- * limits, see CpuAdviceBenchmark: the clock of this kernel is not exact enough.
- */
+/** Restarts real programs on a real kernel with the values that they needed: {@code ./mvnw -Pkernel-lab verify}, as root on Debian 12. */
 @Order(5)
+@Execution(ExecutionMode.SAME_THREAD)
 class KernelLabAdviceLiveTest {
-    private static final int WORKLOADS = 10;
-    private static final int SEARCH_ROUNDS = Integer.getInteger("kernel.lab.search", 0);
-    private static final double MIB = 1 << 20;
-    /** KRR and VPA both recommend the highest working set and 15 %. VPA's result is at least 250 MiB. */
-    private static final double MARGIN_OF_OTHERS = 1.15;
+    @TempDir
+    private Path directory;
 
-    private static final double LEAST_OF_VPA = 250 * MIB;
+    /** The numbers in a line of advice.sh, after the program. Memory is in MiB, CPU in thousandths of a core, time in microseconds. */
+    private enum Column {
+        /** -1 in the search for the smallest good limit. */
+        ROUND,
+        APPLIED_LIMIT,
+        /** 1 without a crash, a failed request, a kill and 5 MiB of refaults. */
+        GOOD,
+        KILLS,
+        REFAULTS,
+        START,
+        /** The part of the start in which the program was throttled or waited for memory. */
+        HELD,
+        CPU_REQUEST,
+        CPU_LIMIT,
+        MEMORY_REQUEST,
+        MEMORY_LIMIT,
+        WITHHELD_FOR_HEAP
+    }
 
-    /** A run of one workload: a line of the script's output. */
-    private record Run(String workload, long limit, long kills, long seconds, long stalledMicros) {
-        static Run of(String line) {
-            String[] words = line.split("\t", -1);
-            return new Run(
-                    words[0],
-                    Long.parseLong(words[1]),
-                    Long.parseLong(words[2]),
-                    Long.parseLong(words[3]),
-                    Long.parseLong(words[4]));
+    private record Run(List<String> words) {
+        long get(Column column) {
+            return Long.parseLong(words.get(1 + column.ordinal()));
         }
 
-        boolean isGood() {
-            return kills == 0 && stalledMicros <= seconds * 10_000;
+        /** Compares the start with itself, because the machine's load differs between two runs. */
+        double slowdown() {
+            return (double) get(Column.START) / Math.max(1, get(Column.START) - get(Column.HELD));
         }
+    }
+
+    private Map<String, List<Run>> run(String packages, String arguments) throws Exception {
+        String install = ". \"$0\" && install_packages e2fsprogs curl nginx-light tini " + packages;
+        Lab.run(
+                new ProcessBuilder(
+                        "bash",
+                        "-c",
+                        install,
+                        Lab.DIRECTORY.resolve("packages.sh").toString()),
+                directory.resolve("apt.log"));
+        List<Run> runs = KernelLab.boot(KernelLab.KERNEL, "advice.sh", arguments.split(" ", -1))
+                .text("runs.tsv")
+                .lines()
+                .map(line -> new Run(List.of(line.split("\t", -1))))
+                .toList();
+        runs.forEach(run -> assertTrue(run.get(Column.ROUND) < 0 || run.get(Column.GOOD) == 1, run::toString));
+        return runs.stream()
+                .collect(Collectors.groupingBy(run -> run.words.get(0), LinkedHashMap::new, Collectors.toList()));
     }
 
     @Test
-    void recommendedMemoryLimitsAreEnough() throws Exception {
-        KernelLab lab = SEARCH_ROUNDS == 0
-                ? KernelLab.boot(KernelLab.KERNEL, "advice.sh")
-                : KernelLab.boot(KernelLab.KERNEL, "advice.sh", Integer.toString(SEARCH_ROUNDS));
-        List<Run> runs = lab.text("applied.tsv").lines().map(Run::of).toList();
-        Map<String, Long> workingSets = workingSets(lab);
-        if (SEARCH_ROUNDS > 0) {
-            print(runs, workingSets, lab.text("search.tsv"));
-        }
-        assertEquals(WORKLOADS, runs.size());
-        for (Run run : runs) {
-            assertTrue(run.limit > 0, "no value: " + run);
-            assertEquals(0, run.kills, run.toString());
-        }
-        // It has read files of 130 MB, and needs none of them.
-        Run reader = runs.stream()
-                .filter(run -> run.workload.equals("reader"))
-                .findFirst()
-                .orElseThrow();
-        assertTrue(reader.limit < 20 * MIB, reader.toString());
+    void hotFilesStayColdOnesDoNotAndAHeapGetsNoLimit() throws Exception {
+        Map<String, List<Run>> all = run("", "4 1 0 nginx dd jvm");
+        assertEquals(3, all.size());
+        all.forEach((program, runs) -> runs.forEach(run -> {
+            long limit = run.get(Column.MEMORY_LIMIT);
+            boolean isRight = switch (program) {
+                case "nginx" -> limit > 120 && limit <= 180;
+                case "dd" -> limit == 100;
+                default -> limit == 0 && run.get(Column.WITHHELD_FOR_HEAP) == 1;
+            };
+            assertTrue(isRight, run::toString);
+        }));
     }
 
-    /** The highest one of each workload. */
-    private static Map<String, Long> workingSets(KernelLab lab) throws IOException {
-        Map<String, Long> highest = new LinkedHashMap<>();
-        for (String line : lab.text("series.tsv").lines().toList()) {
-            String[] words = line.split("\t", -1);
-            highest.merge(words[0], Long.parseLong(words[1]) - Long.parseLong(words[2]), Math::max);
-        }
-        return highest;
-    }
-
-    private static void print(List<Run> applied, Map<String, Long> workingSets, String search) {
-        System.out.println("| workload | smallest good limit | ours | ours / smallest | KRR | VPA |");
-        System.out.println("| --- ".repeat(6) + "|");
-        for (Run ours : applied) {
-            long smallest = search.lines()
-                    .map(Run::of)
-                    .filter(run -> run.workload.equals(ours.workload) && run.isGood())
-                    .mapToLong(Run::limit)
-                    .min()
-                    .orElse(ours.limit);
-            double others = MARGIN_OF_OTHERS * workingSets.getOrDefault(ours.workload, 0L);
-            System.out.printf(
-                    Locale.ROOT,
-                    "| %s | %.1f MiB | %.1f MiB | %.2f | %.1f MiB | %.1f MiB |%n",
-                    ours.workload,
-                    smallest / MIB,
-                    ours.limit / MIB,
-                    (double) ours.limit / smallest,
-                    others / MIB,
-                    Math.max(LEAST_OF_VPA, others) / MIB);
+    /** Prints a row of the table in BENCHMARKS.md. */
+    @ParameterizedTest
+    @ValueSource(strings = {"postgres", "redis", "nginx", "prometheus", "jvm", "memcached", "sqlite"})
+    @EnabledIfSystemProperty(named = "kernel.lab.programs", matches = "true")
+    void threeRoundsAreSafeAndSettle(String program) throws Exception {
+        List<Run> runs = Objects.requireNonNull(
+                run("postgresql-15 redis-server prometheus memcached sqlite3", "20 3 3 " + program)
+                        .get(program));
+        List<Run> rounds = runs.subList(0, 4);
+        long limit = rounds.get(3).get(Column.MEMORY_LIMIT);
+        long smallest = runs.stream()
+                .filter(run -> run.get(Column.GOOD) == 1 && run.get(Column.APPLIED_LIMIT) > 0)
+                .mapToLong(run -> run.get(Column.APPLIED_LIMIT))
+                .min()
+                .orElse(0);
+        double slowdown = rounds.stream().mapToDouble(Run::slowdown).max().orElseThrow();
+        Function<Column, String> each = column ->
+                rounds.stream().map(run -> Long.toString(run.get(column))).collect(Collectors.joining(", "));
+        System.out.printf(
+                Locale.ROOT,
+                "| %s | %s | %d | %.2f | %s | %s | %s | %.2f |%n",
+                program,
+                each.apply(Column.MEMORY_LIMIT),
+                smallest,
+                (double) limit / smallest,
+                each.apply(Column.MEMORY_REQUEST),
+                each.apply(Column.CPU_LIMIT),
+                each.apply(Column.CPU_REQUEST),
+                slowdown);
+        assertEquals(program.equals("jvm"), limit == 0);
+        assertTrue(limit <= 1.5 * smallest && slowdown <= 2, runs::toString);
+        for (Column column : List.of(Column.MEMORY_REQUEST, Column.MEMORY_LIMIT)) {
+            double before = (double) rounds.get(2).get(column);
+            assertEquals(before, (double) rounds.get(3).get(column), 0.1 * before, column::toString);
         }
     }
 }

@@ -6,24 +6,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A program for the kernel lab: holds 16 MiB and produces garbage. Creates a file when it has filled its heap once. */
+/** A program for the kernel lab: holds 200 MiB and produces garbage. Creates a file when it has started. */
 final class KernelLabJvm {
     private static final int MEBIBYTE = 1 << 20;
-
-    private static final int FILLS_THE_HEAP = 100;
 
     private KernelLabJvm() {}
 
     public static void main(String[] args) throws IOException, InterruptedException {
         List<byte[]> held = new ArrayList<>();
-        for (int i = 0; i < 16; i++) {
+        for (int i = 0; i < 200; i++) {
             held.add(new byte[MEBIBYTE]);
         }
         long sum = 0;
-        for (int i = 0; sum >= 0; i++) {
-            if (i == FILLS_THE_HEAP) {
-                Files.createFile(Path.of(args[0]));
-            }
+        Files.createFile(Path.of(args[0]));
+        while (sum >= 0) {
             byte[] garbage = new byte[MEBIBYTE / 2];
             garbage[held.size()] = 1;
             sum += garbage[held.size()];

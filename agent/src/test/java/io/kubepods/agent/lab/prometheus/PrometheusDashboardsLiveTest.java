@@ -34,7 +34,8 @@ class PrometheusDashboardsLiveTest {
     private static final List<String> ENOUGH = List.of(
             "sum(kubepods_container_oom_incidents_total) >= bool 1",
             "count(jvm_gc_pause_seconds_sum) >= bool 1",
-            "count(workload_container:kubepods_memory_recommended_limit_bytes:max) >= bool 10");
+            "count(workload_container:kubepods_memory_recommended_limit_bytes:max) >= bool 10",
+            "max(count_over_time(workload_container:kubepods_recommendation_observed:group[1m])) >= bool 5");
 
     /** Queries without a result, with the reason, by dashboard, panel and query name. */
     private static final Map<String, String> EMPTY = Map.of(
@@ -119,7 +120,8 @@ class PrometheusDashboardsLiveTest {
     }
 
     private static String filledIn(String expression, Map<String, String> variables) {
-        String filled = expression;
+        // A second stands for a day. PrometheusWeekLiveTest has real days.
+        String filled = expression.replace(":10m]) >= 144", ":1s]) >= 1").replace("$__range:10m]", "$__range:1s]");
         for (Map.Entry<String, String> variable : variables.entrySet()) {
             filled = filled.replace("$" + variable.getKey(), variable.getValue());
         }

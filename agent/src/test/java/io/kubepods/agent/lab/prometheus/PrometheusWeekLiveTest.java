@@ -3,11 +3,14 @@ package io.kubepods.agent.lab.prometheus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.advice.Advice;
+import io.kubepods.advice.Recommendation;
+import io.kubepods.advice.Resource;
+import io.kubepods.advice.ResourceSetting;
 import io.kubepods.agent.lab.prometheus.SimulatedContainer.Need;
 import io.kubepods.agent.lab.prometheus.SimulatedContainer.Settings;
 import io.kubepods.agent.support.Rules;
-import java.io.BufferedWriter;
+import io.kubepods.dashboards.Dashboard;
+import io.kubepods.kubelet.Quantities;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +23,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,10 +33,11 @@ import tools.jackson.databind.ObjectMapper;
 
 /**
  * A week of 50 workloads on 20 nodes. A real Prometheus evaluates the recording rules over the whole week. Then the same workloads live a
- * second week with the recommended values.
+ * second week with the values of the dashboard.
  */
 class PrometheusWeekLiveTest {
     private static final int WORKLOADS = 50;
+    private static final String MANIFESTS = "Requests to write into the manifests";
     private static final int NODES = 20;
     private static final int WEEK = 7 * 86_400;
     private static final int SCRAPE_SECONDS = 3_600;
@@ -107,25 +113,18 @@ class PrometheusWeekLiveTest {
         for (int i = 0; i < WORKLOADS; i++) {
             workloads.add(Workload.random(i, random));
         }
-        Path metrics = directory.resolve("week.txt");
-        Result before;
-        try (BufferedWriter out = Files.newBufferedWriter(metrics)) {
-            before = live(workloads, out);
-            out.write("# EOF\n");
-        }
-        run("promtool", "tsdb", "create-blocks-from", "openmetrics", metrics.toString(), directory + "/data");
-        Files.delete(metrics);
+        StringBuilder metrics = new StringBuilder();
+        Result before = live(workloads, metrics);
         List<Workload> changed = new ArrayList<>();
-        try (RunningPrometheus prometheus = new RunningPrometheus(
-                directory, "global: {}\n", "--storage.tsdb.retention.time=100y", "--query.lookback-delta=61m")) {
-            Map<String, Double> cpuRequest = recorded(prometheus, "cpu_recommended_request_cores");
-            Map<String, Double> cpuLimit = recorded(prometheus, "cpu_recommended_limit_cores");
-            Map<String, Double> memoryRequest = recorded(prometheus, "memory_recommended_request_bytes");
-            Map<String, Double> memoryLimit = recorded(prometheus, "memory_recommended_limit_bytes");
+        try (RunningPrometheus prometheus = withRules(metrics)) {
+            Map<String, Double> cpuRequest = column(prometheus, MANIFESTS, "requests.cpu", "7d");
+            Map<String, Double> cpuLimit = column(prometheus, MANIFESTS, "limits.cpu", "7d");
+            Map<String, Double> memoryRequest = column(prometheus, MANIFESTS, "requests.memory", "7d");
+            Map<String, Double> memoryLimit = column(prometheus, MANIFESTS, "limits.memory", "7d");
             for (Workload each : workloads) {
                 changed.add(each.with(new Settings(
                         Objects.requireNonNull(cpuRequest.get(each.name())),
-                        Objects.requireNonNull(cpuLimit.get(each.name())),
+                        cpuLimit.getOrDefault(each.name(), each.settings().cpuLimit()),
                         Objects.requireNonNull(memoryRequest.get(each.name())) / MIB,
                         Objects.requireNonNull(memoryLimit.get(each.name())) / MIB)));
             }
@@ -135,12 +134,57 @@ class PrometheusWeekLiveTest {
                 "| | CPU slack | memory slack | OOMs | throttled hours |\n| --- | --- | --- | --- | --- |\n| current | "
                         + before + " |\n| recommended | " + after + " |");
         assertTrue(after.cpuSlack() < before.cpuSlack(), "less CPU is requested without need");
-        assertTrue(after.memorySlack() < before.memorySlack(), "less memory is requested without need");
+        assertTrue(after.memorySlack() <= before.memorySlack() / 2, "the memory slack is halved");
         assertTrue(after.ooms < before.ooms, "fewer containers are killed");
         assertTrue(after.throttledHours < before.throttledHours, "fewer containers are throttled");
     }
 
-    private static Result live(List<Workload> workloads, @Nullable BufferedWriter out) throws IOException {
+    @Test
+    void lowerValuesNeedADayAndEveryReplica() throws Exception {
+        StringBuilder metrics = new StringBuilder();
+        replica(metrics, "Deployment", "new-0", 300, hour -> hour > 156);
+        replica(metrics, "Deployment", "hungry-0", 5_000, hour -> hour > 166);
+        replica(metrics, "Deployment", "daily-0", 300, hour -> true);
+        replica(metrics, "Deployment", "daily-1", 900, hour -> hour % 24 == 12);
+        replica(metrics, "Deployment", "withheld-0", 300, hour -> true);
+        replica(metrics, "Deployment", "withheld-1", Quantities.ABSENT, hour -> hour == 30);
+        replica(metrics, "CronJob", "nightly-0", 200, hour -> hour % 24 == 2);
+        replica(metrics, "CronJob", "once-0", 200, hour -> hour == 50);
+        try (RunningPrometheus prometheus = withRules(metrics)) {
+            assertEquals(
+                    Map.of("daily", 900.0, "nightly", 200.0), column(prometheus, MANIFESTS, "requests.memory", "7d"));
+            assertEquals(Map.of(), column(prometheus, MANIFESTS, "requests.memory", "12h"));
+            assertEquals(Map.of("withheld", 1.0), column(prometheus, "Withheld values", "Withheld", "7d"));
+            assertEquals(
+                    Map.of("daily", 3_100.0, "withheld", 0.0, "hungry", -1_000.0),
+                    column(prometheus, "Possible savings of memory", "To free", "7d"));
+        }
+    }
+
+    /** A pod that requests 4,000 bytes. The pod of a job has ended before it is scraped. */
+    private static void replica(StringBuilder out, String kind, String pod, long need, IntPredicate hours) {
+        String labels = "{instance=\"n\",namespace=\"shop\",pod=\"" + pod + "\"";
+        String workload = labels + ",workload_kind=\"" + kind + "\",workload=\"" + pod.replaceFirst("-.*", "") + "\"";
+        String container = labels + ",container=\"c\"";
+        for (int hour = 0; hour < WEEK / SCRAPE_SECONDS; hour++) {
+            long time = BEGIN + (long) hour * SCRAPE_SECONDS;
+            if (hours.test(hour)) {
+                sample(out, "pod_recommendation_observed_seconds" + workload, 600, time);
+                sample(out, "pod_info" + workload, kind.equals("CronJob") ? -1 : 1, time);
+                sample(out, "pod_memory_request_bytes" + labels, 4_000, time);
+                sample(out, "pod_memory_recommended_request_bytes" + labels, need < 0 ? 4_000 : (double) need, time);
+                sample(out, "container_memory_recommended_request_bytes" + container, (double) need, time);
+                sample(
+                        out,
+                        "container_recommendation_withheld" + container
+                                + ",reason=\"killed\",setting=\"requests.memory\"",
+                        need < 0 ? 1 : -1,
+                        time);
+            }
+        }
+    }
+
+    private static Result live(List<Workload> workloads, @Nullable StringBuilder out) {
         Result result = new Result();
         int node = 0;
         for (Workload workload : workloads) {
@@ -151,7 +195,7 @@ class PrometheusWeekLiveTest {
                         .formatted(node++ % NODES, workload.name(), pod);
                 for (int second = 0; second < WEEK; second += SimulatedContainer.STEP_SECONDS) {
                     container.step(second);
-                    if (out != null && second % SCRAPE_SECONDS == 0) {
+                    if (out != null && second > 0 && second % SCRAPE_SECONDS == 0) {
                         write(out, workload, container, labels, BEGIN + second);
                     }
                 }
@@ -162,22 +206,29 @@ class PrometheusWeekLiveTest {
     }
 
     private static void write(
-            BufferedWriter out, Workload workload, SimulatedContainer container, String labels, long time)
-            throws IOException {
-        out.write("kubepods_pod_info" + labels + ",workload_kind=\"Deployment\",workload=\"" + workload.name()
-                + "\"} 1 " + time + "\n");
-        Advice advice = container.advice();
-        String of = labels + ",container=\"c\"} ";
-        if (!Double.isNaN(advice.cpuRequestCores())) {
-            out.write("kubepods_container_cpu_recommended_request_cores" + of + advice.cpuRequestCores() + " " + time
-                    + "\n");
-            out.write(
-                    "kubepods_container_cpu_recommended_limit_cores" + of + advice.cpuLimitCores() + " " + time + "\n");
-            out.write("kubepods_container_memory_recommended_request_bytes" + of + advice.memoryRequestBytes() + " "
-                    + time + "\n");
-            out.write("kubepods_container_memory_recommended_limit_bytes" + of + advice.memoryLimitBytes() + " " + time
-                    + "\n");
+            StringBuilder out, Workload workload, SimulatedContainer container, String labels, long time) {
+        String ofWorkload = labels + ",workload_kind=\"Deployment\",workload=\"" + workload.name() + "\"";
+        Recommendation advice = container.recommendation();
+        sample(out, "pod_info" + ofWorkload, 1, time);
+        sample(
+                out,
+                "pod_recommendation_observed_seconds" + ofWorkload,
+                (double) advice.observed().toSeconds(),
+                time);
+        for (ResourceSetting setting : advice.settings()) {
+            boolean isCpu = setting.resource() == Resource.CPU;
+            String start = isCpu ? "container_cpu_" : "container_memory_";
+            String end = (setting.isLimit() ? "limit" : "request") + (isCpu ? "_cores" : "_bytes") + labels
+                    + ",container=\"c\"";
+            double unit = isCpu ? 1e3 : 1;
+            sample(out, start + "recommended_" + end, setting.need() / unit, time);
+            sample(out, start + end, setting.isLimit() ? setting.now() / unit : -1, time);
         }
+    }
+
+    /** A negative value is absent. */
+    private static void sample(StringBuilder out, String series, double value, long time) {
+        out.append(value < 0 ? "" : "kubepods_" + series + "} " + value + " " + time + "\n");
     }
 
     private static void run(String... command) throws IOException, InterruptedException {
@@ -186,25 +237,79 @@ class PrometheusWeekLiveTest {
         assertEquals(0, process.waitFor(), said);
     }
 
-    /** The highest value of a recording rule in the week, by workload. */
-    private static Map<String, Double> recorded(RunningPrometheus prometheus, String what)
+    /** Evaluates the rules twice, because some use the results of others. */
+    private RunningPrometheus withRules(CharSequence metrics) throws IOException, InterruptedException {
+        return load(recorded(metrics + recorded(metrics.toString())));
+    }
+
+    private RunningPrometheus load(String metrics) throws IOException, InterruptedException {
+        Path own = Files.createTempDirectory(directory, "prometheus");
+        Path file = Files.writeString(own.resolve("week.txt"), metrics + "# EOF\n");
+        run(
+                "promtool",
+                "tsdb",
+                "create-blocks-from",
+                "--max-block-duration=500h",
+                "openmetrics",
+                file.toString(),
+                own + "/data");
+        return new RunningPrometheus(
+                own, "global: {}\n", "--storage.tsdb.retention.time=100y", "--query.lookback-delta=59m59s999ms");
+    }
+
+    private String recorded(String metrics) throws IOException, InterruptedException {
+        StringBuilder out = new StringBuilder();
+        try (RunningPrometheus prometheus = load(metrics)) {
+            for (JsonNode rule : Rules.all()) {
+                String name = rule.path("record").asString("");
+                if (!name.startsWith("workload")) {
+                    continue;
+                }
+                String range = "query_range?step=1h&start=" + BEGIN + "&end=" + (BEGIN + WEEK - 1);
+                for (JsonNode series :
+                        query(prometheus, range, rule.path("expr").asString())) {
+                    String labels = series.path("metric")
+                            .propertyStream()
+                            .map(label -> label.getKey() + "=" + label.getValue())
+                            .collect(Collectors.joining(","));
+                    series.path("values")
+                            .forEach(at -> out.append(
+                                    name + "{" + labels + "} " + at.get(1).asString() + " " + at.get(0) + "\n"));
+                }
+            }
+        }
+        return out.toString();
+    }
+
+    private static JsonNode query(RunningPrometheus prometheus, String path, String expression)
             throws IOException, InterruptedException {
-        String name = "workload_container:kubepods_" + what + ":max";
-        String rule = Rules.all().stream()
-                .filter(each -> each.path("record").asString("").equals(name))
-                .map(each -> each.path("expr").asString())
-                .findFirst()
-                .orElseThrow();
-        String query = URLEncoder.encode("max_over_time((" + rule + ")[7d:1h])", StandardCharsets.UTF_8);
+        prometheus.await("1", "vector(1)");
         JsonNode answer = new ObjectMapper()
-                .readTree(prometheus.get("/api/v1/query?time=" + (BEGIN + WEEK - 1) + "&query=" + query));
+                .readTree(prometheus.get(
+                        "/api/v1/" + path + "&query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8)));
+        assertEquals("success", answer.path("status").asString(), answer::toString);
+        return answer.at("/data/result");
+    }
+
+    /** A column of the dashboard at the end of the week, by workload. */
+    private static Map<String, Double> column(RunningPrometheus prometheus, String title, String name, String range)
+            throws IOException, InterruptedException {
+        String expression = Dashboard.all().stream()
+                .flatMap(dashboard -> dashboard.panels().stream()
+                        .filter(panel -> panel.title().equals(title))
+                        .flatMap(panel -> panel.queries().stream())
+                        .filter(query -> query.name().equals(name))
+                        .map(query -> dashboard.expand(query.expression())))
+                .findFirst()
+                .orElseThrow()
+                .replace("$__range", range)
+                .replaceAll("\\$\\w+", ".*");
         Map<String, Double> byWorkload = new HashMap<>();
-        for (JsonNode series : answer.at("/data/result")) {
+        for (JsonNode series : query(prometheus, "query?time=" + (BEGIN + WEEK - 1), expression)) {
             byWorkload.put(
                     series.at("/metric/workload").asString(),
                     Double.valueOf(series.at("/value/1").asString()));
         }
-        assertEquals(WORKLOADS, byWorkload.size(), answer::toString);
         return byWorkload;
     }
 }

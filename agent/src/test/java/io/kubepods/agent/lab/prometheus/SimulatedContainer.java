@@ -1,8 +1,22 @@
 package io.kubepods.agent.lab.prometheus;
 
 import io.kubepods.advice.Advice;
+import io.kubepods.advice.AdviceSettings;
 import io.kubepods.advice.MemoryUse;
+import io.kubepods.advice.Needs;
 import io.kubepods.advice.PeriodSamples;
+import io.kubepods.advice.PodSizer;
+import io.kubepods.advice.Recommendation;
+import io.kubepods.advice.Resource;
+import io.kubepods.kubelet.ContainerSpec;
+import io.kubepods.kubelet.PodSpec;
+import io.kubepods.kubelet.Quantities;
+import io.kubepods.kubelet.ResourceAmounts;
+import io.kubepods.kubelet.Resources;
+import io.kubepods.kubelet.Workload;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
@@ -45,7 +59,16 @@ final class SimulatedContainer {
     }
 
     /** Cores and MiB. Without a limit it is infinite. */
-    record Settings(double cpuRequest, double cpuLimit, double memoryRequest, double memoryLimit) {}
+    record Settings(double cpuRequest, double cpuLimit, double memoryRequest, double memoryLimit) {
+        Resources resources() {
+            return new Resources(amounts(cpuRequest, memoryRequest), amounts(cpuLimit, memoryLimit));
+        }
+
+        private static ResourceAmounts amounts(double cores, double mebibytes) {
+            return new ResourceAmounts(
+                    Double.isInfinite(cores) ? null : BigDecimal.valueOf(cores), BigDecimal.valueOf(mebibytes * MIB));
+        }
+    }
 
     private final Need need;
     private final Settings settings;
@@ -68,10 +91,17 @@ final class SimulatedContainer {
         this.need = need;
         this.settings = settings;
         random = new SplittableRandom(seed);
+        advice.cpu().started(-SECOND);
     }
 
-    Advice advice() {
-        return advice;
+    Recommendation recommendation() {
+        Resources resources = settings.resources();
+        Needs needs = advice.needs(resources, AdviceSettings.DEFAULT, true);
+        long limit = Resource.MEMORY.limit(resources);
+        PodSizer sizer = new PodSizer(
+                new PodSpec(List.of(), List.of(new ContainerSpec("c", resources, false))), Quantities.NONE, 0);
+        sizer.add("c", ooms > 0 ? needs.afterKill(limit, limit) : needs, Set.of(), null);
+        return sizer.result("", "", Workload.NONE).containers().get(0);
     }
 
     /** Lives through the next step. */
@@ -132,6 +162,7 @@ final class SimulatedContainer {
         memory.usage = (long) ((needed + cache) * MIB);
         memory.peak = Math.max(memory.peak, memory.usage);
         memory.cache = (long) (cache * MIB);
+        memory.coldCache = memory.cache;
         advice.memory().sample(now, memory, true);
     }
 }
