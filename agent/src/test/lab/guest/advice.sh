@@ -10,7 +10,7 @@ seconds=$1 rounds=$2 searches=$3
 shift 3
 data=/run/data
 postgres=(setpriv --reuid postgres --regid postgres --clear-groups env -C / PATH=/usr/lib/postgresql/15/bin PGHOST=127.0.0.1)
-fetch() { busybox wget -q -T 60 -O /dev/null "$@"; }
+fetch() { curl -fsS --noproxy '*' -m 60 "$1" >/dev/null; }
 
 # Each program has: prepare, which writes its files and sets its command; ready; and work, which is a client outside its cgroup.
 postgres_prepare() {
@@ -43,7 +43,7 @@ nginx_prepare() {
   command=(nginx -c "$data/nginx.conf")
 }
 nginx_ready() { fetch http://127.0.0.1/ready; }
-nginx_work() { curl -fsS --noproxy '*' 'http://127.0.0.1/[00-29]' >/dev/null; }
+nginx_work() { fetch 'http://127.0.0.1/[00-29]'; }
 
 prometheus_prepare() {
   mkdir $data/target

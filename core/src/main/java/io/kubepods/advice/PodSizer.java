@@ -236,13 +236,14 @@ public final class PodSizer {
         Need request = new Need(sum, Kind.SUM_OF_REQUESTS);
         Need limit = request;
         for (Sized each : sized.values()) {
-            limit = limit.atLeast(each.of(resource).limit.applied(), Kind.HIGHEST_CONTAINER_LIMIT);
             if (each.heldByPod.contains(resource)) {
                 long more = resource == CPU
                         ? (long) Math.ceil(CpuAdvice.LEAST_RAISE * limitNow)
                         : Needs.raisedAfterKill(limitNow);
                 limit = limit.atLeast(Math.min(most, more), resource == CPU ? Kind.THROTTLED_BY_POD : Kind.OOM_KILL);
             }
+            ResourceSetting own = each.of(resource).limit;
+            limit = own.change() == Change.RAISE ? limit.atLeast(own.need(), Kind.HIGHEST_CONTAINER_LIMIT) : limit;
         }
         request = fit(request, resource.roundUp(sum), requestNow, Math.max(most, sum));
         if (requestNow != ABSENT && !isEqual(pod, resource)) {

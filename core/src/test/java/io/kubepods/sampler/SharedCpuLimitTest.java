@@ -217,11 +217,11 @@ class SharedCpuLimitTest {
     private static final ResourceSetting RAISED = new ResourceSetting(
             Resource.CPU, true, 500, 600, 600, ResourceSetting.Change.RAISE, new Basis(Basis.Kind.THROTTLED_BY_POD));
 
-    /** A higher limit of the container alone would not help. */
+    /** A higher limit of the container would not help. */
     @Test
     void thePodsLimitIsRecommendedToRise() {
-        Recommendation api = recommended(cpuLimit("0.5"), 0);
-        assertEquals(600, api.limit(Resource.CPU).recommended());
+        Recommendation api = recommended(cpuLimit("1"), 0);
+        assertEquals(1_000, api.limit(Resource.CPU).recommended());
         assertEquals(List.of(RAISED), api.podSettings());
     }
 

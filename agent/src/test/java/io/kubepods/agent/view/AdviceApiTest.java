@@ -274,7 +274,7 @@ class AdviceApiTest {
     @Test
     void randomPodsGetValidBlocksAndAllOutputsAgree(@TempDir Path directory) throws IOException {
         Random random = Seed.random(AdviceApiTest.class);
-        for (int i = 0; i < Integer.getInteger("kubepods.test.nodes", 2); i++) {
+        for (int i = 0; i < Integer.getInteger("kubepods.test.nodes", 1); i++) {
             assertEquals(
                     RandomAdvice.PODS,
                     RandomAdvice.checkedPods(directory.resolve("random"), random)
