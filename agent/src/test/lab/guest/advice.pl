@@ -1,5 +1,5 @@
 #!/usr/bin/perl
-# advice.pl WORKLOAD READY [FILE]: one of the workloads of advice.sh. Creates the file READY when it has needed as much memory as it ever will,
+# advice.pl WORKLOAD READY [FILE]: one of the workloads of CpuAdviceBenchmark. Creates the file READY when it has needed as much memory as it ever will,
 # and runs until it is killed. The guest counts CPU time in steps of 10 ms.
 use strict;
 use warnings;
@@ -30,7 +30,7 @@ sub mebibytes { my $all = 'x' x ($_[0] * (1 << 20)); \$all }
 
 # What a small program takes.
 my $base = mebibytes(8);
-ready() unless $what =~ /leak|start|tmpfs/;
+ready() unless $what =~ /start|tmpfs/;
 
 # Bursts do not come at multiples of 100 ms, because the periods of a quota would then always begin at the same point of a burst.
 my %workloads = (
@@ -44,19 +44,11 @@ my %workloads = (
   },
   peak => sub { each_seconds(0.23, sub { burn(int(wall() - $begin) % 45 >= 42 ? 60 : 10) }) }, # one minute in 15, scaled
   web => sub { while (1) { burn(3); sleep(-0.03 * log(1 - rand())) } },
-  leak => sub {
-    my @all;
-    each_seconds(0.5, sub { push(@all, mebibytes(0.5)) if @all < 20; ready() if @all == 20 });
-  },
   start => sub {
     my $large = mebibytes(24);
     undef $$large;
     ready();
     each_seconds(1.03, sub { burn(10) });
-  },
-  reader => sub {
-    open(my $in, '<:raw', $file) or die "$file: $!";
-    each_seconds(0.5, sub { read($in, my $some, 1 << 20) or seek($in, 0, 0) });
   },
   tmpfs => sub {
     open(my $out, '>:raw', $file) or die "$file: $!";

@@ -64,14 +64,15 @@ public final class Advice {
         return now - begin >= ENOUGH.toNanos();
     }
 
-    /** A script may start the runtime late, so the search is repeated whenever the observed time has doubled. */
+    /** A script may start the runtime late, so the search is repeated at growing intervals. */
     public boolean needsRuntimeSearch() {
         return (runtime == null || runtime == AdaptiveRuntime.HIDDEN) && now - begin >= nextSearchAge;
     }
 
     public void setRuntime(@Nullable AdaptiveRuntime found) {
         runtime = found;
-        nextSearchAge = 2 * (now - begin) + 1;
+        long age = now - begin;
+        nextSearchAge = 1 + age + (isEnough() ? age : age / 4);
     }
 
     public @Nullable AdaptiveRuntime runtime() {
@@ -94,7 +95,7 @@ public final class Advice {
                 cpuLimit,
                 memory.request(Resource.MEMORY.request(spec), memoryLimit, settings),
                 memoryLimit,
-                Duration.ofNanos(Math.min(now - begin, WINDOW.toNanos())));
+                Duration.ofNanos(Math.max(1, Math.min(now - begin, WINDOW.toNanos()))));
     }
 
     /** Returns the amount, but not more than the value in the spec if there is one. */

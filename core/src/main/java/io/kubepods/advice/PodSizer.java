@@ -232,7 +232,10 @@ public final class PodSizer {
         long requestNow = resource.request(pod);
         long limitNow = resource.limit(pod);
         long most = resource.roundDown(nodeSize(resource));
-        long sum = sum(each -> request(each, resource, PodSizer::higher));
+        // Containers without a request live on the pod's. Their page cache must not raise its limit.
+        long needed = sum(each -> request(each, resource, one -> Math.max(one.now(), one.need())));
+        long belowLimit = limitNow == ABSENT ? most : Math.min(most, resource.roundDown(limitNow - 1));
+        long sum = Math.max(Math.min(needed, belowLimit), sum(each -> request(each, resource, PodSizer::higher)));
         Need request = new Need(sum, Kind.SUM_OF_REQUESTS);
         Need limit = request;
         for (Sized each : sized.values()) {
@@ -303,8 +306,10 @@ public final class PodSizer {
         sized.forEach((name, each) -> {
             List<ResourceSetting> settings =
                     List.of(each.cpu.request, each.memory.request, each.cpu.limit, each.memory.limit);
-            boolean needsMore =
-                    !each.heldByPod.isEmpty() || settings.stream().anyMatch(one -> one.change() == Change.RAISE);
+            boolean needsMore = ofPod.stream()
+                            .anyMatch(one -> each.of(one.resource()).request.now() == ABSENT)
+                    || !each.heldByPod.isEmpty()
+                    || settings.stream().anyMatch(one -> one.change() == Change.RAISE);
             containers.add(new Recommendation(
                     name,
                     settings,

@@ -28,8 +28,8 @@ public final class RuntimeFinder {
         this.procfs = procfs;
     }
 
-    /** Returns null if there is none. */
-    public @Nullable AdaptiveRuntime find(Cgroup cgroup, long now) {
+    /** Returns null if there is none, and {@code ifEmpty} if the cgroup itself has no process. */
+    public @Nullable AdaptiveRuntime find(Cgroup cgroup, @Nullable AdaptiveRuntime ifEmpty, long now) {
         boolean isListed = false;
         boolean isSeen = false;
         for (KernelFile.Name list : LISTS) {
@@ -46,7 +46,7 @@ public final class RuntimeFinder {
                 isSeen |= !name.isEmpty();
             }
         }
-        return isListed && !isSeen ? AdaptiveRuntime.HIDDEN : null;
+        return isSeen ? null : isListed ? AdaptiveRuntime.HIDDEN : ifEmpty;
     }
 
     /** /proc has a directory for each thread too, although it does not list them. */

@@ -25,6 +25,7 @@ import io.kubepods.node.NodeState;
 import io.kubepods.node.PodState;
 import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomIncident;
+import io.kubepods.procfs.AdaptiveRuntime;
 import io.kubepods.procfs.RuntimeFinder;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -116,8 +117,12 @@ public final class Advisor {
     }
 
     private void findRuntime(ContainerState container, long now) {
-        if (container.advice().needsRuntimeSearch()) {
-            container.advice().setRuntime(runtimes.find(container.processes(), now));
+        Advice advice = container.advice();
+        if (advice.needsRuntimeSearch()) {
+            // systemd in a container moves all processes to cgroups of its own.
+            boolean mayBeNested = advice.isEnough() && container.init() != null;
+            advice.setRuntime(
+                    runtimes.find(container.processes(), mayBeNested ? AdaptiveRuntime.HIDDEN : advice.runtime(), now));
         }
     }
 
@@ -147,7 +152,11 @@ public final class Advisor {
 
     private Needs needs(ContainerState container) {
         PodSpec spec = container.pod().spec();
-        return container.advice().needs(spec.container(container.name()).resources(), settings, isCacheUseKnown);
+        // Containers that share the pod's resources need no floor each.
+        AdviceSettings own = spec.resources() == null
+                ? settings
+                : new AdviceSettings(settings.cpuMargin(), settings.memoryMargin(), 0, 0);
+        return container.advice().needs(spec.container(container.name()).resources(), own, isCacheUseKnown);
     }
 
     /** Computes the values once a minute, and at once after a kill or a change of pods. */
@@ -326,6 +335,9 @@ public final class Advisor {
             }
             if (oom.cause() == OomCause.CONTAINER_LIMIT && !oom.container().isEmpty()) {
                 killedAt = Math.max(killedAt, asInSpec(oom.limitBytes(), limit));
+            } else if (oom.cause() == OomCause.POD_LIMIT && podLimit == ABSENT) {
+                long sum = pod.info().resources().limits().memoryBytes(); // rises with the container's limit
+                killedAt = Math.max(killedAt, asInSpec(oom.limitBytes(), sum) >= sum ? limit : ABSENT);
             } else if (oom.cause() == OomCause.POD_LIMIT) {
                 podKilledAt = Math.max(podKilledAt, asInSpec(oom.limitBytes(), podLimit));
             }

@@ -8,16 +8,16 @@ import picocli.CommandLine.Option;
 final class AdviceOptions {
     @Option(
             names = "--advice.cpu-margin",
-            paramLabel = "PERCENT",
+            paramLabel = "N",
             defaultValue = "20",
-            description = "Margin of recommended CPU limits. Default: ${DEFAULT-VALUE}")
+            description = "Margin of recommended CPU limits, in percent. Default: ${DEFAULT-VALUE}")
     private String cpuMargin = "";
 
     @Option(
             names = "--advice.memory-margin",
-            paramLabel = "PERCENT",
+            paramLabel = "N",
             defaultValue = "15",
-            description = "Margin of recommended memory limits. Default: ${DEFAULT-VALUE}")
+            description = "Margin of recommended memory limits, in percent. Default: ${DEFAULT-VALUE}")
     private String memoryMargin = "";
 
     @Option(

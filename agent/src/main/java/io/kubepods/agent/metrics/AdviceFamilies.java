@@ -109,7 +109,7 @@ final class AdviceFamilies {
                 .help("Memory" + ofPod);
         all.add(
                         "recommendation_observed_seconds",
-                        pod -> Math.ceil(pod.observed().toMillis() / 1e3))
+                        pod -> Math.ceil(pod.observed().toNanos() / 1e9))
                 .help(
                         "Shortest time for which a container of the pod was observed for its recommended values, at most an hour.")
                 .text(
@@ -125,7 +125,8 @@ final class AdviceFamilies {
     private static long needed(PodRecommendation pod, Resource resource) {
         boolean isTooNew = pod.observed().isZero()
                 && pod.containers().stream().noneMatch(each -> each.observed().isZero());
-        return isTooNew || pod.namespace().isEmpty() ? Quantities.ABSENT : resource.in(pod.neededRequests());
+        long needed = resource.in(pod.neededRequests());
+        return isTooNew || needed == 0 ? Quantities.ABSENT : needed;
     }
 
     private static double has(ResourceSetting setting, Kind reason) {

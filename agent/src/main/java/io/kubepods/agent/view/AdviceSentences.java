@@ -31,7 +31,7 @@ final class AdviceSentences {
             case EXCLUSIVE_CPUS -> "its whole cores may be exclusive";
             case NODE_SIZE -> "it needs more, but the node is too small";
             case HIGHEST_CONTAINER_LIMIT -> "no container may have more";
-            case SUM_OF_REQUESTS -> "it must cover the requests of its containers";
+            case SUM_OF_REQUESTS -> "it must cover what its containers request and need";
             case NOT_OBSERVED -> "no advice, because it was not observed long enough";
             case START_NOT_SEEN -> "no advice, because the agent did not see its start";
             case HEAP_FOLLOWS_LIMIT -> "no advice, because a lower limit may shrink its heap";

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.advice.AdviceSettings;
 import io.kubepods.agent.Main;
 import io.kubepods.agent.kube.KubeconfigFile;
 import io.kubepods.agent.metrics.MetricGroup;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** Checks that bad input gives one sentence on stderr and exit code 1. */
 class CommandsTest {
@@ -246,6 +248,27 @@ class CommandsTest {
                 Map.of(),
                 "--web.telemetry-path=metrics");
         complains("--demo has its own pods. Remove --pods.file.", Map.of(), "--demo", "--pods.file=x");
+    }
+
+    @Test
+    void marginsAndFloors() {
+        assertEquals(
+                AdviceSettings.DEFAULT,
+                CommandLine.populateCommand(new AdviceOptions()).check());
+        String[] flags = {
+            "--advice.cpu-margin=50%", "--advice.memory-margin=0", "--advice.min-cpu=1", "--advice.min-memory=250M"
+        };
+        assertEquals(
+                new AdviceSettings(0.5, 0, 1_000, 250_000_000),
+                CommandLine.populateCommand(new AdviceOptions(), flags).check());
+        complains(
+                "--advice.memory-margin must be a whole percentage, such as 15, but is 0.15.",
+                Map.of(),
+                "--advice.memory-margin=0.15");
+        complains(
+                "--advice.min-memory must be a whole number of Mi, Gi, M or G, such as 100Mi, but is 100m.",
+                Map.of(),
+                "--advice.min-memory=100m");
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
 import io.kubepods.Seed;
+import io.kubepods.advice.AdviceSettings;
 import io.kubepods.agent.contract.Contract;
 import io.kubepods.agent.contract.JsonFields;
 import io.kubepods.agent.pods.PodsFile;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recommended requests and limits as people see them. */
 @Tag("any-jdk")
@@ -214,6 +216,15 @@ class AdviceApiTest {
     }
 
     @Test
+    void marginsAndFloorsAreSettings() throws IOException {
+        sampler.advisor().configure(new AdviceSettings(0.2, 1, 700, 1_536 * MIB), true);
+        run(610);
+        assertEquals(184.0 * MIB, gauge("log", "memory_recommended_limit_bytes"));
+        assertEquals(1_536.0 * MIB, gauge("api", "memory_recommended_request_bytes"));
+        assertEquals(0.7, gauge("api", "cpu_recommended_request_cores"));
+    }
+
+    @Test
     void hiddenProcessesMayHaveSuchAHeap() throws IOException {
         node.write(containerPath(UID, API), "cgroup.procs", "0\n");
         run(610);
@@ -260,12 +271,13 @@ class AdviceApiTest {
     }
 
     /** 104Mi for this container, 60Mi for the sidecar, and 304Mi for the other one, which should request more too. */
-    @Test
-    void thePodMustRequestWhatAllContainersNeed() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {", \"memory\": \"100Mi\"", ""})
+    void thePodMustRequestWhatAllContainersNeed(String ofOther) throws IOException {
         changePods("\"spec\": {", """
             "spec": {"resources": {"requests": {"memory": "224Mi"}},
              "initContainers": [{"name": "proxy", "restartPolicy": "Always", "resources": {"requests": {"memory": "60Mi"}}}],""");
-        changePods("\"memory\": \"2Gi\"}, ", "\"memory\": \"100Mi\"}, ");
+        changePods(", \"memory\": \"2Gi\"}, ", ofOther + "}, ");
         run(610);
         assertHas("Also raise spec.resources.requests.memory from 224Mi to 480Mi: ", explain("shop/order-0/log"));
         assertHas("    spec.resources.requests.memory 224Mi → 480Mi: ", advice());
