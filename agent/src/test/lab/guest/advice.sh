@@ -10,7 +10,7 @@ seconds=$1 rounds=$2 searches=$3
 shift 3
 data=/run/data
 postgres=(setpriv --reuid postgres --regid postgres --clear-groups env -C / PATH=/usr/lib/postgresql/15/bin PGHOST=127.0.0.1)
-fetch() { curl -fsS --noproxy '*' -m 60 "$1" >/dev/null; }
+fetch() { curl -fsS --noproxy '*' -m 60 "$1"; }
 
 # Each program has: prepare, which writes its files and sets its command; ready; and work, which is a client outside its cgroup.
 postgres_prepare() {
@@ -43,17 +43,19 @@ nginx_prepare() {
   command=(nginx -c "$data/nginx.conf")
 }
 nginx_ready() { fetch http://127.0.0.1/ready; }
-nginx_work() { fetch 'http://127.0.0.1/[00-29]'; }
+nginx_work() { fetch 'http://127.0.0.1/[00-29]' >/dev/null; }
 
 prometheus_prepare() {
   mkdir $data/target
   seq -f 'requests_total{path="/%g"} 1' 40000 >$data/target/metrics
   busybox httpd -p 127.0.0.1:8000 -h $data/target
-  echo 'scrape_configs: [{job_name: a, scrape_interval: 3s, static_configs: [{targets: ["127.0.0.1:8000"]}]}]' >$data/prometheus.yml
+  echo 'scrape_configs: [{job_name: a, scrape_interval: 5s, static_configs: [{targets: ["127.0.0.1:8000"]}]}]' >$data/prometheus.yml
   command=(sh -c "rm -rf $data/tsdb; exec prometheus --config.file=$data/prometheus.yml --storage.tsdb.path=$data/tsdb --web.listen-address=127.0.0.1:9090")
 }
 prometheus_ready() { fetch http://127.0.0.1:9090/-/ready; }
-prometheus_work() { fetch 'http://127.0.0.1:9090/api/v1/query?query=sum(requests_total)'; }
+prometheus_work() {
+  until has_ended || fetch 'http://127.0.0.1:9090/api/v1/query?query=sum(requests_total)' | grep '"40000"'; do sleep 1; done # its first scrape
+}
 
 # Under another name, so that only its threads show what it is.
 jvm_prepare() {
