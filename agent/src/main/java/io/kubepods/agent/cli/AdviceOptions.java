@@ -8,21 +8,21 @@ import picocli.CommandLine.Option;
 final class AdviceOptions {
     @Option(
             names = "--advice.cpu-margin",
-            paramLabel = "N",
+            paramLabel = "PERCENT",
             defaultValue = "20",
             description = "Margin of recommended CPU limits, in percent. Default: ${DEFAULT-VALUE}")
     private String cpuMargin = "";
 
     @Option(
             names = "--advice.memory-margin",
-            paramLabel = "N",
+            paramLabel = "PERCENT",
             defaultValue = "15",
             description = "Margin of recommended memory limits, in percent. Default: ${DEFAULT-VALUE}")
     private String memoryMargin = "";
 
     @Option(
             names = "--advice.min-cpu",
-            paramLabel = "CPU",
+            paramLabel = "CORES",
             defaultValue = "10m",
             description = "Recommend no less CPU, unless a container has less already. Default: ${DEFAULT-VALUE}")
     private String minCpu = "";
