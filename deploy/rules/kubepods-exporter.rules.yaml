@@ -221,6 +221,35 @@ groups:
       description: "OOMs in the last 15 minutes: {{ $value | printf `%.0f` }}. The pod was within its own limits."
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoomvictim
 
+  - alert: KubepodsPodEvicted
+    expr: time() - max_over_time(kubepods_pod_eviction_last_timestamp_seconds[15m]) < 900
+    labels: {severity: warning}
+    annotations:
+      summary: The kubelet of {{ $labels.instance }} has evicted {{ $labels.namespace }}/{{ $labels.pod }} ({{ $labels.resource }}).
+      description: Another pod may have caused the shortage. The agent's log and the pod's page have the details.
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspodevicted
+
+  - alert: KubepodsRestartsWhileThrottled
+    expr: |
+      sum without (cause, throttled) (
+        kubepods_container_terminations_total{throttled="true", cause=~"killed|error|exited"}
+        and kubepods_container_termination_last_timestamp_seconds > time() - 900
+      ) > 1
+    labels: {severity: warning}
+    annotations:
+      summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} ends again and again while it is throttled.
+      description: It has ended {{ $value }} times after most of its CPU periods were throttled. The CPU limit may make a probe fail.
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsrestartswhilethrottled
+
+  - alert: KubepodsCpuContention
+    expr: avg_over_time(kubepods_container_cpu_contention_ratio[5m]) > 0.25
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} is slowed down by others on {{ $labels.instance }}.
+      description: In {{ $value | humanizePercentage }} of the last five minutes, it waited for CPUs that others used.
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodscpucontention
+
   - alert: KubepodsReclaiming
     expr: |
       rate(kubepods_pod_memory_events_total{event="max"}[5m]) > 1

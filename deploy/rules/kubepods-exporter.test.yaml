@@ -877,6 +877,69 @@ tests:
   - {series: 'kubepods_container_memory_stat_bytes{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="b", type="active_file"}', values: '10+0x60'}
   alert_rule_test:
   - {alertname: KubepodsPodMemoryNearLimit, eval_time: 30m, exp_alerts: []}
+- name: "KubepodsPodEvicted: the first value of the series"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_pod_eviction_last_timestamp_seconds{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", resource="memory"}', values: '_x20 1190+0x40'}
+  alert_rule_test:
+  - alertname: KubepodsPodEvicted
+    eval_time: 21m
+    exp_alerts:
+    - exp_labels: {severity: warning, job: kubepods-exporter, instance: n1, namespace: shop, pod: p, resource: memory}
+      exp_annotations:
+        description: "Another pod may have caused the shortage. The agent's log and the pod's page have the details."
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspodevicted"
+        summary: "The kubelet of n1 has evicted shop/p (memory)."
+- name: "KubepodsPodEvicted: twenty minutes later"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_pod_eviction_last_timestamp_seconds{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", resource="memory"}', values: '_x20 1190+0x40'}
+  alert_rule_test:
+  - {alertname: KubepodsPodEvicted, eval_time: 40m, exp_alerts: []}
+- name: "KubepodsRestartsWhileThrottled: twice"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_terminations_total{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", cause="killed", throttled="true"}', values: '_x20 2+0x40'}
+  - {series: 'kubepods_container_termination_last_timestamp_seconds{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", cause="killed", throttled="true"}', values: '_x20 1190+0x40'}
+  alert_rule_test:
+  - alertname: KubepodsRestartsWhileThrottled
+    eval_time: 21m
+    exp_alerts:
+    - exp_labels: {severity: warning, job: kubepods-exporter, instance: n1, namespace: shop, pod: p, container: c}
+      exp_annotations:
+        description: "It has ended 2 times after most of its CPU periods were throttled. The CPU limit may make a probe fail."
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsrestartswhilethrottled"
+        summary: "Container c of shop/p ends again and again while it is throttled."
+- name: "KubepodsRestartsWhileThrottled: only once, not throttled, or long ago"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_terminations_total{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="a", cause="killed", throttled="true"}', values: '_x20 1+0x40'}
+  - {series: 'kubepods_container_termination_last_timestamp_seconds{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="a", cause="killed", throttled="true"}', values: '_x20 1190+0x40'}
+  - {series: 'kubepods_container_terminations_total{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="b", cause="killed", throttled="false"}', values: '_x20 7+0x40'}
+  - {series: 'kubepods_container_termination_last_timestamp_seconds{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="b", cause="killed", throttled="false"}', values: '_x20 1190+0x40'}
+  - {series: 'kubepods_container_terminations_total{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", cause="killed", throttled="true"}', values: '_x20 7+0x40'}
+  - {series: 'kubepods_container_termination_last_timestamp_seconds{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", cause="killed", throttled="true"}', values: '_x20 60+0x40'}
+  alert_rule_test:
+  - {alertname: KubepodsRestartsWhileThrottled, eval_time: 21m, exp_alerts: []}
+- name: "KubepodsCpuContention: half of the time"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_cpu_contention_ratio{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c"}', values: '0.5+0x60'}
+  alert_rule_test:
+  - alertname: KubepodsCpuContention
+    eval_time: 30m
+    exp_alerts:
+    - exp_labels: {severity: warning, job: kubepods-exporter, instance: n1, namespace: shop, pod: p, container: c}
+      exp_annotations:
+        description: "In 50% of the last five minutes, it waited for CPUs that others used."
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodscpucontention"
+        summary: "Container c of shop/p is slowed down by others on n1."
+- name: "KubepodsCpuContention: for five minutes"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_cpu_contention_ratio{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c"}', values: '0+0x24 0.9+0x5'}
+  alert_rule_test:
+  - {alertname: KubepodsCpuContention, eval_time: 30m, exp_alerts: []}
 - name: "KubepodsPodThreadsNearLimit: 4,000 of 4,096 threads"
   interval: 1m
   input_series:

@@ -28,7 +28,15 @@
         <div><dt>${fact.getKey()}</dt><dd>${fact.getValue().isBlank() ? "unknown" : fact.getValue()}</dd></div>
       @endfor
     </dl>
-    @template.Ooms("Last OOMs", page.lastOoms(), page.node().time())
+    @if(!page.lastEnds().isEmpty())
+      <h2>Last terminations</h2>
+      <ul>
+        @for(var end : page.lastEnds())
+          !{var ago = java.time.Duration.between(end.time(), page.node().time());}
+          <li><a href="${Html.link(end)}">${HumanUnits.duration(ago)} ago</a> ${TerminationSentences.line(end)}</li>
+        @endfor
+      </ul>
+    @endif
     @template.Table(shown, query)
     @if(shown.size() < selected.size())
       <p><a href="${query.link(query.order(), true)}">All ${selected.size()} containers</a></p>

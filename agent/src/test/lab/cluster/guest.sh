@@ -9,16 +9,8 @@
 set -eu
 share=$1 out=$1/out
 cd "$share/../../.." # the repository
+. agent/src/test/lab/cluster/api.sh
 
-# Repeats a command until it succeeds. The lab ends a guest that takes too long.
-await() {
-  echo "$(date +%T) $*" >>"$out/steps"
-  until "$@"; do sleep 2; done
-}
-
-# kubectl takes seconds to start here.
-api() { curl -sf --cacert /etc/kubernetes/pki/ca.crt -H 'Authorization: Bearer lab-admin' "https://127.0.0.1:6443/api/v1/namespaces/$1" "${@:2}"; }
-create() { api "$1" -H 'Content-Type: application/yaml' --data-binary "$2"; }
 token() { create "$1/serviceaccounts/$2/token" '{kind: TokenRequest, apiVersion: authentication.k8s.io/v1}' | jq -je .status.token; }
 
 run_pod() { # NAME RESTART_POLICY LIMITS SCRIPT
@@ -26,7 +18,6 @@ run_pod() { # NAME RESTART_POLICY LIMITS SCRIPT
     spec: {restartPolicy: $2, volumes: [{name: tmp, emptyDir: {}}], containers: [
     {name: main, image: 'lab/box:1', command: [sh, -c, '$4'], resources: {limits: {$3}}, volumeMounts: [{name: tmp, mountPath: /tmp}]}]}}" >/dev/null
 }
-pod_has() { api "lab/pods/$1" | jq -e "$2" >/dev/null; }
 allocate='dd if=/dev/zero of=/dev/null bs=64M count=1'
 
 has_new_agent() {

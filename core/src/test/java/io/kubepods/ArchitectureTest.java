@@ -41,14 +41,16 @@ class ArchitectureTest {
                 "cgroup     > kernel kubelet",
                 "procfs     > kernel cgroup",
                 "kubelet    > ''",
+                "history    > cgroup",
                 "throttling > cgroup",
                 "advice     > cgroup procfs kubelet",
                 "audit      > cgroup procfs kubelet",
-                "node       > kernel cgroup procfs kubelet throttling advice audit",
+                "node       > history kernel cgroup procfs kubelet throttling advice audit",
                 "oom.log    > kernel cgroup",
                 "oom        > kernel cgroup procfs kubelet node",
-                "report     > cgroup procfs kubelet throttling advice audit node oom",
-                "sampler    > kernel cgroup procfs kubelet advice node oom report",
+                "termination > cgroup kubelet history throttling node oom",
+                "report     > history termination cgroup procfs kubelet throttling advice audit node oom",
+                "sampler    > termination kernel cgroup procfs kubelet advice node oom report",
             })
     void arrows(String from, String to) {
         String[] allowed = Arrays.stream((from + " " + to).trim().split(" +", -1))
@@ -73,6 +75,8 @@ class ArchitectureTest {
                                 "procfs",
                                 "kubelet",
                                 "throttling",
+                                "history",
+                                "termination",
                                 "advice",
                                 "audit",
                                 "node",

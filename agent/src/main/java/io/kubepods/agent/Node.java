@@ -2,25 +2,27 @@ package io.kubepods.agent;
 
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.cli.LocalNode;
-import io.kubepods.agent.demo.DemoNode;
 import io.kubepods.agent.kube.ApiClient;
 import io.kubepods.agent.pods.PodEvents;
 import io.kubepods.agent.pods.PodWatcher;
 import io.kubepods.agent.pods.PodsFile;
 import io.kubepods.agent.view.OomSentences;
+import io.kubepods.agent.view.TerminationSentences;
 import io.kubepods.kernel.Errno;
 import io.kubepods.kernel.Inotify;
 import io.kubepods.kernel.KernelLogDevice;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.oom.OomIncident;
+import io.kubepods.report.TerminationReport;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
+import io.kubepods.termination.Terminations;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -38,9 +40,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Node implements LocalNode {
     private static final Logger log = LoggerFactory.getLogger(Node.class);
-    /** The time between two samples of CPU usage. */
-    private static final Duration PERIOD = Duration.ofMillis(100);
-
     /** Spreads the first list requests of a rollout over this time, but at most a tenth of --kube.sync-timeout. */
     private static final Duration MAX_LIST_JITTER = Duration.ofSeconds(2);
 
@@ -54,9 +53,7 @@ public final class Node implements LocalNode {
     private final @Nullable StateSaver saver;
     private final Executor podsThread;
     private final Inotify.Opened watches;
-    private final @Nullable DemoNode demo;
-    /** The time since the last tick that was already simulated. */
-    private Duration simulated = Duration.ZERO;
+    private final @Nullable Simulation demo;
 
     private final LongSupplier clock;
     private final Duration sampleInterval;
@@ -75,11 +72,11 @@ public final class Node implements LocalNode {
     private Node(Config config, LongSupplier clock, Function<String, FileThread> threads) throws IOException {
         this.clock = clock;
         sampleInterval = config.sampleInterval();
-        demo = config.demo() ? DemoNode.create(Files.createTempDirectory("kubepods-demo"), Instant.now()) : null;
-        Path cgroupfs = demo == null ? config.cgroupfs() : demo.cgroupfs();
-        Path procfs = demo == null ? config.procfs() : demo.procfs();
-        Path kmsg = demo == null ? config.kmsg() : demo.kmsg();
-        Config.PodsList podsFile = demo == null ? config.podsFile() : new Config.PodsList(demo.podsFile(), "");
+        demo = config.demo() ? new Simulation(clock) : null;
+        Path cgroupfs = demo == null ? config.cgroupfs() : demo.node.cgroupfs();
+        Path procfs = demo == null ? config.procfs() : demo.node.procfs();
+        Path kmsg = demo == null ? config.kmsg() : demo.node.kmsg();
+        Config.PodsList podsFile = demo == null ? config.podsFile() : new Config.PodsList(demo.node.podsFile(), "");
         Config.Kube kube = config.kube();
         Path stateFile = config.stateFile();
         if (podsFile == null && kube == null) {
@@ -98,17 +95,20 @@ public final class Node implements LocalNode {
         syncUntil = clock.getAsLong() + syncTimeout.toNanos();
         PodSource names = pods != null ? pods : watcher != null ? watcher : PodSource.NONE;
         PosixFiles files = new PosixFiles();
-        sampler = new NodeSampler(files, files, cgroupfs, procfs, names, clock);
+        sampler = new NodeSampler(files, files, cgroupfs, procfs, names, demo == null ? clock : demo::nanos);
         sampler.advisor().configure(config.metrics().advice(), !hasMultiGenLru(cgroupfs));
         saver = state == null ? null : new StateSaver(state, sampler, threads.apply("state file"));
         podsThread = demo == null ? threads.apply("pods file") : Runnable::run; // the demo writes it in each tick
         watches = Inotify.open();
         watch();
         if (state != null) {
-            state.read().ifPresent(sampler::restore);
+            state.read().ifPresent(this::restore);
         }
         kernelLog = new KernelLogDevice(kmsg);
         openKernelLog(kmsg);
+        if (demo != null && pods != null) {
+            demo.replayHistory(sampler, pods);
+        }
         if (watcher != null) {
             watcher.start();
         }
@@ -134,6 +134,12 @@ public final class Node implements LocalNode {
         } else {
             sampler.watch(watches.watches());
         }
+    }
+
+    private void restore(StateFile.State saved) {
+        sampler.restore(saved.ooms());
+        sampler.terminations(Terminations::log)
+                .restore(saved.terminations(), clock.getAsLong()); // no other thread runs yet
     }
 
     private void openKernelLog(Path kmsg) {
@@ -171,15 +177,14 @@ public final class Node implements LocalNode {
     @Override
     public void deleteDemoAtExit() {
         if (demo != null) {
-            Runtime.getRuntime().addShutdownHook(new Thread(demo::close, "demo"));
+            Runtime.getRuntime().addShutdownHook(new Thread(demo.node::close, "demo"));
         }
     }
 
     /** Looks for short bursts of CPU usage. Returns the time until the next call, in nanoseconds. */
     long samplePeriods() {
         if (demo != null) {
-            simulate(demo, PERIOD);
-            simulated = simulated.plus(PERIOD);
+            demo.beforePeriodSample(sampler);
         }
         return sampler.samplePeriods();
     }
@@ -187,11 +192,7 @@ public final class Node implements LocalNode {
     @Override
     public void tick() {
         if (demo != null) {
-            Duration left = sampleInterval.minus(simulated);
-            simulated = Duration.ZERO;
-            if (!left.isNegative()) {
-                simulate(demo, left);
-            }
+            demo.beforeTick(sampler, sampleInterval);
         }
         if (pods != null) {
             podsThread.execute(pods::refresh);
@@ -209,6 +210,14 @@ public final class Node implements LocalNode {
             saver.saveChanges(clock.getAsLong());
         }
         sampler.takeNewOoms().forEach(this::report);
+        sampler.terminations(Terminations::drainNews).forEach(Node::log);
+    }
+
+    /** An OOM incident has a line of its own. It gets a second one only to name those that filled the node. */
+    private static void log(Termination end) {
+        if (end.cause() != TerminationCause.OOM || end.oom() == null || end.shortage() != null) {
+            log.info("{}", TerminationSentences.line(TerminationReport.entry(end)));
+        }
     }
 
     private void report(OomIncident incident) {
@@ -223,17 +232,6 @@ public final class Node implements LocalNode {
                     "OOMKill",
                     OomSentences.of(incident)));
         }
-    }
-
-    /** Under the sampler's lock, so that nothing reads a half-written file. */
-    private void simulate(DemoNode demo, Duration elapsed) {
-        sampler.exclusively(() -> {
-            try {
-                demo.step(elapsed);
-            } catch (IOException e) {
-                throw new UncheckedIOException("Cannot write the simulated node: " + e.getMessage(), e);
-            }
-        });
     }
 
     @Override
@@ -253,7 +251,7 @@ public final class Node implements LocalNode {
             watches.watches().close();
         }
         if (demo != null) {
-            demo.close();
+            demo.node.close();
         }
     }
 }

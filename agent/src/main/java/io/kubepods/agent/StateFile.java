@@ -3,6 +3,7 @@ package io.kubepods.agent;
 import io.kubepods.cgroup.Value;
 import io.kubepods.kernel.OncePerHour;
 import io.kubepods.oom.OomState;
+import io.kubepods.termination.TerminationLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * Keeps the OOM counts across restarts in one JSON file, which is read once and replaced as a whole. It is not synced
+ * Keeps the OOM counts and the terminations across restarts in one JSON file, which is read once and replaced as a whole. It is not synced
  * to disk: after a crash of the machine all cgroups are new, so the counts are useless anyway.
  *
  * <p>Written by one thread at a time.
@@ -33,6 +34,9 @@ public final class StateFile {
     private final String bootId;
     private final AtomicLong errors = new AtomicLong();
     private final OncePerHour warning = new OncePerHour();
+
+    /** Older agents neither write nor read the terminations. */
+    public record State(OomState ooms, TerminationLog.State terminations) {}
 
     private StateFile(Path file, String bootId) {
         this.file = file;
@@ -81,7 +85,7 @@ public final class StateFile {
      * Returns the state that the previous agent saved. Empty if there is none, or it is from an earlier boot. An
      * invalid file is renamed.
      */
-    public Optional<OomState> read() {
+    public Optional<State> read() {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -99,7 +103,7 @@ public final class StateFile {
                 }
                 OomState ooms = StateJson.MAPPER.treeToValue(written.required("ooms"), OomState.class);
                 if (ooms.bootId().equals(bootId)) {
-                    return Optional.of(ooms);
+                    return Optional.of(new State(ooms, terminations(written)));
                 }
                 log.info("State file {} is from an earlier boot. OOM counts start from zero.", file);
                 return Optional.empty();
@@ -114,6 +118,19 @@ public final class StateFile {
         return Optional.empty();
     }
 
+    private TerminationLog.State terminations(JsonNode written) {
+        try {
+            return written.hasNonNull("terminations")
+                    ? StateJson.MAPPER.treeToValue(written.get("terminations"), TerminationLog.State.class)
+                    : TerminationLog.State.EMPTY;
+        } catch (JacksonException | DateTimeException e) {
+            log.warn(
+                    "Ignoring the terminations in state file {}: they are damaged, or from a newer agent. OOM counts continue.",
+                    file);
+            return TerminationLog.State.EMPTY;
+        }
+    }
+
     private void ignore(String problem) {
         Path aside = file.resolveSibling(file.getFileName() + ".aside");
         try {
@@ -125,10 +142,13 @@ public final class StateFile {
     }
 
     /** @return false if the file could not be written; the caller tries again in the next tick */
-    public boolean write(OomState state, long now) {
+    public boolean write(State state, long now) {
         Path written = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.write(written, StateJson.MAPPER.writeValueAsBytes(Map.of("version", VERSION, "ooms", state)));
+            Files.write(
+                    written,
+                    StateJson.MAPPER.writeValueAsBytes(
+                            Map.of("version", VERSION, "ooms", state.ooms, "terminations", state.terminations)));
             Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             return true;
         } catch (IOException e) {

@@ -43,7 +43,11 @@ final class StateSaver {
     private void save(long now) {
         sampler.markStateUnsaved();
         OomState state = sampler.takeState(file.bootId());
-        if (state != null && !file.write(state, now)) {
+        if (state != null
+                && !file.write(
+                        new StateFile.State(
+                                state, sampler.terminations(all -> all.log().save())),
+                        now)) {
             sampler.markStateUnsaved();
         }
     }

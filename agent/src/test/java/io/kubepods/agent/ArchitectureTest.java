@@ -46,6 +46,8 @@ class ArchitectureTest {
                         "io.kubepods.advice",
                         "io.kubepods.procfs",
                         "io.kubepods.throttling",
+                        "io.kubepods.history",
+                        "io.kubepods.termination",
                         "io.kubepods.audit",
                         "io.kubepods.node",
                         "io.kubepods.oom..",

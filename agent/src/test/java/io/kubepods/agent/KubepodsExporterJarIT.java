@@ -182,7 +182,8 @@ class KubepodsExporterJarIT {
             assertEquals(-1, in.read());
             assertEquals(0, exit.get());
             assertTrue(body.contains(told));
-            OomState kept = StateFile.open(state, node.procfs).read().orElseThrow();
+            OomState kept =
+                    StateFile.open(state, node.procfs).read().orElseThrow().ooms();
             assertEquals(
                     3,
                     kept.pods()

@@ -14,6 +14,7 @@ import io.kubepods.oom.log.OomKill;
 import io.kubepods.oom.log.OomKill.Role;
 import io.kubepods.oom.log.OomKill.Scope;
 import io.kubepods.oom.log.OomMemory;
+import io.kubepods.termination.TerminationLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ import tools.jackson.databind.ObjectMapper;
 /** Checks that a state file is read completely, and that invalid content is never used. */
 @Tag("any-jdk")
 class StateFileTest {
-    private static final OomState STATE = new OomState(
+    private static final OomState OOMS = new OomState(
             "6f1c8a52-5d1e-4c55-9d0c-7f9c1d3c2b10",
             4711,
             List.of(
@@ -97,6 +98,8 @@ class StateFileTest {
             "{\"uid\":\"u\",\"namespace\":\"\",\"name\":\"\",\"containers\":{},\"nameless\":{},"
                     + "\"unattributed\":{\"kills\":1,\"incidents\":{}}}";
 
+    private static final StateFile.State STATE = new StateFile.State(OOMS, TerminationLog.State.EMPTY);
+
     @TempDir
     Path directory;
 
@@ -105,7 +108,7 @@ class StateFileTest {
 
     @BeforeEach
     void open() throws IOException {
-        bootId(STATE.bootId());
+        bootId(OOMS.bootId());
         path = directory.resolve("ooms.json");
         file = StateFile.open(path, directory.resolve("proc"));
     }
@@ -208,7 +211,9 @@ class StateFileTest {
     void whatTheFirstVersionWroteIsRead() throws IOException {
         bootId("the-boot");
         Files.copy(Path.of("src/test/resources/state/0.1.0.json"), path);
-        OomState read = StateFile.open(path, directory.resolve("proc")).read().orElseThrow();
+        StateFile.State state =
+                StateFile.open(path, directory.resolve("proc")).read().orElseThrow();
+        OomState read = state.ooms();
         assertEquals(
                 Map.of("api", new OomState.Counts(3, Map.of("container_limit", 3L), null, null)),
                 read.pods().get(0).containers());
@@ -217,7 +222,7 @@ class StateFileTest {
         OomKill victim = Objects.requireNonNull(read.incidents().get(2).victim());
         assertEquals("hog", victim.command());
         JsonNode before = new ObjectMapper().readTree(Files.readString(path));
-        assertTrue(StateFile.open(path, directory.resolve("proc")).write(read, 0));
+        assertTrue(StateFile.open(path, directory.resolve("proc")).write(state, 0));
         assertKeeps("the state file", before, new ObjectMapper().readTree(Files.readString(path)));
     }
 

@@ -151,6 +151,21 @@ public final class Cgroup {
         return newest;
     }
 
+    public boolean hasChildren() {
+        return !children.isEmpty();
+    }
+
+    /** For a cgroup outside the kubepods trees: true if such a tree or a container is below it. */
+    public boolean hasPodsBelow() {
+        for (int i = 0; i < children.size(); i++) {
+            Cgroup child = children.get(i);
+            if (child.role() != CgroupName.Role.OUTSIDE || child.hasPodsBelow()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     public KernelDirectory directory() {
         return directory;
     }

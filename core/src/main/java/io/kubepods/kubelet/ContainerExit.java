@@ -12,8 +12,16 @@ import org.jspecify.annotations.Nullable;
  */
 public record ContainerExit(
         int code, String reason, @Nullable Instant finishedAt) {
+    public static final int SIGKILL = 128 + 9;
+    public static final int SIGTERM = 128 + 15;
+
     /** The runtime says so if any process of the container was OOM-killed, even long before the container ended. */
     public boolean isOomKilled() {
         return reason.equals("OOMKilled");
+    }
+
+    /** True if the kubelet or the runtime lost the container and made the code up, as after a restart of the node. */
+    public boolean isLost() {
+        return reason.equals("ContainerStatusUnknown") || reason.equals("Unknown");
     }
 }

@@ -1,7 +1,10 @@
 package io.kubepods.kubelet;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,16 +14,21 @@ import org.jspecify.annotations.Nullable;
  *     {@code kubernetes.io/config.mirror} of its mirror pod
  * @param containers all containers by id without the runtime's prefix, including init and ephemeral ones, running or ended
  */
-public record Pod(String uid, String namespace, String name, Map<String, Container> containers, Info info) {
+public record Pod(
+        String uid, String namespace, String name, Map<String, Container> containers, Info info, Lifecycle lifecycle) {
+    public Pod(String uid, String namespace, String name, Map<String, Container> containers, Info info) {
+        this(uid, namespace, name, containers, info, Lifecycle.UNKNOWN);
+    }
+
     public Pod {
         containers = Map.copyOf(containers);
     }
 
     /** Returns a copy for a pod that the API no longer has: it is terminating. */
     public Pod ending() {
-        return info.spec().terminating() || !info.spec().isKnown()
+        return lifecycle.isDeleted() || !info.spec().isKnown()
                 ? this
-                : new Pod(uid, namespace, name, containers, info.ending());
+                : new Pod(uid, namespace, name, containers, info.ending(), lifecycle.deleted());
     }
 
     /**
@@ -41,6 +49,14 @@ public record Pod(String uid, String namespace, String name, Map<String, Contain
                 .mapToInt(Container::restarts)
                 .max()
                 .orElse(0);
+    }
+
+    /** When one of its containers last ended; empty if none has. */
+    public Optional<Instant> lastExit() {
+        return containers.values().stream()
+                .flatMap(container -> Stream.ofNullable(container.exit()))
+                .flatMap(exit -> Stream.ofNullable(exit.finishedAt()))
+                .max(Comparator.naturalOrder());
     }
 
     /** What the pod is a replica of. A pod that nothing controls is its own workload. */

@@ -36,6 +36,16 @@ public interface PodSource {
         return List.of();
     }
 
+    /** True if {@link #all} may have pods of other nodes. */
+    default boolean hasOtherNodes() {
+        return false;
+    }
+
+    /** Returns the last version of a pod before its deletion began, if one of its containers had ended by then; otherwise null. */
+    default @Nullable Pod beforeDeletion(Pod pod) {
+        return null;
+    }
+
     /** Why pods may be missing, in a sentence; "" if there is no known reason. */
     default String problem() {
         return "";

@@ -4,8 +4,10 @@ package io.kubepods.kubelet;
 public enum Resize {
     /** The pod was never resized. */
     NONE,
-    /** Condition PodResizePending: the node lacks capacity, now or for ever. The old values are enforced, not the spec. */
+    /** Condition PodResizePending: the node lacks free capacity now. The old values are enforced, not the spec. */
     PENDING,
+    /** The same condition with the reason Infeasible: the kubelet will not try again. */
+    INFEASIBLE,
     /** Condition PodResizeInProgress: only some of the files are written. */
     IN_PROGRESS,
     /**
@@ -16,6 +18,6 @@ public enum Resize {
 
     /** True if the files may differ from the spec for now. */
     public boolean isUnderWay() {
-        return this == PENDING || this == IN_PROGRESS;
+        return this == PENDING || this == INFEASIBLE || this == IN_PROGRESS;
     }
 }

@@ -12,9 +12,10 @@ import io.kubepods.cgroup.CpuMax;
 import io.kubepods.cgroup.CpuStat;
 import io.kubepods.cgroup.MemoryEvents;
 import io.kubepods.cgroup.Value;
+import io.kubepods.history.CpuHistory;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.procfs.InitProcess;
-import io.kubepods.throttling.CpuHistory;
+import io.kubepods.throttling.Contention;
 import io.kubepods.throttling.QuotaCounters;
 import io.kubepods.throttling.StalledTime;
 import io.kubepods.throttling.ThrottleWindow;
@@ -44,7 +45,8 @@ public final class ContainerState implements AuditedContainer {
 
     private final ThrottleWindow throttle = new ThrottleWindow();
     private final CpuHistory history = new CpuHistory();
-    private final StalledTime stalled = new StalledTime();
+    final Contention contention = new Contention();
+    final StalledTime stalled = new StalledTime();
     private final QuotaCounters quota = new QuotaCounters();
     /** A sandbox has none. */
     private @Nullable Advice advice;
@@ -276,6 +278,14 @@ public final class ContainerState implements AuditedContainer {
             return Double.NaN;
         }
         return throttle.throttledMicros() < MIN_WAIT_MICROS ? 0 * share : share;
+    }
+
+    /** The share of the last minute in which it waited for CPUs that others used; NaN if unknown. */
+    public double contention() {
+        Cgroup ofPod = cgroup.parent();
+        Cgroup above = ofPod == null ? null : ofPod.parent();
+        // Ticks do not read the throttling by a quota above the pod.
+        return above == null || Double.isNaN(above.leastCpuLimit()) ? contention.ratio() : Double.NaN;
     }
 
     public CpuHistory history() {

@@ -9,6 +9,7 @@ public final class LimitUse {
     private static final double OFTEN_THROTTLED = 0.05;
     private static final double NEAR_LIMIT = 0.9;
     private static final double MUCH_WAITING = 0.1;
+    private static final double MUCH_CONTENTION = 0.25;
 
     private LimitUse() {}
 
@@ -25,6 +26,11 @@ public final class LimitUse {
     /** @param ratio share of periods that ended throttled */
     public static boolean isOftenThrottled(double ratio) {
         return ratio >= OFTEN_THROTTLED;
+    }
+
+    /** @param share of the time in which a container waited for CPUs that others used */
+    public static boolean isCrowdedOut(double share) {
+        return share >= MUCH_CONTENTION;
     }
 
     /** The share of the last minute in which all tasks of a cgroup waited for a resource; 0 if it is too small to matter. */

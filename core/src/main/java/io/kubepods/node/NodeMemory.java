@@ -52,7 +52,7 @@ public final class NodeMemory {
     }
 
     /** The memory limit of all pods together. */
-    private long limit() {
+    public long limit() {
         return kubepods == null ? Value.ABSENT : kubepods.sample().single(CgroupFile.MEMORY_MAX);
     }
 

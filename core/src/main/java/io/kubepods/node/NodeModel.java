@@ -68,6 +68,10 @@ public final class NodeModel {
         return podList;
     }
 
+    public @Nullable PodState findPod(String uid) {
+        return pods.get(uid);
+    }
+
     /** The roots of kubepods trees and their QoS slices. */
     public List<Cgroup> slices() {
         return slices.all();

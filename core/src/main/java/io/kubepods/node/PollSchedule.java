@@ -6,12 +6,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Decides which pods or containers to read in a tick: those with a CPU limit every time, the others every fifth tick, spread
- * evenly.
+ * Decides which pods or containers to read in a tick: some every time, the others in turns, spread evenly.
  */
 final class PollSchedule<T> {
-    private static final int TICKS = 5;
-
+    private final int ticksPerTurn;
     private final Predicate<T> needsEveryTick;
     private final Consumer<T> poll;
     /** The positions of the elements that need every tick. */
@@ -19,7 +17,8 @@ final class PollSchedule<T> {
 
     private boolean isOutdated = true;
 
-    PollSchedule(Predicate<T> needsEveryTick, Consumer<T> poll) {
+    PollSchedule(int ticksPerTurn, Predicate<T> needsEveryTick, Consumer<T> poll) {
+        this.ticksPerTurn = ticksPerTurn;
         this.needsEveryTick = needsEveryTick;
         this.poll = poll;
     }
@@ -35,7 +34,7 @@ final class PollSchedule<T> {
         }
         for (int i = 0; i < all.size(); i++) {
             // Not (tick + i): then each deletion of an earlier element would delay the turn.
-            boolean hasTurn = (tick - i) % TICKS == 0;
+            boolean hasTurn = (tick - i) % ticksPerTurn == 0;
             if (hasTurn || everyTick.get(i)) {
                 T element = all.get(i);
                 poll.accept(element);

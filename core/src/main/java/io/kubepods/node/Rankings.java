@@ -1,6 +1,7 @@
 package io.kubepods.node;
 
 import io.kubepods.cgroup.Cgroup;
+import io.kubepods.cgroup.CgroupEvents;
 import io.kubepods.cgroup.Value;
 import io.kubepods.kubelet.EvictionOrder;
 import io.kubepods.kubelet.EvictionOrder.Candidate;
@@ -28,10 +29,10 @@ final class Rankings {
             pod.evictionRank = 0;
             Pod named = pod.pod();
             Cgroup cgroup = pod.cgroup();
-            if (named != null && cgroup != null) {
+            if (named != null && cgroup != null && !named.info().hasEnded()) {
                 candidates.add(new Candidate(
                         pod.uid(),
-                        cgroup.sample().workingSet(),
+                        hasStats(pod) ? cgroup.sample().workingSet() : Value.ABSENT,
                         EvictionOrder.memoryRequest(pod.spec()),
                         pod.spec().priority()));
             }
@@ -43,6 +44,17 @@ final class Rankings {
                 pod.evictionRank = rank++;
             }
         }
+    }
+
+    /**
+     * The kubelet has no stats for a pod without a running container, and evicts such pods first (listPodStatsPartiallyFromCRI and
+     * removeTerminatedContainers of pkg/kubelet/stats/cri_stats_provider.go; seen with 1.36).
+     */
+    private static boolean hasStats(PodState pod) {
+        return !pod.nothingRuns()
+                || pod.newest(each ->
+                                !each.isSandbox() && each.cgroup().sample().cgroupEvents(CgroupEvents.POPULATED) == 1)
+                        != null;
     }
 
     /**

@@ -3,8 +3,9 @@ package io.kubepods.node;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupReader;
+import io.kubepods.cgroup.CgroupSample;
 import io.kubepods.cgroup.CpuStat;
-import io.kubepods.throttling.CpuHistory;
+import io.kubepods.history.CpuHistory;
 import io.kubepods.throttling.ThrottleWindow;
 import java.util.List;
 import java.util.function.Consumer;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Updates the throttling windows in each tick. Reads cpu.stat, cpu.stat.local of throttled containers, and the limits of new
- * ones.
+ * ones. Reads cpu.pressure every ten seconds.
  */
 final class ThrottlingReader {
     /** Limits of a new cgroup are read in its first ticks, because the runtime sets them shortly after it creates the cgroup. */
@@ -27,16 +28,22 @@ final class ThrottlingReader {
     /** If ticks are longer than this, everything is read in each: {@link CpuHistory} needs the CPU time every ten seconds. */
     private static final long SLOW_TICK_NANOS = 2_000_000_000L;
 
+    private static final int TICKS_WITHOUT_QUOTA = 5;
+
     private static final CgroupFile[] STAT = {CgroupFile.CPU_STAT};
     private static final CgroupFile[] LIMIT = {CgroupFile.CPU_MAX, CgroupFile.CPU_MAX_BURST};
     private static final CgroupFile[] LOCAL = {CgroupFile.CPU_STAT_LOCAL};
+    private static final CgroupFile[] PRESSURE = {CgroupFile.CPU_PRESSURE};
 
+    private final CgroupSample own = new CgroupSample();
     private final CgroupReader reader;
     private final Consumer<ContainerState> polled;
     /** Without a quota nothing is throttled, and only the CPU time is needed. */
-    private final PollSchedule<PodState> pods = new PollSchedule<>(this::mayBeThrottled, this::tick);
+    private final PollSchedule<PodState> pods =
+            new PollSchedule<>(TICKS_WITHOUT_QUOTA, this::mayBeThrottled, this::tick);
 
-    private final PollSchedule<ContainerState> containers = new PollSchedule<>(this::mayBeThrottled, this::tick);
+    private final PollSchedule<ContainerState> containers =
+            new PollSchedule<>(TICKS_WITHOUT_QUOTA, this::mayBeThrottled, this::tick);
     private long tickBefore;
     private long now;
     private long ticks;
@@ -93,7 +100,19 @@ final class ThrottlingReader {
         }
         container.throttle().skipIdleTime(tickBefore);
         container.tick(now, tickBefore, hasOneQuota);
+        if (container.contention.isDue(now)) {
+            readContention(container);
+        }
         polled.accept(container);
+    }
+
+    private void readContention(ContainerState container) {
+        reader.readInto(own, container.cgroup(), PRESSURE);
+        container.contention.add(
+                now,
+                own.pressure(CgroupFile.CPU_PRESSURE).fullMicros(),
+                Math.max(0, container.stalled.micros()),
+                container.cgroup().sample().cpuStat(CpuStat.USAGE_USEC));
     }
 
     private void read(ContainerState container, CgroupFile[] files) {

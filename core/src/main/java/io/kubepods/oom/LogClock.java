@@ -40,8 +40,10 @@ final class LogClock {
         return hasRead ? Math.max(0, now - readAt) : 0;
     }
 
-    Instant toInstant(long nanos) {
-        return Instant.now().minusNanos(monotonic.getAsLong() - nanos).truncatedTo(ChronoUnit.MILLIS);
+    Instant toInstant(long nanos, long nowMillis) {
+        return Instant.ofEpochMilli(nowMillis)
+                .minusNanos(monotonic.getAsLong() - nanos)
+                .truncatedTo(ChronoUnit.MILLIS);
     }
 
     OomState.Clock save() {

@@ -23,6 +23,11 @@ public enum OomCause {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /** True if the limit is shared with other pods. */
+    public boolean isOfNode() {
+        return this == QOS_LIMIT || this == NODE_ALLOCATABLE || this == NODE;
+    }
+
     static OomCause ofLabel(String label) {
         for (OomCause cause : values()) {
             if (cause.label().equals(label)) {

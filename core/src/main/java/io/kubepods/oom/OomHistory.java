@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -40,6 +41,8 @@ public final class OomHistory {
     private static final int READS_IN_FIRST_TICK = 100;
 
     private final LogClock clock;
+    private final LongSupplier wallMillis;
+    private final Consumer<OomIncident> listener;
     private long downtimeNanos;
     private final Deque<Report> reports = new ArrayDeque<>();
     private final List<OomIncident> incidents = new ArrayList<>();
@@ -58,7 +61,7 @@ public final class OomHistory {
     private long tick;
     private long now;
     /** The wall-clock time at which the kills that are recorded now were read. */
-    private long readMillis = System.currentTimeMillis();
+    private long readMillis;
 
     /**
      * What the kernel log says about one OOM in a pod.
@@ -76,8 +79,14 @@ public final class OomHistory {
     /** @param until when it is reported without a name, in nanoseconds */
     private record NewIncident(OomIncident incident, long until) {}
 
-    /** @param nanos {@link System#nanoTime()} */
-    public OomHistory(LongSupplier nanos) {
+    /**
+     * @param nanos {@link System#nanoTime()}
+     * @param listener gets each new incident at once, perhaps without names
+     */
+    public OomHistory(LongSupplier nanos, LongSupplier wallMillis, Consumer<OomIncident> listener) {
+        this.wallMillis = wallMillis;
+        this.listener = listener;
+        readMillis = wallMillis.getAsLong();
         clock = new LogClock(nanos);
     }
 
@@ -233,7 +242,7 @@ public final class OomHistory {
     void endTick(long nanos) {
         tick++;
         now = nanos;
-        readMillis = System.currentTimeMillis();
+        readMillis = wallMillis.getAsLong();
         while (!reports.isEmpty() && tick - reports.getFirst().tick > TICKS_FOR_REPORT) {
             reports.removeFirst();
         }
@@ -243,7 +252,9 @@ public final class OomHistory {
     OomIncident add(CgroupOomCounters container, OomLimit limit, long kills, @Nullable Report report) {
         PodOoms pod = container.pod;
         OomIncident incident = new OomIncident(
-                report == null ? Instant.ofEpochMilli(readMillis) : clock.toInstant(report.nanos),
+                report == null
+                        ? Instant.ofEpochMilli(readMillis)
+                        : clock.toInstant(report.nanos, wallMillis.getAsLong()),
                 pod == null ? "" : pod.namespace,
                 pod == null ? "" : pod.name,
                 pod == null ? "" : pod.uid,
@@ -257,6 +268,7 @@ public final class OomHistory {
                 report == null ? null : report.victim());
         keep(incident);
         newIncidents.add(new NewIncident(incident, now + NAME_WAIT_NANOS));
+        listener.accept(incident);
         return incident;
     }
 

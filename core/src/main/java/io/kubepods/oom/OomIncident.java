@@ -46,7 +46,7 @@ public record OomIncident(
         return !containerId.isEmpty() && container.equals(CgroupName.shortId(containerId));
     }
 
-    OomIncident named(Pod named) {
+    public OomIncident named(Pod named) {
         String name = hasIdForName() ? named.nameOf(containerId) : null;
         return new OomIncident(
                 time,

@@ -11,6 +11,15 @@ public sealed interface Bottleneck {
     record PodCpu(List<String> containers, double throttled, double limitCores, boolean isPodLevel)
             implements Bottleneck {}
 
+    /** @param neighbours the other pods that used most CPU above their requests in the last minute */
+    record CrowdedOut(String container, double share, List<Neighbour> neighbours) implements Bottleneck {}
+
+    record Neighbour(String pod, double cores, double requestCores) {
+        double excess() {
+            return cores - requestCores;
+        }
+    }
+
     record ContainerMemory(String container, double share, long limitBytes) implements Bottleneck {}
 
     record PodMemory(double share, long limitBytes, PodMemoryLimit source) implements Bottleneck {}

@@ -4,6 +4,7 @@ import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupSample;
 import io.kubepods.kubelet.PodMemoryLimit;
+import io.kubepods.kubelet.PodResources;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.ResourceAmounts;
 import io.kubepods.node.ContainerState;
@@ -12,20 +13,27 @@ import io.kubepods.node.PodState;
 import io.kubepods.procfs.NetworkNamespace;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 
 /** Finds the limits that a pod's containers reach, I/O that they wait for, and connections that are slow. */
 public final class Bottlenecks {
     private static final long MANY_SEGMENTS = 1_000;
     private static final double MUCH_LOSS = 0.02;
+    private static final double MIN_EXCESS_CORES = 0.05;
+    private static final int MAX_NEIGHBOURS = 3;
 
     private Bottlenecks() {}
 
     /** @param containers the exported containers of this pod */
-    public static List<Bottleneck> of(PodState pod, List<ContainerState> containers) {
+    public static List<Bottleneck> of(PodState pod, List<ContainerState> containers, List<PodState> allPods) {
         PodSpec spec = pod.spec();
         List<Bottleneck> found = new ArrayList<>();
         cpu(pod, spec, containers, found);
+        containers.stream()
+                .filter(container -> LimitUse.isCrowdedOut(container.contention()))
+                .forEach(container -> found.add(
+                        new Bottleneck.CrowdedOut(container.name(), container.contention(), neighbours(pod, allPods))));
         Cgroup cgroup = pod.cgroup();
         boolean isContainerNear = ownMemory(spec, containers, found);
         if (cgroup != null) {
@@ -67,6 +75,22 @@ public final class Bottlenecks {
             found.add(new Bottleneck.PodCpu(
                     List.copyOf(heldByPod), most, cgroup.sample().cpuMax().cores(), podLimits.hasCpu()));
         }
+    }
+
+    private static List<Bottleneck.Neighbour> neighbours(PodState own, List<PodState> allPods) {
+        return allPods.stream()
+                .filter(pod -> pod != own && pod.spec().isKnown())
+                .map(pod -> new Bottleneck.Neighbour(
+                        pod.toString(),
+                        pod.containers().stream()
+                                .mapToDouble(each -> each.history().coresLastMinute())
+                                .filter(Double::isFinite)
+                                .sum(),
+                        Math.max(0, PodResources.of(pod.spec()).requests().cpuMillis()) / 1e3))
+                .filter(neighbour -> neighbour.excess() >= MIN_EXCESS_CORES)
+                .sorted(Comparator.comparingDouble(Bottleneck.Neighbour::excess).reversed())
+                .limit(MAX_NEIGHBOURS)
+                .toList();
     }
 
     /** Returns true if a container is near its own limit. */

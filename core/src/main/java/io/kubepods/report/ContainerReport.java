@@ -4,6 +4,7 @@ import io.kubepods.audit.EnforcedFile;
 import io.kubepods.audit.Finding;
 import io.kubepods.node.LimitUse;
 import io.kubepods.oom.OomCause;
+import io.kubepods.termination.TerminationCause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -28,6 +29,7 @@ public record ContainerReport(
         PodLimits podLimits,
         @Nullable Long ooms,
         @Nullable LastOom lastOom,
+        @Nullable LastTermination lastTermination,
         List<EnforcedFile> drift,
         List<EnforcedFile> podDrift,
         List<Finding> findings,
@@ -39,14 +41,16 @@ public record ContainerReport(
      * @param throttledRatio the share of the last minute's periods
      * @param throttledRatioWorst the share in the worst second of that minute
      * @param throttledSpans the share for each 10 s of the last ten minutes, oldest first, by the container's or its pod's limit
+     * @param contentionRatio the share of the last minute in which it waited for CPUs that others used
      */
     public record Cpu(
             @Nullable Double cores,
             @Nullable Double limitCores,
             @Nullable Double throttledRatio,
             @Nullable Double throttledRatioWorst,
-            List<@Nullable Double> throttledSpans) {
-        static final Cpu UNKNOWN = new Cpu(null, null, null, null, List.of());
+            List<@Nullable Double> throttledSpans,
+            @Nullable Double contentionRatio) {
+        static final Cpu UNKNOWN = new Cpu(null, null, null, null, List.of(), null);
     }
 
     /** @param cacheBytes page cache without shmem */
@@ -78,6 +82,10 @@ public record ContainerReport(
     }
 
     public record LastOom(Instant time, OomCause cause) {}
+
+    /** @param throttled true if it was throttled in most periods before */
+    public record LastTermination(
+            Instant time, TerminationCause cause, @Nullable Integer exitCode, boolean throttled) {}
 
     public ContainerReport {
         cpu = Objects.requireNonNullElse(cpu, Cpu.UNKNOWN);
@@ -121,6 +129,7 @@ public record ContainerReport(
                 podLimits,
                 ooms,
                 lastOom,
+                lastTermination,
                 drift,
                 podDrift,
                 findings,

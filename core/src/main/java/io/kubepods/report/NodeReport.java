@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The node and its containers.
  *
- * @param containers worst first; includes stopped ones with an OOM in the last ten minutes
+ * @param containers worst first; includes stopped ones that ended abnormally in the last ten minutes
  */
 public record NodeReport(Instant time, String kernel, Memory memory, List<ContainerReport> containers) {
     /**

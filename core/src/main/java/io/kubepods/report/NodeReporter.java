@@ -8,6 +8,7 @@ import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupSample;
 import io.kubepods.cgroup.MemoryStat;
 import io.kubepods.cgroup.Value;
+import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.node.ContainerState;
 import io.kubepods.node.LimitUse;
@@ -19,15 +20,19 @@ import io.kubepods.oom.OomSeries;
 import io.kubepods.oom.OomTotals;
 import io.kubepods.report.ContainerReport.Cpu;
 import io.kubepods.report.ContainerReport.LastOom;
+import io.kubepods.report.ContainerReport.LastTermination;
 import io.kubepods.report.ContainerReport.Memory;
 import io.kubepods.report.ContainerReport.PodLimits;
-import java.time.Duration;
+import io.kubepods.termination.EndedContainer;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,16 +41,31 @@ import org.jspecify.annotations.Nullable;
 public final class NodeReporter {
     private record Name(String namespace, String pod, String container) {}
 
+    /** What has happened to the containers of one name. */
+    private static final class Past {
+        String podUid = "";
+
+        @Nullable
+        Long ooms;
+
+        @Nullable
+        LastOom oom;
+
+        @Nullable
+        LastTermination end;
+    }
+
     private NodeReporter() {}
 
     /**
-     * @param incidents the newest first
+     * @param incidents the newest first, like the terminations
      * @param pods finds a pod by its uid; null if the API does not have it
      */
     public static NodeReport report(
             NodeModel model,
             OomTotals totals,
             List<OomIncident> incidents,
+            List<Termination> terminations,
             Function<String, @Nullable Pod> pods,
             Instant now) {
         NodeState node = model.node().get(0);
@@ -60,45 +80,97 @@ public final class NodeReporter {
                 now,
                 node.kernel(),
                 memory,
-                ContainerOrder.TROUBLE.sort(containers(model, totals, incidents, pods, now)));
+                ContainerOrder.TROUBLE.sort(containers(model, totals, incidents, terminations, pods, now)));
     }
 
     private static List<ContainerReport> containers(
             NodeModel model,
             OomTotals totals,
             List<OomIncident> incidents,
+            List<Termination> terminations,
             Function<String, @Nullable Pod> pods,
             Instant now) {
-        Map<Name, Long> ooms = new HashMap<>();
+        Map<Name, Past> pasts = new HashMap<>();
+        Function<Name, Past> pastOf = name -> pasts.computeIfAbsent(name, unused -> new Past());
         for (OomSeries series : totals.containers()) {
-            Name name = new Name(series.namespace(), series.pod(), series.container());
-            ooms.put(name, series.counts().incidents());
+            pastOf.apply(new Name(series.namespace(), series.pod(), series.container())).ooms =
+                    Known.amount(series.counts().incidents());
         }
-        Map<Name, OomIncident> last = new HashMap<>();
-        for (OomIncident incident : incidents) {
-            last.putIfAbsent(new Name(incident.namespace(), incident.pod(), incident.container()), incident);
+        for (OomIncident oom : incidents) {
+            Past past = pastOf.apply(new Name(oom.namespace(), oom.pod(), oom.container()));
+            if (past.oom == null) {
+                past.oom = new LastOom(oom.time(), oom.cause());
+                past.podUid = oom.hasName() && !oom.container().isEmpty() ? oom.podUid() : "";
+            }
+        }
+        for (Termination end : terminations) {
+            byContainer(end, pods.apply(end.podUid())).forEach((container, last) -> {
+                Past past = pastOf.apply(new Name(end.namespace(), end.pod(), container));
+                if (past.end == null) {
+                    past.end = last;
+                    past.podUid = end.podUid();
+                }
+            });
         }
         List<ContainerReport> containers = new ArrayList<>();
         for (ContainerState container : model.shownContainers()) {
             Name name = new Name(container.pod().namespace(), container.pod().name(), container.name());
-            containers.add(running(container, name, ooms.getOrDefault(name, Value.ABSENT), last.remove(name), now));
+            containers.add(running(container, name, Objects.requireNonNullElseGet(pasts.remove(name), Past::new), now));
         }
-        last.forEach((name, oom) -> {
-            Pod pod = pods.apply(oom.podUid());
-            boolean isRecent = Duration.between(oom.time(), now).compareTo(Trouble.JUST_NOW) < 0;
-            if (isRecent
-                    && pod != null
-                    && !pod.info().spec().terminating()
-                    && !oom.container().isEmpty()
-                    && oom.hasName()) {
-                containers.add(stopped(pod, ooms.getOrDefault(name, Value.ABSENT), oom, now));
+        pasts.forEach((name, past) -> {
+            Pod pod = pods.apply(past.podUid);
+            if (isMissed(name, past, pod, now)) {
+                containers.add(stopped(name, past, pod, model.findPod(past.podUid), now));
             }
         });
         return containers;
     }
 
-    private static ContainerReport running(
-            ContainerState container, Name name, long ooms, @Nullable OomIncident last, Instant now) {
+    /** If a pod was stopped while nothing ran, that counts for its main containers. */
+    private static Map<String, LastTermination> byContainer(Termination end, @Nullable Pod pod) {
+        Map<String, LastTermination> ended = new HashMap<>();
+        LastTermination ofPod = new LastTermination(end.time(), end.cause(), null, false);
+        for (EndedContainer each : end.containers()) {
+            ContainerExit exit = each.exit();
+            if (end.disruption() != null) {
+                ended.put(each.container(), ofPod);
+            } else if (exit != null) {
+                ended.put(
+                        each.container(),
+                        new LastTermination(
+                                end.time(), end.cause(), exit.isLost() ? null : exit.code(), each.wasThrottled()));
+            }
+        }
+        if (ended.isEmpty() && end.disruption() != null && pod != null) {
+            pod.info().spec().containers().forEach(each -> ended.put(each.name(), ofPod));
+        }
+        return ended;
+    }
+
+    /** True if a container without a cgroup ended just now, and was neither deleted on purpose nor successful in a later attempt. */
+    private static boolean isMissed(Name name, Past past, @Nullable Pod pod, Instant now) {
+        Instant since = now.minus(Trouble.JUST_NOW);
+        TerminationCause cause = past.end != null && past.end.time().isAfter(since) ? past.end.cause() : null;
+        if (cause == TerminationCause.EVICTED
+                || cause == TerminationCause.PREEMPTED
+                || cause == TerminationCause.STOPPED) {
+            return true;
+        }
+        boolean isRecent = cause != null || (past.oom != null && past.oom.time().isAfter(since));
+        return isRecent
+                && pod != null
+                && !pod.lifecycle().isDeleted()
+                && (cause == TerminationCause.EXITED || !hasSucceeded(pod, name.container));
+    }
+
+    private static boolean hasSucceeded(Pod pod, String container) {
+        return pod.containers().values().stream()
+                .filter(each -> each.current() && each.name().equals(container))
+                .map(Pod.Container::exit)
+                .anyMatch(exit -> exit != null && exit.code() == 0);
+    }
+
+    private static ContainerReport running(ContainerState container, Name name, Past past, Instant now) {
         PodState pod = container.pod();
         ContainerReport facts = new ContainerReport(
                 name.namespace,
@@ -111,8 +183,9 @@ public final class NodeReporter {
                 cpu(container),
                 memory(container),
                 podLimits(container),
-                Known.amount(ooms),
-                last == null ? null : new LastOom(last.time(), last.cause()),
+                past.ooms,
+                past.oom,
+                past.end,
                 drift(container.audit()),
                 drift(pod.audit()),
                 Stream.of(Finding.values()).filter(container::has).toList(),
@@ -123,25 +196,27 @@ public final class NodeReporter {
     }
 
     /** A container without a cgroup, such as one in CrashLoopBackOff. */
-    private static ContainerReport stopped(Pod pod, long ooms, OomIncident last, Instant now) {
+    private static ContainerReport stopped(
+            Name name, Past past, @Nullable Pod pod, @Nullable PodState state, Instant now) {
         ContainerReport facts = new ContainerReport(
-                pod.namespace(),
-                pod.name(),
-                last.container(),
-                pod.info().qosClass(),
+                name.namespace,
+                name.pod,
+                name.container,
+                pod == null ? "" : pod.info().qosClass(),
                 false,
                 0,
                 List.of(),
                 Cpu.UNKNOWN,
                 Memory.UNKNOWN,
                 PodLimits.UNKNOWN,
-                Known.amount(ooms),
-                new LastOom(last.time(), last.cause()),
+                past.ooms,
+                past.oom,
+                past.end,
                 List.of(),
                 List.of(),
                 List.of(),
                 null,
-                null);
+                state == null ? null : Known.positive(state.evictionRank()));
         return facts.with(Trouble.of(facts, 0, now));
     }
 
@@ -155,7 +230,8 @@ public final class NodeReporter {
                 Known.number(container.effectiveCpuLimit()),
                 Known.number(container.throttle().ratio()),
                 Known.number(container.throttle().worst()),
-                Collections.unmodifiableList(spans));
+                Collections.unmodifiableList(spans),
+                Known.number(container.contention()));
     }
 
     private static Memory memory(ContainerState container) {

@@ -6,6 +6,7 @@ import io.kubepods.audit.Asked;
 import io.kubepods.audit.Audit;
 import io.kubepods.audit.EnforcedFile;
 import io.kubepods.audit.Finding;
+import io.kubepods.history.Timeline;
 import io.kubepods.kubelet.OomScoreReason;
 import io.kubepods.kubelet.QosReason;
 import io.kubepods.kubelet.Resize;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param refused the messages of the pod's source about invalid quantities
  * @param ooms the last three, newest first
  * @param restarts the containers that were restarted or are not running
+ * @param terminations newest first, with those of earlier pods of the same name
+ * @param history of the running containers, and then of the terminations
  */
 public record PodReport(
         String namespace,
@@ -41,7 +44,9 @@ public record PodReport(
         List<Restarts> restarts,
         @Nullable Long unattributedMemoryBytes,
         @Nullable Reason<Bottleneck> unattributedMemory,
-        List<Recommended> recommended)
+        List<Recommended> recommended,
+        List<TerminationReport.Entry> terminations,
+        List<Timeline> history)
         implements PodName {
     /** The QoS class by the spec, by the pod's status and by its cgroup's directory, as the API spells it. */
     public record Qos(
@@ -84,6 +89,11 @@ public record PodReport(
             @Nullable Integer observedMinutes,
             List<AdviceReport.Setting> settings,
             List<Reason<SideEffect>> notes) {}
+
+    /** True if the pod has no cgroup on this node, so that only its terminations are known. */
+    public boolean hasEnded() {
+        return containers.isEmpty() && qos.directory == null && !terminations.isEmpty();
+    }
 
     public PodReport {
         Objects.requireNonNull(qos);

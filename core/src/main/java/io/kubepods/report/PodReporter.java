@@ -8,6 +8,7 @@ import io.kubepods.audit.Finding;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.Value;
+import io.kubepods.history.Timeline;
 import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.kubelet.OomScoreAdj;
 import io.kubepods.kubelet.Pod;
@@ -15,11 +16,14 @@ import io.kubepods.kubelet.PodMemoryLimit;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.QosClass;
 import io.kubepods.kubelet.QosReason;
+import io.kubepods.kubelet.Resize;
 import io.kubepods.node.ContainerState;
 import io.kubepods.node.NodeModel;
 import io.kubepods.node.PodState;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.UnattributedMemory;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.Terminations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -38,7 +42,12 @@ public final class PodReporter {
      * @param only the name of the container to report; null for all
      * @param incidents of all pods, the newest first
      */
-    public static PodReport report(NodeModel model, PodState pod, @Nullable String only, List<OomIncident> incidents) {
+    public static PodReport report(
+            NodeModel model,
+            PodState pod,
+            @Nullable String only,
+            List<OomIncident> incidents,
+            Terminations terminations) {
         Predicate<String> isAsked = name -> only == null || name.equals(only);
         List<OomIncident> ooms = incidents.stream()
                 .filter(oom -> oom.podUid().equals(pod.uid()) && isAsked.test(oom.container()))
@@ -46,6 +55,11 @@ public final class PodReporter {
         List<ContainerState> all = model.shownContainersOf(pod);
         List<ContainerState> asked =
                 all.stream().filter(each -> isAsked.test(each.name())).toList();
+        List<Termination> ends = terminations.log().all().stream()
+                .filter(end -> end.podUid().equals(pod.uid())
+                        || (end.pod().equals(pod.name()) && end.namespace().equals(pod.namespace())))
+                .filter(end -> only == null || end.concerns(only))
+                .toList();
         Cgroup whole = only == null ? pod.cgroup() : null;
         return new PodReport(
                 pod.namespace(),
@@ -55,7 +69,7 @@ public final class PodReporter {
                 qos(pod),
                 Known.positive(pod.evictionRank()),
                 ranks(pod.evictionRank(), model.pods().stream().map(PodState::evictionRank)),
-                Reason.all(Bottlenecks.of(pod, all)),
+                Reason.all(Bottlenecks.of(pod, all, model.shownPods())),
                 pod.spec().refused(),
                 ooms.stream()
                         .limit(MAX_OOMS)
@@ -70,7 +84,41 @@ public final class PodReporter {
                 pod.recommendations().stream()
                         .filter(each -> isAsked.test(each.container()))
                         .map(AdviceReporter::recommended)
+                        .toList(),
+                TerminationReport.of(ends).terminations(),
+                Stream.concat(asked.stream().map(terminations::timeline), history(ends, only))
                         .toList());
+    }
+
+    /** @param ends of a pod without a cgroup, the newest first; at least one */
+    public static PodReport ended(List<Termination> ends, @Nullable String only) {
+        Termination last = ends.get(0);
+        return new PodReport(
+                last.namespace(),
+                last.pod(),
+                last.podUid(),
+                Resize.NONE,
+                new PodReport.Qos(null, null, null, null),
+                null,
+                null,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                null,
+                List.of(),
+                null,
+                null,
+                List.of(),
+                TerminationReport.of(ends).terminations(),
+                history(ends, only).toList());
+    }
+
+    private static Stream<Timeline> history(List<Termination> ends, @Nullable String only) {
+        return ends.stream()
+                .flatMap(end -> end.history().stream())
+                .filter(each -> only == null || each.container().equals(only));
     }
 
     private static PodReport.Qos qos(PodState pod) {

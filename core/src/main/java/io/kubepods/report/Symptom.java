@@ -12,6 +12,10 @@ public sealed interface Symptom {
 
     record Oom(Duration ago, OomCause cause) implements Symptom {}
 
+    record Ended(Duration ago, ContainerReport.LastTermination end) implements Symptom {}
+
+    record CrowdedOut(double share) implements Symptom {}
+
     record Throttled(double share, boolean byPod) implements Symptom {}
 
     record Burst(double share, boolean byPod) implements Symptom {}

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists a container's problems, worst first, and scores them for sorting.
@@ -32,7 +33,12 @@ public record Trouble(int points, List<Symptom> symptoms) {
                 points.put(new Symptom.Oom(ago, lastOom.cause()), oom);
             }
         }
+        ended(container.lastTermination(), oom, now, points);
         throttling(container, points);
+        Double contention = container.cpu().contentionRatio();
+        if (contention != null && LimitUse.isCrowdedOut(contention)) {
+            points.put(new Symptom.CrowdedOut(contention), 60 * contention);
+        }
         nearLimits(container, oom, points);
         audit(container, points);
         if (ioWait > 0) {
@@ -40,6 +46,24 @@ public record Trouble(int points, List<Symptom> symptoms) {
         }
         long sum = points.values().stream().mapToLong(Math::round).sum();
         return new Trouble((int) sum, List.copyOf(points.keySet()));
+    }
+
+    private static void ended(
+            ContainerReport.@Nullable LastTermination end, double ofOom, Instant now, Map<Symptom, Double> points) {
+        if (end == null) {
+            return;
+        }
+        double recent = switch (end.cause()) {
+            case OOM -> ofOom > 0 ? 0 : 100;
+            case EVICTED -> 100;
+            case KILLED, ERROR -> 80;
+            case PREEMPTED, STOPPED, EXITED, UNKNOWN -> 30;
+            case DRAINED -> 0;
+        };
+        Duration ago = Duration.between(end.time(), now);
+        if (recent > 0 && ago.compareTo(LATELY) < 0) {
+            points.put(new Symptom.Ended(ago, end), ago.compareTo(JUST_NOW) < 0 ? recent : recent / 2);
+        }
     }
 
     private static void throttling(ContainerReport container, Map<Symptom, Double> points) {

@@ -30,6 +30,7 @@ import io.kubepods.report.AdviceReport;
 import io.kubepods.report.AdviceReporter;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.NodeReporter;
+import io.kubepods.termination.Terminations;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -58,6 +59,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     private final NodeModel model;
     private final OomHistory oomHistory;
     private final OomLedger oomLedger;
+    private final Terminations terminations;
     private final CgroupTree tree;
     private final HeapCapacity room;
     private final NodeReader reader;
@@ -68,6 +70,8 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     /** True if there is a new cgroup, which must be read before it is shown. */
     private boolean hasNewCgroup = true;
 
+    private LongSupplier wallMillis = System::currentTimeMillis;
+    private long walkedAt;
     private long sampledAt;
     private boolean skipsDisks;
     private boolean skipsInterfaces;
@@ -120,7 +124,8 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         tree = new CgroupTree(directories, cgroupfs, readErrors, room, this);
         reader = new NodeReader(posix, files, directories, procfs, tree, readErrors, malformed);
         model = reader.model();
-        oomHistory = new OomHistory(clock);
+        terminations = new Terminations(model, reader.cgroups(), pods);
+        oomHistory = new OomHistory(clock, () -> wallMillis.getAsLong(), terminations::add);
         oomLedger = new OomLedger(oomHistory, new NestedCgroups(directories, reader.cgroups()), pods);
         namespaces = new NamespaceCheck(cgroupfs, tree, reader.processes());
         RuntimeFinder runtimes = new RuntimeFinder(new ValueReader(files, readErrors, malformed), procfs);
@@ -140,6 +145,16 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     /** Adds details from the kernel log to OOM incidents from now on. */
     public synchronized void watch(KernelLog kernelLog) {
         oomHistory.watch(kernelLog, oomLedger::containerOf, readErrors, malformed);
+    }
+
+    /** For simulated time. */
+    public synchronized void useWallClock(LongSupplier millis) {
+        wallMillis = millis;
+    }
+
+    /** Runs {@code use} under the lock, without reading files. */
+    public synchronized <R> R terminations(Function<Terminations, R> use) {
+        return use.apply(terminations);
     }
 
     /** Returns the OOM counts to export. Call within {@link #sample}. */
@@ -178,7 +193,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     }
 
     public synchronized boolean isStateUnsaved() {
-        return oomLedger.isUnsaved();
+        return oomLedger.isUnsaved() || terminations.log().isUnsaved();
     }
 
     /** Call if the state could not be written, or was changed by a scrape: the next {@link #takeState} returns it. */
@@ -244,6 +259,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         reader.tick(now);
         oomHistory.readLog(now); // after memory.events, whose kills are then in the log by the next tick
         oomLedger.endTick(reader.cgroups(), now, reader.cgroups().takeEventsRose());
+        terminations.tick(oomHistory, now, wallMillis.getAsLong());
         rename();
         advisor.tick(now);
     }
@@ -276,7 +292,13 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     }
 
     public NodeReport nodeReport() {
-        return sample(model -> NodeReporter.report(model, oomTotals(), ooms(), pods::find, Instant.now()));
+        return sample(model -> NodeReporter.report(
+                model,
+                oomTotals(),
+                ooms(),
+                terminations.log().all(),
+                pods::find,
+                Instant.ofEpochMilli(wallMillis.getAsLong())));
     }
 
     public AdviceReport adviceReport() {
@@ -335,6 +357,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     }
 
     private void walk(long now) {
+        walkedAt = now;
         boolean search = tree.kubepodsTrees() == 0 || tree.isPart() || ticksToSearch == 0;
         ticksToSearch = search ? TICKS_BETWEEN_SEARCHES : ticksToSearch - 1;
         tree.refresh(search, now);
@@ -363,6 +386,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     public void appeared(Cgroup cgroup) {
         hasNewCgroup = true;
         ContainerState container = reader.add(cgroup);
+        terminations.added(cgroup, container, walkedAt);
         switch (cgroup.role()) {
             case KUBEPODS, QOS, POD, CONTAINER -> oomLedger.added(cgroup, container);
             default -> {}
@@ -383,6 +407,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     public void vanished(Cgroup cgroup) {
         advisor.removed(cgroup, clock.getAsLong());
         oomLedger.removed(cgroup);
+        terminations.removed(cgroup);
         reader.remove(cgroup);
     }
 }

@@ -155,6 +155,18 @@ public final class ThrottleWindow {
         return sumPeriods < MIN_PERIODS ? Double.NaN : ratio(sumThrottled, sumPeriods);
     }
 
+    /** The share of throttled periods in the window's ticks after this time; NaN if there were too few periods. */
+    public double ratioSince(long nanos) {
+        long periods = 0;
+        long throttled = 0;
+        for (int i = 0; i < size; i++) {
+            Tick tick = ticks[(first + i) % ticks.length];
+            periods += tick.time - nanos > 0 ? tick.periods : 0;
+            throttled += tick.time - nanos > 0 ? tick.throttled : 0;
+        }
+        return periods < MIN_PERIODS ? Double.NaN : ratio(throttled, periods);
+    }
+
     /** The highest share of throttled periods in a single tick of the window; NaN if no tick had enough periods. */
     public double worst() {
         double worst = Double.NaN;

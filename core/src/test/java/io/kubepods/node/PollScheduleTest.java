@@ -17,10 +17,10 @@ class PollScheduleTest {
 
     @Test
     void atEachTickOrAtEachFifth() {
-        ticks(new PollSchedule<>(one -> true, looked::add));
+        ticks(new PollSchedule<>(5, one -> true, looked::add));
         assertEquals(20, looked.size());
         looked.clear();
-        ticks(new PollSchedule<>(one -> false, looked::add));
+        ticks(new PollSchedule<>(5, one -> false, looked::add));
         assertEquals(4, looked.size());
     }
 
@@ -28,7 +28,7 @@ class PollScheduleTest {
     @Test
     void nobodyMissesHisTurn() {
         int[] asked = {0};
-        PollSchedule<String> turns = new PollSchedule<>(one -> asked[0] % 5 == 0, looked::add);
+        PollSchedule<String> turns = new PollSchedule<>(5, one -> asked[0] % 5 == 0, looked::add);
         for (int tick = 1; tick <= 20; tick++) {
             asked[0] = tick;
             turns.tick(List.of("api"), false, tick);

@@ -203,7 +203,7 @@ public final class SampledNode implements PodSource {
                 .filter(each -> each.toString().equals(name))
                 .findFirst()
                 .orElseThrow();
-        return Bottlenecks.of(pod, model.shownContainersOf(pod));
+        return Bottlenecks.of(pod, model.shownContainersOf(pod), model.shownPods());
     }
 
     /** Returns the exported containers by name. */

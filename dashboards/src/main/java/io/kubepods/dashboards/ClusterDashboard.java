@@ -56,6 +56,8 @@ final class ClusterDashboard {
                                     + "points to one container with a low limit. The next table shows which.",
                             line("{{cause}}", "sum by (cause) (" + Ooms.inPods("$__rate_interval") + ")")),
                     Worst.OOM_LIST.width(12),
+                    Worst.TERMINATIONS.width(12),
+                    Worst.EVICTIONS.width(12),
                     Panel.least(
                                     20,
                                     Rows.NODES,

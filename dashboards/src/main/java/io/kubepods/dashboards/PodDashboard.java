@@ -197,6 +197,14 @@ final class PodDashboard {
                                     "sum by (container, cause) (" + Ooms.inPods("$__rate_interval") + ")")),
                     Panel.of(
                             Panel.Kind.LINES,
+                            "CPU contention",
+                            "percentunit",
+                            "Share of time in which the container waited for CPUs that others used, without throttling. If it is high, "
+                                    + "raise the CPU request: a higher limit does not help.",
+                            line("{{container}}", "max by (container) (kubepods_container_cpu_contention_ratio{@})")),
+                    Worst.TERMINATIONS.width(12),
+                    Panel.of(
+                            Panel.Kind.LINES,
                             "Threads",
                             "short",
                             "Threads of all processes, and the limit. A line that only rises is a leak of threads or "

@@ -99,5 +99,29 @@ final class Worst {
                     "sum(" + Ooms.inPods("$__range") + ")")
             .levels(1, 10);
 
+    static final Panel TERMINATIONS = Panel.of(
+            Panel.Kind.TABLE,
+            "Terminations",
+            "",
+            "The latest abnormal ends of containers, by cause. If throttled is true, the CPU limit may have made a probe fail. "
+                    + "`kubepods-exporter explain NAMESPACE/POD` on the node shows the evidence. Empty is good.",
+            column(
+                    "Time since the last",
+                    "s",
+                    "bottomk(50, time() - max by (@container, cause, throttled) ("
+                            + "max_over_time(kubepods_container_termination_last_timestamp_seconds{@}[$__range])))"));
+
+    static final Panel EVICTIONS = Panel.of(
+            Panel.Kind.TABLE,
+            "Evictions",
+            "",
+            "The latest pods that a kubelet has evicted, and the resource that was short. For memory, the agent's log names the "
+                    + "pods that grew most before: raise their requests. Empty is good.",
+            column(
+                    "Time since the last",
+                    "s",
+                    "bottomk(50, time() - max by (@pod, resource) ("
+                            + "max_over_time(kubepods_pod_eviction_last_timestamp_seconds{@}[$__range])))"));
+
     private Worst() {}
 }

@@ -32,7 +32,7 @@ final class Explain {
                 NodeSampler sampler = node.sampler()) {
             node.awaitNames();
             settle(sampler);
-            return sampler.sample(model -> PodSearch.explain(model, sampler.ooms(), pod));
+            return PodSearch.explain(sampler, pod);
         }
     }
 

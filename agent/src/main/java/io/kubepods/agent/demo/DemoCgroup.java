@@ -7,11 +7,10 @@ import io.kubepods.kubelet.Cpu.WeightFormula;
 import io.kubepods.kubelet.Memory;
 import io.kubepods.kubelet.Quantities;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +71,37 @@ final class DemoCgroup {
     final @Nullable DemoCgroup parent;
     final List<DemoCgroup> children = new ArrayList<>();
     final List<DemoProcess> processes = new ArrayList<>();
-    private final Map<String, Long> numbers = new LinkedHashMap<>();
+    private final Map<String, Cell> numbers = new HashMap<>();
+    private final Map<String, InterfaceFile> files = new HashMap<>();
+
+    private static final class InterfaceFile {
+        final List<Cell> cells = new ArrayList<>();
+        /** Null after a change. */
+        @Nullable
+        String text;
+    }
+
+    /** One number of a file. */
+    private final class Cell {
+        final InterfaceFile file;
+        final String key;
+        final @Nullable Cell above;
+        long value;
+
+        Cell(String number) {
+            String name = number.split(" ", -1)[0];
+            key = number.substring(name.length()).strip();
+            above = parent == null ? null : parent.cell(number);
+            file = files.computeIfAbsent(name, unused -> new InterfaceFile());
+            file.cells.add(this);
+            file.text = null;
+        }
+
+        void set(long to) {
+            file.text = to == value ? file.text : null;
+            value = to;
+        }
+    }
 
     DemoCgroup(@Nullable DemoCgroup parent, String name) {
         this.parent = parent;
@@ -113,13 +142,18 @@ final class DemoCgroup {
         set(file, limit == 0 ? MAX : limit);
     }
 
+    private Cell cell(String number) {
+        Cell known = numbers.get(number);
+        return known != null ? known : numbers.computeIfAbsent(number, Cell::new);
+    }
+
     long get(String number) {
-        return numbers.getOrDefault(number, 0L);
+        return cell(number).value;
     }
 
     /** Sets a number of this cgroup alone. */
     void set(String number, long value) {
-        numbers.put(number, value);
+        cell(number).set(value);
     }
 
     /** Sets an amount of this cgroup, which all cgroups above include. */
@@ -129,13 +163,13 @@ final class DemoCgroup {
 
     /** Adds to a number of this cgroup alone. */
     void addHere(String number, long delta) {
-        numbers.merge(number, delta, Long::sum);
+        set(number, get(number) + delta);
     }
 
     /** Adds to a number of this cgroup and of all above. They keep it when this cgroup is removed. */
     void add(String number, long delta) {
-        for (DemoCgroup each = this; each != null; each = each.parent) {
-            each.addHere(number, delta);
+        for (Cell each = cell(number); each != null && delta != 0; each = each.above) {
+            each.set(each.value + delta);
         }
     }
 
@@ -250,8 +284,6 @@ final class DemoCgroup {
         addEvents("oom_kill", processes.size() + 1L);
         addEvents("oom_group_kill", 1);
         addPressure("memory.pressure", 90_000, 80_000);
-        processes.clear();
-        holdAnon(0);
     }
 
     /** The cgroup whose limit is hit first: this one or one above. */
@@ -282,26 +314,35 @@ final class DemoCgroup {
     Map<String, String> files(long elapsedUsec) {
         set("memory.peak", Math.max(get("memory.peak"), get("memory.current")));
         set("cgroup.events populated", Math.min(1, get("pids.current")));
-        Map<String, String> files = new TreeMap<>();
-        files.put(
+        Map<String, String> texts = new HashMap<>();
+        texts.put(
                 "cgroup.procs",
                 processes.stream().map(each -> each.pid() + "\n").collect(joining()));
-        numbers.forEach((number, value) -> {
-            int space = number.indexOf(' ');
-            String file = space < 0 ? number : number.substring(0, space);
-            String key = number.substring(file.length()).strip();
-            String text = value == MAX ? "max" : value.toString();
-            String line = file.endsWith(".pressure")
-                    ? key + " total=" + Math.min(value, elapsedUsec)
-                    : file.equals("cpu.max") ? text + " " + Cpu.DEFAULT_PERIOD : (key + " " + text).strip();
-            files.merge(file, line + "\n", String::concat);
+        files.forEach((name, file) -> {
+            if (file.text == null) {
+                file.text = name.equals("io.stat") ? ioStat() : text(name, file.cells, elapsedUsec);
+            }
+            texts.put(name, file.text);
         });
-        files.put("io.stat", ioStat());
         if (parent == null) {
-            files.keySet().retainAll(FILES_OF_ROOT);
-            files.put("cgroup.controllers", "cpu io memory pids\n");
+            texts.keySet().retainAll(FILES_OF_ROOT);
+            texts.put("cgroup.controllers", "cpu io memory pids\n");
         }
-        return files;
+        return texts;
+    }
+
+    private static String text(String file, List<Cell> cells, long elapsedUsec) {
+        StringBuilder text = new StringBuilder();
+        for (Cell cell : cells) {
+            text.append(cell.key).append(cell.key.isEmpty() ? "" : " ");
+            if (file.endsWith(".pressure")) {
+                text.append("total=").append(Math.min(cell.value, elapsedUsec));
+            } else {
+                text.append(cell.value == MAX ? "max" : Long.toString(cell.value));
+            }
+            text.append(file.equals("cpu.max") ? " " + Cpu.DEFAULT_PERIOD + "\n" : "\n");
+        }
+        return text.toString();
     }
 
     private String ioStat() {

@@ -32,6 +32,7 @@ final class DemoContainer {
 
     final DemoPodSpec.Container spec;
     final String imageId;
+    final DemoPodSpec.@Nullable Ending ending;
     private final DemoHost host;
     private final DemoCgroup pod;
     private final int shimPid;
@@ -54,6 +55,7 @@ final class DemoContainer {
     DemoContainer(DemoPodSpec.Container spec, DemoHost host, DemoCgroup pod, int shimPid, int oomScoreAdj) {
         this.spec = spec;
         this.imageId = "sha256:" + host.hex(64);
+        this.ending = DemoPodSpec.ENDINGS.get(spec.spec().name());
         this.host = host;
         this.pod = pod;
         this.shimPid = shimPid;
@@ -93,6 +95,9 @@ final class DemoContainer {
         if (run.finishedAt == null) {
             periods++;
             work();
+            if (ending != null && periods == ending.seconds() * PERIODS_PER_SECOND) {
+                end();
+            }
             return run.finishedAt != null;
         }
         restartIn--;
@@ -122,9 +127,19 @@ final class DemoContainer {
                     scope.reclaim(1 + host.random.nextInt(8), host.random.nextInt(5_000));
                 }
             }
-            case LEAK -> {
+            case HOG -> {
+                scope.addCpu(220_000 + host.random.nextInt(20_000));
+                double untilFull = DemoPodSpec.SHORTAGE - (double) periods / PERIODS_PER_SECOND;
+                double filled = untilFull < -20 ? 0 : Math.min(1, Math.max(0, 1 - untilFull / 180));
+                scope.holdAnon((spec.anonMi() + 5_000 * filled) * MEBI);
+            }
+            case STARVED -> {
+                want(0.1);
+                scope.addPressure("cpu.pressure", 45_000, 45_000);
+            }
+            case LEAK, SLOW_LEAK -> {
                 want(0.06);
-                if (!scope.growAnon(1.1 * MEBI)) {
+                if (!scope.growAnon((spec.workload() == Workload.LEAK ? 1.1 : 0.035) * MEBI)) {
                     oomKill();
                 }
             }
@@ -135,8 +150,10 @@ final class DemoContainer {
             }
             case CALM, LIGHT -> {
                 want(spec.workload() == Workload.CALM ? 0.03 : 0.002);
-                double swing = 0.06 * Math.sin(periods / 40.0) + 0.02 * host.random.nextDouble();
-                scope.holdAnon(spec.anonMi() * MEBI * (1 + swing));
+                if (periods % PERIODS_PER_SECOND == 0) {
+                    double swing = 0.03 * Math.sin(periods / 400.0) + 0.01 * host.random.nextDouble();
+                    scope.holdAnon(spec.anonMi() * MEBI * (1 + swing));
+                }
             }
             case PAUSE -> {}
         }
@@ -168,6 +185,12 @@ final class DemoContainer {
             logKill(process, process.equals(victim) ? anonKb : 512);
         }
         scope.oomKill();
+        end();
+    }
+
+    private void end() {
+        scope.processes.clear();
+        scope.holdAnon(0);
         backlogUsec = 0;
         run = new Run(run.id, run.startedAt, host.now());
         // Short, as with the lowest crashLoopBackOff.maxContainerRestartPeriod, so that the demo shows many restarts.

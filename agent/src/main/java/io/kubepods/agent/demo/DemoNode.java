@@ -6,6 +6,7 @@ import io.kubepods.kubelet.PodResources;
 import io.kubepods.kubelet.QosClass;
 import io.kubepods.kubelet.Quantities;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,16 +141,29 @@ public final class DemoNode implements AutoCloseable {
             }
             for (Map.Entry<String, String> file : directory.getValue().entrySet()) {
                 if (!file.getValue().equals(before.get(file.getKey()))) {
-                    Files.writeString(directory.getKey().resolve(file.getKey()), file.getValue());
+                    overwrite(
+                            directory.getKey().resolve(file.getKey()),
+                            file.getValue(),
+                            before.getOrDefault(file.getKey(), ""));
                 }
             }
         }
         for (Path directory : written.keySet()) {
-            if (!directories.containsKey(directory)) {
+            if (!directories.containsKey(directory) && Files.exists(directory)) {
                 delete(directory);
             }
         }
         written = directories;
+    }
+
+    /** ext4 would write a file to the disk each time that it is truncated to nothing (auto_da_alloc). */
+    private static void overwrite(Path path, String content, String before) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.writeBytes(content);
+            if (content.length() < before.length()) {
+                file.setLength(content.length());
+            }
+        }
     }
 
     private void addFiles(DemoCgroup cgroup, Map<Path, Map<String, String>> directories) {

@@ -57,6 +57,10 @@ final class DemoPod {
      * @return true if the pod's status changed
      */
     boolean advance() {
+        if (disruption() != null) {
+            slice.remove();
+            return false;
+        }
         long quota = slice.get("cpu.max");
         boolean isShared = spec.resources() != null;
         boolean changed = false;
@@ -75,9 +79,17 @@ final class DemoPod {
         return changed;
     }
 
+    /** Null unless Kubernetes has stopped the pod. */
+    DemoPodSpec.@Nullable Ending disruption() {
+        DemoContainer first = containers.get(0);
+        return first.ending == null || first.ending.disruption().isEmpty() || first.run.finishedAt() == null
+                ? null
+                : first.ending;
+    }
+
     /** Adds the files of the pod's network, which are those of its sandbox's process. */
     void addNetwork(Path procfs, Map<Path, Map<String, String>> directories) {
-        if (network != null) {
+        if (network != null && disruption() == null) {
             int pid = slice.children.get(0).processes.get(0).pid();
             directories.put(procfs.resolve(pid + "/net"), network.files());
         }

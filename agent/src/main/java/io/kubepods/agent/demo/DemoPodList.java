@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The node and its pods as {@code kubectl get} prints them in JSON, with only the fields that the agent reads. */
 final class DemoPodList {
@@ -28,7 +29,7 @@ final class DemoPodList {
          "metadata": {"namespace": "%s", "name": "%s", "uid": "%s", "creationTimestamp": "%s", "annotations": {%s}%s},
          "spec": {"nodeName": "%s", "restartPolicy": "Always", "priority": %d, "priorityClassName": "%s"%s,
           "containers": [%s], "initContainers": [%s]},
-         "status": {"phase": "Running", "qosClass": "%s", "startTime": "%4$s",
+         "status": {%s, "qosClass": "%s", "startTime": "%4$s",
           "containerStatuses": [%s], "initContainerStatuses": [%s]}}\
         """;
 
@@ -46,9 +47,12 @@ final class DemoPodList {
          "ready": %5$b, "started": %5$b, "state": {%6$s}, "lastState": {%7$s}}\
         """;
 
-    /** In the demo, containers end only by an OOM kill. */
+    private static final String DISRUPTED = """
+        "phase": "Failed", "reason": "%s", "message": "%s", "conditions": [
+         {"type": "DisruptionTarget", "status": "True", "reason": "%s", "message": "%2$s", "lastTransitionTime": "%s"}]\
+        """;
     private static final String TERMINATED = """
-        "terminated": {"containerID": "containerd://%s", "exitCode": 137, "reason": "OOMKilled", "startedAt": "%s",
+        "terminated": {"containerID": "containerd://%s", "exitCode": %d, "reason": "%s", "startedAt": "%s",
          "finishedAt": "%s"}\
         """;
 
@@ -69,16 +73,39 @@ final class DemoPodList {
                 pod.uid,
                 createdAt,
                 pod.configHash == null ? "" : MIRROR.formatted(pod.configHash),
-                pod.configHash == null ? owner(pod.meta.name()) : "",
+                pod.configHash == null ? owner(pod.meta.name()) + deletion(pod) : "",
                 DemoHost.NAME,
                 priority.value(),
                 priority.className(),
                 pod.spec.resources() == null ? "" : ", " + resources(pod.spec.resources()),
                 each(pod, false, DemoPodList::container),
                 each(pod, true, DemoPodList::container),
+                phase(pod),
                 QosClass.of(pod.spec).apiName(),
                 each(pod, false, DemoPodList::status),
                 each(pod, true, DemoPodList::status));
+    }
+
+    /** The kubelet leaves an evicted pod in the API. */
+    private static String deletion(DemoPod pod) {
+        DemoPodSpec.Ending end = pod.disruption();
+        return end == null || end.disruption().equals("Evicted")
+                ? ""
+                : ", \"deletionTimestamp\": \"%s\""
+                        .formatted(pod.containers.get(0).run.finishedAt());
+    }
+
+    private static String phase(DemoPod pod) {
+        DemoPodSpec.Ending end = pod.disruption();
+        if (end == null) {
+            return "\"phase\": \"Running\"";
+        }
+        boolean isEvicted = end.disruption().equals("Evicted");
+        return DISRUPTED.formatted(
+                isEvicted ? "Evicted" : "",
+                end.message(),
+                isEvicted ? "TerminationByKubelet" : end.disruption(),
+                pod.containers.get(0).run.finishedAt());
     }
 
     /** The controller and labels that belong to a name like cart-7c9d8b6f5d-4xk2p or catalog-db-0. */
@@ -99,11 +126,12 @@ final class DemoPodList {
     }
 
     private static String container(DemoContainer container) {
-        return "{\"name\": \"%1$s\", \"image\": \"registry.example/%1$s:1.4.2\", %2$s%3$s}"
+        return "{\"name\": \"%1$s\", \"image\": \"registry.example/%1$s:1.4.2\", %2$s%3$s%4$s}"
                 .formatted(
                         container.spec.spec().name(),
                         resources(container.spec.spec().resources()),
-                        container.spec.spec().sidecar() ? ", \"restartPolicy\": \"Always\"" : "");
+                        container.spec.spec().sidecar() ? ", \"restartPolicy\": \"Always\"" : "",
+                        container.spec.workload() == DemoPodSpec.Workload.SPIN ? ", \"livenessProbe\": {}" : "");
     }
 
     private static String resources(Resources resources) {
@@ -128,13 +156,15 @@ final class DemoPodList {
                 run.id(),
                 container.restarts,
                 run.finishedAt() == null,
-                state(run),
-                previous == null ? "" : state(previous));
+                state(run, container.ending),
+                previous == null ? "" : state(previous, container.ending));
     }
 
-    private static String state(DemoContainer.Run run) {
+    private static String state(DemoContainer.Run run, DemoPodSpec.@Nullable Ending ending) {
+        int code = ending == null ? 137 : ending.exitCode();
+        String reason = ending == null ? "OOMKilled" : code == 0 ? "Completed" : code == 255 ? "Unknown" : "Error";
         return run.finishedAt() == null
                 ? "\"running\": {\"startedAt\": \"%s\"}".formatted(run.startedAt())
-                : TERMINATED.formatted(run.id(), run.startedAt(), run.finishedAt());
+                : TERMINATED.formatted(run.id(), code, reason, run.startedAt(), run.finishedAt());
     }
 }

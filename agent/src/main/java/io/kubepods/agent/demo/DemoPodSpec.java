@@ -31,6 +31,12 @@ record DemoPodSpec(String namespace, String name, List<Container> containers) {
         JVM,
         /** Leaks memory until the kernel kills it, after 15 to 35 s. */
         LEAK,
+        /** The same, after more than eight minutes. */
+        SLOW_LEAK,
+        /** Uses far more CPU than it requests. Once it also fills the node's memory. */
+        HOG,
+        /** Waits for the CPUs that {@link #HOG} uses. */
+        STARVED,
         /** Reads more files than fit into memory. Its page cache is at the limit and is always reclaimed, so nothing is killed. */
         CACHE,
         /** A steady load far below the limits. */
@@ -69,7 +75,49 @@ record DemoPodSpec(String namespace, String name, List<Container> containers) {
         kube-system kube-apiserver-%s             kube-apiserver kube-apiserver  250    0   0   0 CALM    1 14 211
         batch       invoices-69d8f7c5b4-j2mxs     render         render          100  400  64 128 SPIN    1  8  52
         batch       invoices-69d8f7c5b4-j2mxs     sign           sign            100  400  32  64 SPIN    1  4  21
+        shop        checkout-59d7c8f6b4-r6wpl     checkout       node            100  300 128 256 SLOW_LEAK 1 11 84
+        shop        pricing-6c7d8b9f54-k3vfn      pricing        ruby             50   50  64 128 SPIN    1  4  48
+        shop        mailer-7b6c9d8f45-b8tqz       mailer         mailer            0    0  32  64 CALM    1  4  22
+        shop        webhook-8d5b7c6f49-c4hjs      webhook        webhook           0    0  32  64 CALM    1  4  16
+        shop        feed-5c8d6b7f94-m9xdw         feed           feed             20    0  32  64 STARVED 1  4  24
+        shop        sessions-7f6b8c5d49-p2ngv     sessions       redis-server      0    0  50   0 CALM    1  5 301
+        ml          indexer-0                     indexer        python3         500    0 512   0 HOG     1  9 300
+        ml          trainer-0                     trainer        python3           0    0 128   0 CALM    1  4  96
+        ml          notebook-0                    notebook       python3           0    0  64   0 CALM    1  4  41
+        ml          scorer-0                      scorer         python3           0    0  64   0 CALM    1  4  37
         """;
+
+    /**
+     * How a container ends, other than by an OOM kill.
+     *
+     * @param seconds after each start
+     * @param disruption why Kubernetes stops the pod; "" if the container is restarted
+     */
+    record Ending(int seconds, int exitCode, String disruption, String message) {}
+
+    /** The second in which the node's memory is full. */
+    static final int SHORTAGE = 450;
+
+    /** By the container's name. */
+    static final Map<String, Ending> ENDINGS = Map.of(
+            "pricing", new Ending(135, 137, "", ""),
+            "mailer", new Ending(490, 1, "", ""),
+            "webhook", new Ending(470, 0, "", ""),
+            "feed", new Ending(420, 255, "", ""),
+            "sessions",
+                    new Ending(
+                            SHORTAGE,
+                            137,
+                            "Evicted",
+                            "The node was low on resource: memory. Threshold quantity: 100Mi, available: 63488Ki."),
+            "trainer",
+                    new Ending(
+                            520,
+                            143,
+                            "PreemptionByScheduler",
+                            "default-scheduler: preempting to accommodate a higher priority pod"),
+            "notebook", new Ending(480, 143, "EvictionByEvictionAPI", "Eviction API: evicting"),
+            "scorer", new Ending(500, 143, "DeletionByTaintManager", "Taint manager: deleting due to NoExecute taint"));
 
     private static final String SIDECAR_MARK = "*";
 
@@ -121,12 +169,20 @@ record DemoPodSpec(String namespace, String name, List<Container> containers) {
                 specs(false),
                 name.startsWith("invoices-") ? POD_LEVEL : null,
                 ResourceAmounts.NONE,
-                isStatic() ? new PodPriority(2_000_001_000, "system-node-critical", true) : PodPriority.NONE,
+                priority(),
                 Resize.NONE,
                 false,
                 null,
                 CrioAnnotations.NONE,
                 List.of());
+    }
+
+    /** With its priority, the pod that fills the node is not the one that is evicted. */
+    private PodPriority priority() {
+        if (isStatic()) {
+            return new PodPriority(2_000_001_000, "system-node-critical", true);
+        }
+        return containers.get(0).workload == Workload.HOG ? new PodPriority(1_000, "high", false) : PodPriority.NONE;
     }
 
     private List<ContainerSpec> specs(boolean sidecars) {

@@ -95,6 +95,10 @@ final class ContainerFamilies {
                         + " throttled time when the agent first saw it, plus in each tick the larger increase of"
                         + " its own and its pod's throttled time, even if the container had nothing to run. No"
                         + " estimate if only a quota above the pod applies.");
+        all.add("cpu_contention_ratio", container -> Math.rint(1_000 * container.contention()) / 1_000)
+                .help(
+                        "Share of the last minute in which the container waited for CPUs that others used, 0 to 1: cpu.pressure without"
+                                + " throttling and without threads that wait for each other. No series if it was idle, or throttling hides the value.");
         all.add("cpu_effective_limit_cores", ContainerState::effectiveCpuLimit)
                 .help("Lowest CPU limit of the container and its ancestors (cpu.max).");
         all.cpuWeight();

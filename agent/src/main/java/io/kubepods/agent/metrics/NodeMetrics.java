@@ -11,6 +11,8 @@ import io.kubepods.node.SliceState;
 import io.kubepods.oom.OomSeries;
 import io.kubepods.oom.OomTotals;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.termination.TerminationCount;
+import io.kubepods.termination.TerminationLog;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +53,10 @@ public final class NodeMetrics implements MetricSource {
     private final Table<OomTotals.Slice> sliceOoms =
             new Table<>(OomFamilies.SLICES, slice -> Labels.of("slice", slice.label()));
 
+    private final Table<TerminationCount> terminations =
+            new Table<>(TerminationFamilies.CONTAINERS, TerminationFamilies::labels);
+    private final Table<TerminationCount> evictions =
+            new Table<>(TerminationFamilies.PODS, TerminationFamilies::labels);
     private final Table<NodeState> node = new Table<>(NodeFamilies.ALL, state -> Labels.EMPTY);
 
     public NodeMetrics(NodeSampler sampler) {
@@ -78,6 +84,9 @@ public final class NodeMetrics implements MetricSource {
             containerOoms.collect(ooms.containers(), exemplars, scrape);
             pods.collect(model.shownPods(), scrape);
             podOoms.collect(ooms.pods(), exemplars, scrape);
+            TerminationLog.Exported ends = sampler.terminations(all -> all.log().counts());
+            terminations.collect(ends.containers(), scrape);
+            evictions.collect(ends.evictions(), scrape);
             slices.collect(model.shownSlices(), scrape);
             sliceOoms.collect(ooms.slices(), scrape);
             node.collect(model.node(), scrape);

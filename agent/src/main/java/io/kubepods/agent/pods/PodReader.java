@@ -64,7 +64,8 @@ final class PodReader {
                         spec,
                         hasEnded(pod),
                         WorkloadReader.read(metadata, isStatic, text(pod.path("spec"), "nodeName")),
-                        labels(metadata.path("labels"), labels))));
+                        labels(metadata.path("labels"), labels)),
+                LifecycleReader.read(pod)));
     }
 
     private static Map<String, String> labels(JsonNode all, Set<String> keys) {
@@ -159,7 +160,7 @@ final class PodReader {
         return end < 0 ? id : id.substring(end + 3);
     }
 
-    private static @Nullable Instant instant(JsonNode object, String field) {
+    static @Nullable Instant instant(JsonNode object, String field) {
         String text = text(object, field);
         try {
             Instant instant = text.isEmpty() ? null : OffsetDateTime.parse(text).toInstant();

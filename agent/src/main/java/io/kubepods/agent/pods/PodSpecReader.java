@@ -100,7 +100,7 @@ final class PodSpecReader {
             if (text(condition, "status").equals("True")) {
                 String type = text(condition, "type");
                 if (type.equals("PodResizePending")) {
-                    return Resize.PENDING;
+                    return text(condition, "reason").equals("Infeasible") ? Resize.INFEASIBLE : Resize.PENDING;
                 }
                 if (type.equals("PodResizeInProgress")) {
                     return Resize.IN_PROGRESS;
@@ -109,7 +109,11 @@ final class PodSpecReader {
         }
         String before133 = text(status, "resize");
         if (!before133.isEmpty()) {
-            return before133.equals("Deferred") || before133.equals("Infeasible") ? Resize.PENDING : Resize.IN_PROGRESS;
+            return switch (before133) {
+                case "Deferred" -> Resize.PENDING;
+                case "Infeasible" -> Resize.INFEASIBLE;
+                default -> Resize.IN_PROGRESS;
+            };
         }
         // The generation grows when the spec changes. A resize is one of the few changes that are allowed.
         long generation = pod.path("metadata").path("generation").asLong(0);

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 class PodStore implements PodSource {
     static final Duration GRACE = Duration.ofMinutes(5);
 
+    /** The API keeps the pods of finished Jobs until they are deleted, by default up to 12,500 (--terminated-pod-gc-threshold). */
+    static final int MAX_ENDED = 500;
+
     /** First the pod whose own uid it is, then a mirror pod owned by a node, then any other. */
     static final Comparator<Pod> BY_OWNER = Comparator.comparingInt(pod -> {
         Pod.Mirror mirror = pod.info().mirror();
@@ -54,7 +57,8 @@ class PodStore implements PodSource {
     private final AtomicLong generation = new AtomicLong();
 
     /** @param deletedAt null if the API server still has the pod */
-    private record Claim(Pod pod, @Nullable Long deletedAt) {
+    private record Claim(
+            Pod pod, @Nullable Long deletedAt, @Nullable Pod beforeDeletion) {
         boolean isDeleted() {
             return deletedAt != null;
         }
@@ -100,7 +104,7 @@ class PodStore implements PodSource {
     }
 
     synchronized void put(Pod pod) {
-        byApiUid.put(pod.apiUid(), new Claim(pod, null));
+        byApiUid.put(pod.apiUid(), claim(pod, null));
         update();
     }
 
@@ -111,14 +115,41 @@ class PodStore implements PodSource {
     }
 
     private Claim deleted(Pod pod) {
-        return new Claim(pod.ending(), nanos.getAsLong());
+        return claim(pod.ending(), nanos.getAsLong());
     }
 
+    private Claim claim(Pod pod, @Nullable Long deletedAt) {
+        Claim last = byApiUid.get(pod.apiUid());
+        if (last == null || !pod.lifecycle().isDeleted()) {
+            return new Claim(pod, deletedAt, null);
+        }
+        boolean keepsLast =
+                !last.pod.lifecycle().isDeleted() && last.pod.lastExit().isPresent();
+        return new Claim(pod, deletedAt, keepsLast ? last.pod : last.beforeDeletion);
+    }
+
+    @Override
+    public synchronized @Nullable Pod beforeDeletion(Pod pod) {
+        Claim claim = byApiUid.get(pod.apiUid());
+        return claim == null ? null : claim.beforeDeletion;
+    }
+
+    /** Removes the pods that ended first, if there are too many. */
+    private void limitEnded() {
+        byApiUid.values().stream()
+                .map(Claim::pod)
+                .filter(pod -> pod.info().hasEnded())
+                .map(pod -> Map.entry(pod.apiUid(), pod.lastExit().orElse(Instant.MIN)))
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .skip(MAX_ENDED)
+                .toList()
+                .forEach(old -> byApiUid.remove(old.getKey()));
+    }
     /** Replaces all pods. Known pods that are not in the list are marked as deleted. */
     synchronized void replaceAll(Collection<Pod> pods) {
         Set<String> listed = new HashSet<>();
         for (Pod pod : pods) {
-            byApiUid.put(pod.apiUid(), new Claim(pod, null));
+            byApiUid.put(pod.apiUid(), claim(pod, null));
             listed.add(pod.apiUid());
         }
         byApiUid.replaceAll(
@@ -139,6 +170,9 @@ class PodStore implements PodSource {
 
     /** Chooses the pods again. A node has too few to be worth a search for what changed. */
     private void update() {
+        if (byApiUid.size() > MAX_ENDED) {
+            limitEnded();
+        }
         Map<String, Claim> first = new HashMap<>();
         byApiUid.values().forEach(claim -> first.merge(claim.pod().uid(), claim, BinaryOperator.minBy(PRECEDENCE)));
         Map<String, Pod> chosen = new HashMap<>();

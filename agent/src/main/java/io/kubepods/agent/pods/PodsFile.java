@@ -45,6 +45,7 @@ public final class PodsFile extends PodStore {
     private final AtomicLong errors = new AtomicLong();
     private String lastStamp;
     private boolean openFailed;
+    private volatile boolean hasOtherNodes;
 
     /**
      * The best of the pods that claim a uid.
@@ -80,6 +81,11 @@ public final class PodsFile extends PodStore {
     @Override
     public Collection<Pod> all() {
         return byUid.values();
+    }
+
+    @Override
+    public boolean hasOtherNodes() {
+        return hasOtherNodes;
     }
 
     /** Number of changes that could not be read. */
@@ -126,6 +132,12 @@ public final class PodsFile extends PodStore {
                     content.elsewhere);
         }
         setNode(content.nodes == 1 ? content.status : NodeStatus.UNKNOWN);
+        hasOtherNodes = nodeName.isEmpty()
+                && content.claims.values().stream()
+                                .map(Claim::nodeName)
+                                .distinct()
+                                .count()
+                        > 1;
         return resolve(content.claims);
     }
 

@@ -4,6 +4,7 @@ import io.kubepods.audit.Audit;
 import io.kubepods.kubelet.Resize;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.Reason;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExplainText {
 
+    private static final int MAX_TERMINATIONS = 3;
+
     private final StringBuilder text = new StringBuilder();
 
     private ExplainText() {}
@@ -34,7 +37,9 @@ public final class ExplainText {
         ExplainText text = new ExplainText();
         text.title(pod);
         text.trouble(pod);
-        text.spec(pod);
+        if (!pod.hasEnded()) {
+            text.spec(pod);
+        }
         text.recommended(pod);
         return text.text.toString();
     }
@@ -60,22 +65,49 @@ public final class ExplainText {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse("");
-        line(pod.podPath() + "  uid " + pod.uid() + "  " + qosClass);
+        line(pod.podPath() + "  uid " + pod.uid() + "  " + (pod.hasEnded() ? "not running" : qosClass));
     }
 
     private void trouble(PodReport pod) {
         limits(pod).forEach(this::line);
-        for (PodReport.Oom oom : pod.ooms()) {
-            line(oom.time() + " " + Sentences.of(oom.sentence()));
-        }
+        pod.terminations().stream()
+                .limit(MAX_TERMINATIONS)
+                .forEach(
+                        end -> line(end.time().truncatedTo(ChronoUnit.SECONDS) + " " + TerminationSentences.line(end)));
+        otherOoms(pod).forEach(oom -> line(oom.time() + " " + Sentences.of(oom.sentence())));
     }
 
+    /** Older agents and their state files have OOMs, but no terminations. */
+    static List<PodReport.Oom> otherOoms(PodReport pod) {
+        return pod.terminations().stream().anyMatch(end -> end.oomCause() != null) ? List.of() : pod.ooms();
+    }
+
+    /** The files that differ from the spec, one in each sentence. */
+    static List<String> differences(PodReport pod) {
+        return Stream.concat(
+                        differences("the pod", pod.files()),
+                        pod.containers().stream()
+                                .flatMap(each -> differences("container " + each.container(), each.files())))
+                .toList();
+    }
+
+    private static Stream<String> differences(String owner, List<PodReport.FileCheck> files) {
+        return files.stream()
+                .filter(ExplainText::isDifferent)
+                .map(file -> file.file().fileName() + " of " + owner + " is " + file.kernel() + ", but should be "
+                        + dash(file.expected()) + ".");
+    }
     /** Says what holds the pod back, and which containers were restarted or are not running. */
     static List<String> limits(PodReport pod) {
         List<String> sentences = new ArrayList<>();
         pod.limits().forEach(limit -> sentences.add(Sentences.of(limit)));
         if (pod.unattributedMemory() != null) {
             sentences.add(Sentences.of(pod.unattributedMemory()));
+        }
+        if (pod.resize() == Resize.INFEASIBLE) {
+            sentences.add(
+                    "The kubelet has rejected a resize as infeasible on this node, and will not try again. The old values still apply:"
+                            + " undo the resize, or replace the pod.");
         }
         for (PodReport.Restarts container : pod.restarts()) {
             int count = container.restarts();
@@ -98,7 +130,7 @@ public final class ExplainText {
         mismatch(qos.computed(), qos.status(), "The API server reports QoS class");
         mismatch(qos.computed(), qos.directory(), "The pod's cgroup belongs to QoS class");
         pod.refused().forEach(this::line);
-        if (pod.resize().isUnderWay()) {
+        if (pod.resize().isUnderWay() && pod.resize() != Resize.INFEASIBLE) {
             line("A resize is " + (pod.resize() == Resize.PENDING ? "pending" : "in progress")
                     + ": files may differ from the spec until it is done.");
         }

@@ -5,6 +5,7 @@ import static io.kubepods.agent.view.HumanUnits.percent;
 import io.kubepods.kubelet.QuantityText;
 import io.kubepods.report.Bottleneck;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Says what holds a pod back, and what to change. */
 final class LimitSentences {
@@ -25,6 +26,11 @@ final class LimitSentences {
                     + (cpu.isPodLevel()
                             ? "raise spec.resources.limits.cpu."
                             : "raise the containers' limits.cpu, whose sum it is.");
+        }
+        if (bottleneck instanceof Bottleneck.CrowdedOut cpu) {
+            return "Container " + cpu.container() + " waited in " + percent(cpu.share())
+                    + " of the last minute for CPUs that others used: raise its requests.cpu. "
+                    + neighbours(cpu.neighbours());
         }
         if (bottleneck instanceof Bottleneck.ContainerMemory memory) {
             return "Container " + memory.container() + " has a working set at " + percent(memory.share())
@@ -66,6 +72,16 @@ final class LimitSentences {
                     + " clients and servers.";
         }
         throw Sentences.missing(bottleneck);
+    }
+
+    private static String neighbours(List<Bottleneck.Neighbour> neighbours) {
+        if (neighbours.isEmpty()) {
+            return "No other pod is known to use much more than it requests: look at this pod's other containers and at system services.";
+        }
+        return neighbours.stream()
+                .map(each -> each.pod() + " uses " + cores(each.cores()) + " and requests "
+                        + (each.requestCores() == 0 ? "none" : cores(each.requestCores())))
+                .collect(Collectors.joining("; ", "Furthest above their requests: ", "."));
     }
 
     private static String cores(double cores) {

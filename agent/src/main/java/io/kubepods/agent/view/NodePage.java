@@ -2,12 +2,14 @@ package io.kubepods.agent.view;
 
 import io.kubepods.agent.http.Response;
 import io.kubepods.report.ContainerReport;
-import io.kubepods.report.IncidentReport;
 import io.kubepods.report.NodeReport;
+import io.kubepods.report.TerminationReport;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * The page of the node. It works without JavaScript: links sort, and a form filters. With JavaScript it updates every two seconds.
@@ -15,9 +17,9 @@ import java.util.Objects;
  * @param nodeName in the API; "" if unknown
  */
 record NodePage(
-        NodeReport node, IncidentReport ooms, NodeQuery query, String nodeName, String version, String metricsPath) {
+        NodeReport node, TerminationReport ends, NodeQuery query, String nodeName, String version, String metricsPath) {
     private static final int MAX_ROWS = 200;
-    private static final int MAX_OOMS = 3;
+    private static final int MAX_ENDS = 3;
 
     Response render() {
         return Html.render(200, JteNodeGenerated::render, this);
@@ -32,8 +34,13 @@ record NodePage(
                 .toList();
     }
 
-    List<IncidentReport.Incident> lastOoms() {
-        return ooms.incidents().stream().limit(MAX_OOMS).toList();
+    /** One for each pod, so that a crash loop does not hide the others. */
+    List<TerminationReport.Entry> lastEnds() {
+        Set<String> pods = new HashSet<>();
+        return ends.terminations().stream()
+                .filter(end -> pods.add(end.podPath()))
+                .limit(MAX_ENDS)
+                .toList();
     }
 
     List<ContainerReport> shown(List<ContainerReport> selected) {

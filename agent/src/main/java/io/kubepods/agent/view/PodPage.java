@@ -2,26 +2,23 @@ package io.kubepods.agent.view;
 
 import io.kubepods.agent.http.Response;
 import io.kubepods.report.ContainerReport;
-import io.kubepods.report.IncidentReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.PodReport;
+import io.kubepods.report.TerminationReport;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The page of one pod: what holds it back and what to do, its containers, its OOMs, and then the kernel's files.
+ * The page of one pod: why it ended or is slow, charts, its containers, and then the kernel's files.
  *
- * @param pod null if no cgroup was found for the name. The node's report may still have the pod's stopped containers.
- * @param error why no cgroup was found
+ * @param pod null if the name has neither a cgroup nor a termination. The node's report may still have the pod's stopped containers.
+ * @param error why no pod was found
  */
-record PodPage(
-        NodeReport node,
-        IncidentReport ooms,
-        String name,
-        @Nullable PodReport pod,
-        String error) {
-    PodPage(NodeReport node, IncidentReport ooms, PodReport pod) {
-        this(node, ooms, pod.podPath(), pod, "");
+record PodPage(NodeReport node, String name, @Nullable PodReport pod, String error) {
+    PodPage(NodeReport node, PodReport pod) {
+        this(node, pod.podPath(), pod, "");
     }
 
     Response render() {
@@ -38,9 +35,11 @@ record PodPage(
                 .toList();
     }
 
-    List<IncidentReport.Incident> ownOoms() {
-        return ooms.incidents().stream()
-                .filter(oom -> oom.podPath().equals(name))
-                .toList();
+    List<TerminationReport.Entry> ends() {
+        return pod == null ? List.of() : pod.terminations();
+    }
+
+    String ago(Instant time) {
+        return HumanUnits.duration(Duration.between(time, node.time())) + " ago";
     }
 }

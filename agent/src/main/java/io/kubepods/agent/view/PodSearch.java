@@ -6,8 +6,16 @@ import io.kubepods.node.PodState;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.PodReporter;
+import io.kubepods.sampler.NodeSampler;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.Terminations;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the pod that a user means by {@code [NAMESPACE/]NAME} or {@code NAMESPACE/NAME/CONTAINER}. */
@@ -27,34 +35,51 @@ public final class PodSearch {
 
     private PodSearch() {}
 
-    /**
-     * Explains a pod or one of its containers. Throws {@link NotFoundException} unless exactly one matches.
-     *
-     * @param ooms of all pods, the newest first
-     */
-    public static PodReport explain(NodeModel model, List<OomIncident> ooms, String asked) {
+    /** Explains a pod or one of its containers. Throws {@link NotFoundException} unless exactly one matches. */
+    public static PodReport explain(NodeSampler sampler, String asked) {
+        return sampler.sampleConnectionsToo(
+                model -> sampler.terminations(ends -> explain(model, sampler.ooms(), ends, asked)));
+    }
+
+    private static PodReport explain(NodeModel model, List<OomIncident> ooms, Terminations terminations, String asked) {
         String[] parts = asked.split("/", -1);
-        List<PodState> pods = parts.length > 3 ? List.of() : matching(model, parts);
+        Map<String, PodState> running = new LinkedHashMap<>();
+        model.shownPods().forEach(pod -> running.put(pod.toString(), pod));
+        Map<String, List<Termination>> ended = terminations.log().all().stream()
+                .filter(end -> !end.pod().isEmpty())
+                .collect(Collectors.groupingBy(
+                        end -> end.namespace() + "/" + end.pod(), LinkedHashMap::new, Collectors.toList()));
+        List<String> pods = parts.length > 3 ? List.of() : matching(running.keySet(), ended.keySet(), parts);
         if (pods.size() > 1) {
             throw new NotFoundException(
                     "There are " + pods.size() + " pods " + asked + " on this node; name one of them: "
-                            + pods.stream()
-                                    .limit(MAX_NAMES)
-                                    .map(PodState::toString)
-                                    .collect(Collectors.joining(", "))
+                            + pods.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
                             + (pods.size() > MAX_NAMES ? ", …" : "."),
                     null);
         }
         if (pods.isEmpty()) {
-            List<String> names =
-                    model.shownPods().stream().map(PodState::toString).toList();
+            List<String> names = Stream.concat(running.keySet().stream(), ended.keySet().stream())
+                    .distinct()
+                    .toList();
             throw notFound("pod " + asked, asked, names, model.podsProblem());
         }
-        PodState pod = pods.get(0);
-        PodReport report = PodReporter.report(model, pod, parts.length == 3 ? parts[2] : null, ooms);
-        if (parts.length == 3
+        String only = parts.length == 3 ? parts[2] : null;
+        PodState pod = running.get(pods.get(0));
+        if (pod == null) {
+            List<Termination> ends = ended.getOrDefault(pods.get(0), List.of()).stream()
+                    .filter(end -> only == null || end.concerns(only))
+                    .toList();
+            if (ends.isEmpty()) {
+                throw notFound("container " + only + " of " + pods.get(0), asked, pods, "");
+            }
+            return PodReporter.ended(ends, only);
+        }
+        PodReport report = PodReporter.report(model, pod, only, ooms, terminations);
+        if (only != null
                 && report.containers().isEmpty()
-                && report.restarts().isEmpty()) {
+                && report.restarts().isEmpty()
+                && report.terminations().stream()
+                        .allMatch(end -> end.containers().isEmpty())) {
             List<String> names = model.shownContainersOf(pod).stream()
                     .map(ContainerState::toString)
                     .toList();
@@ -65,20 +90,17 @@ public final class PodSearch {
 
     /**
      * Finds pods by name. The namespace is optional. So is the end that a Deployment or StatefulSet adds to its pods' names,
-     * because a node usually has only one such pod.
+     * because a node usually has only one such pod. Pods that have ended count if no running one matches as well.
      */
-    private static List<PodState> matching(NodeModel model, String[] parts) {
-        String name = parts.length == 1 ? parts[0] : parts[1];
-        List<PodState> there = model.shownPods().stream()
-                .filter(pod -> parts.length == 1 || pod.namespace().equals(parts[0]))
-                .toList();
-        List<PodState> named =
-                there.stream().filter(pod -> pod.name().equals(name)).toList();
-        return named.isEmpty() && !name.isEmpty()
-                ? there.stream()
-                        .filter(pod -> pod.name().startsWith(name + "-"))
-                        .toList()
-                : named;
+    private static List<String> matching(Set<String> running, Set<String> ended, String[] parts) {
+        String name = parts.length == 1 ? "[^/]*/" + Pattern.quote(parts[0]) : Pattern.quote(parts[0] + "/" + parts[1]);
+        return Stream.of(name, name + "-.*")
+                .map(pattern -> Pattern.compile(pattern).asMatchPredicate())
+                .flatMap(matches -> Stream.of(running, ended)
+                        .map(pods -> pods.stream().filter(matches).toList()))
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElse(List.of());
     }
 
     /** @param problem why pods may be missing; "" if there is no known reason */

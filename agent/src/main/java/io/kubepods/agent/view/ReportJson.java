@@ -9,10 +9,12 @@ import io.kubepods.advice.ResourceSetting;
 import io.kubepods.audit.Audit;
 import io.kubepods.audit.EnforcedFile;
 import io.kubepods.audit.Finding;
+import io.kubepods.history.Growth;
 import io.kubepods.kubelet.Resize;
 import io.kubepods.oom.OomCause;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.Reason;
+import io.kubepods.termination.TerminationCause;
 import java.io.OutputStream;
 import java.util.EnumSet;
 import java.util.List;
@@ -39,6 +41,7 @@ public final class ReportJson {
             .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
             .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
+            .enable(MapperFeature.INFER_RECORD_GETTERS_FROM_COMPONENTS_ONLY)
             .changeDefaultPropertyInclusion(all -> all.withValueInclusion(Include.NON_NULL))
             .withConfigOverride(
                     List.class, lists -> lists.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
@@ -91,6 +94,8 @@ public final class ReportJson {
         asLabel(module, EnforcedFile.class, EnforcedFile::fileName);
         asLabel(module, Finding.class, Finding::label);
         asLabel(module, OomCause.class, OomCause::label);
+        asLabel(module, TerminationCause.class, TerminationCause::label);
+        asLabel(module, Growth.Shape.class, ReportJson::label);
         asLabel(module, Resize.class, ReportJson::label);
         asLabel(module, Audit.Verdict.class, ReportJson::label);
         asLabel(module, ResourceSetting.Change.class, ReportJson::label);

@@ -5,7 +5,7 @@ import io.kubepods.agent.http.Response;
 import io.kubepods.agent.http.Route;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.NodeReport;
-import io.kubepods.report.PodReport;
+import io.kubepods.report.TerminationReport;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,7 +34,8 @@ public final class Routes {
     public Map<String, Route> byPath() {
         return Map.ofEntries(
                 Map.entry("/api/v1/node", request -> json(200, sampler.nodeReport())),
-                Map.entry("/api/v1/oom", request -> json(200, incidents())),
+                Map.entry("/api/v1/oom", request -> json(200, IncidentReport.of(sampler.ooms()))),
+                Map.entry("/api/v1/terminations", request -> json(200, terminations())),
                 Map.entry("/api/v1/explain", this::explain),
                 Map.entry("/api/v1/advice", request -> json(200, sampler.adviceReport())),
                 Map.entry("/", this::page),
@@ -48,19 +49,21 @@ public final class Routes {
         return new Response(status, "application/json", Map.of(), out -> ReportJson.write(body, out));
     }
 
-    private IncidentReport incidents() {
-        return IncidentReport.of(sampler.ooms());
-    }
-
-    private PodReport podReport(String name) {
-        return sampler.sampleConnectionsToo(model -> PodSearch.explain(model, sampler.ooms(), name));
+    private TerminationReport terminations() {
+        return TerminationReport.of(sampler.terminations(all -> all.log().all()));
     }
 
     /** {@code ?view=advice} shows recommended requests and limits. */
     private Response page(Request request) {
         return request.query().getOrDefault("view", List.of()).contains("advice")
                 ? Html.render(200, JteAdviceGenerated::render, sampler.adviceReport())
-                : new NodePage(sampler.nodeReport(), incidents(), NodeQuery.of(request), nodeName, version, metricsPath)
+                : new NodePage(
+                                sampler.nodeReport(),
+                                terminations(),
+                                NodeQuery.of(request),
+                                nodeName,
+                                version,
+                                metricsPath)
                         .render();
     }
 
@@ -71,7 +74,7 @@ public final class Routes {
             return json(400, new ApiError("Name one pod, like ?pod=shop/order-api.", null));
         }
         try {
-            return json(200, podReport(names.get(0)));
+            return json(200, PodSearch.explain(sampler, names.get(0)));
         } catch (PodSearch.NotFoundException e) {
             return json(404, e.body);
         }
@@ -85,9 +88,9 @@ public final class Routes {
         }
         NodeReport node = sampler.nodeReport();
         try {
-            return new PodPage(node, incidents(), podReport(name)).render();
+            return new PodPage(node, PodSearch.explain(sampler, name)).render();
         } catch (PodSearch.NotFoundException e) {
-            return new PodPage(node, incidents(), name, null, e.body.error()).render();
+            return new PodPage(node, name, null, e.body.error()).render();
         }
     }
 

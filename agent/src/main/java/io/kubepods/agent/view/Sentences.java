@@ -12,6 +12,8 @@ import io.kubepods.report.Bottleneck;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.Reason;
 import io.kubepods.report.Symptom;
+import io.kubepods.termination.Suspicion;
+import io.kubepods.termination.Termination;
 import java.util.Objects;
 
 /** Puts the reasons in reports into words. Java 17 cannot check that each type has a branch, so ArchitectureTest does. */
@@ -30,6 +32,10 @@ final class Sentences {
             return SymptomSentences.of(symptom);
         } else if (fact instanceof Bottleneck bottleneck) {
             return LimitSentences.of(bottleneck);
+        } else if (fact instanceof Termination end) {
+            return TerminationSentences.of(end);
+        } else if (fact instanceof Suspicion suspicion) {
+            return TerminationSentences.of(suspicion);
         } else if (fact instanceof OomIncident oom) {
             return OomSentences.of(oom);
         } else if (fact instanceof Basis basis) {

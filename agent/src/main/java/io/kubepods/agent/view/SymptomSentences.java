@@ -3,6 +3,7 @@ package io.kubepods.agent.view;
 import static io.kubepods.agent.view.HumanUnits.percent;
 
 import io.kubepods.audit.EnforcedFile;
+import io.kubepods.report.ContainerReport;
 import io.kubepods.report.Symptom;
 import java.util.stream.Collectors;
 
@@ -18,6 +19,15 @@ final class SymptomSentences {
         }
         if (symptom instanceof Symptom.Oom oom) {
             return "OOM " + HumanUnits.duration(oom.ago()) + " ago " + OomSentences.cause(oom.cause());
+        }
+        if (symptom instanceof Symptom.Ended ended) {
+            ContainerReport.LastTermination end = ended.end();
+            return TerminationSentences.title(end.cause()) + " " + HumanUnits.duration(ended.ago()) + " ago"
+                    + (end.exitCode() == null ? "" : " with exit code " + end.exitCode())
+                    + (end.throttled() ? ", while throttled" : "");
+        }
+        if (symptom instanceof Symptom.CrowdedOut cpu) {
+            return "waited for CPUs that others used in " + percent(cpu.share()) + " of the last minute";
         }
         if (symptom instanceof Symptom.Throttled cpu) {
             return "throttled in " + percent(cpu.share()) + " of periods" + (cpu.byPod() ? BY_POD : "");

@@ -128,6 +128,6 @@ public final class TopText {
 
     /** Replaces control characters, which could move the reader's cursor. */
     static String plain(String text) {
-        return text.replaceAll("\\p{Cntrl}", "?");
+        return text.replaceAll("\\p{Cc}", "?");
     }
 }

@@ -18,7 +18,10 @@ async function show(address, asNew) {
     const fresh = page.getElementById("live");
     if (!fresh) throw new Error("status " + response.status);
     const focused = document.activeElement && document.activeElement.getAttribute("href");
+    const summary = document.activeElement?.closest("details")?.id;
+    for (const open of document.querySelectorAll("details[open]")) page.getElementById(open.id)?.setAttribute("open", "");
     document.getElementById("live").replaceWith(fresh);
+    if (summary) document.querySelector(`#${summary} summary`)?.focus({ preventScroll: true });
     if (focused) {
       const again = [...document.querySelectorAll("#live a")].find((a) => a.getAttribute("href") === focused);
       if (again) again.focus({ preventScroll: true });

@@ -30,6 +30,7 @@ import io.kubepods.oom.OomState;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.termination.Terminations;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -225,7 +226,7 @@ enum FuzzTarget {
                 for (Pod pod : pods.all()) {
                     String name = pod.namespace() + "/" + pod.name();
                     try {
-                        PodReport report = sampler.sample(model -> PodSearch.explain(model, List.of(), name));
+                        PodReport report = PodSearch.explain(sampler, name);
                         check(!ExplainText.of(report).isEmpty(), report::toString);
                     } catch (PodSearch.NotFoundException e) { // the pod has no cgroup
                     }
@@ -250,7 +251,15 @@ enum FuzzTarget {
             try (NodeSampler sampler = sampler(posix, posix, pods())) {
                 sampler.tick();
                 OomState state = sampler.takeState("b");
-                check(state != null && file.write(state, 1), () -> "nothing is written");
+                check(
+                        state != null
+                                && file.write(
+                                        new StateFile.State(
+                                                state,
+                                                sampler.terminations(
+                                                        all -> all.log().save())),
+                                        1),
+                        () -> "nothing is written");
             }
             return Files.readAllBytes(directory().resolve("state.json"));
         }
@@ -265,13 +274,14 @@ enum FuzzTarget {
         void run(byte[] input) throws IOException {
             StateFile file = stateFile();
             Files.write(directory().resolve("state.json"), input);
-            Optional<OomState> read = file.read();
+            Optional<StateFile.State> read = file.read();
             if (read.isEmpty()) {
                 return;
             }
             PosixFiles posix = new PosixFiles();
             try (NodeSampler sampler = sampler(posix, posix, pods())) {
-                sampler.restore(read.get());
+                sampler.restore(read.get().ooms());
+                sampler.terminations(Terminations::log).restore(read.get().terminations(), 0);
                 sampler.tick();
                 sampler.tick();
                 Exposition.parse(metrics(sampler))

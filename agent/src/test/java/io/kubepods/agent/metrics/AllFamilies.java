@@ -17,6 +17,8 @@ public final class AllFamilies {
                         PodFamilies.ALL,
                         AdviceFamilies.PODS,
                         OomFamilies.PODS,
+                        TerminationFamilies.CONTAINERS,
+                        TerminationFamilies.PODS,
                         SliceFamilies.ALL,
                         OomFamilies.SLICES,
                         NodeFamilies.ALL)

@@ -89,7 +89,7 @@ class PodSpecReaderTest {
                 "spec: {}; status: {conditions: [{type: PodResizeInProgress, status: 'False'}]}  > NONE",
                 "spec: {}; status: {resize: InProgress}  > IN_PROGRESS",
                 "spec: {}; status: {resize: Proposed}  > IN_PROGRESS",
-                "spec: {}; status: {resize: Infeasible}  > PENDING",
+                "spec: {}; status: {resize: Infeasible}  > INFEASIBLE",
                 "spec: {}; metadata: {generation: 1, managedFields: [{subresource: resize}]}  > DONE",
                 "spec: {}; metadata: {generation: 1, managedFields: [{subresource: status}]}  > NONE",
                 "spec: {}; metadata: {generation: 1}  > NONE",

@@ -119,7 +119,7 @@ class AdviceApiTest {
     }
 
     private String explain(String container) {
-        PodReport report = sampler.sample(model -> PodSearch.explain(model, sampler.ooms(), container));
+        PodReport report = PodSearch.explain(sampler, container);
         assertEquals(ExplainText.of(report), ExplainText.of(Rendered.readBack(report, PodReport.class)));
         return ExplainText.of(report);
     }
@@ -318,8 +318,8 @@ class AdviceApiTest {
         Set<String> choices = Set.of("setting", "change");
         new JsonFields(advice, Set.of(), choices).read(Rendered.json(sampler.adviceReport()));
         new JsonFields(explain, Set.of(), choices)
-                .read(sampler.sample(model -> Rendered.json(PodSearch.explain(model, sampler.ooms(), "order-0"))
-                        .retain("recommended")));
+                .read(sampler.sample(model ->
+                        Rendered.json(PodSearch.explain(sampler, "order-0")).retain("recommended")));
         advice.check();
         explain.check();
     }

@@ -13,10 +13,12 @@ import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.report.ContainerOrder;
 import io.kubepods.report.ContainerReport;
-import io.kubepods.report.IncidentReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.PodReport;
+import io.kubepods.report.TerminationReport;
 import io.kubepods.report.Trouble;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -52,10 +54,11 @@ class NodePageTest {
                 true,
                 0,
                 List.of(),
-                new ContainerReport.Cpu(0.1, 0.2, throttled, throttled, spans),
+                new ContainerReport.Cpu(0.1, 0.2, throttled, throttled, spans, null),
                 new ContainerReport.Memory(workingSet + 20, workingSet, 1_000L, workingSet, 0L, 10L, 10L),
                 new ContainerReport.PodLimits(null, null, null, null),
                 0L,
+                null,
                 null,
                 List.of(),
                 List.of(),
@@ -65,7 +68,7 @@ class NodePageTest {
         return row.with(Trouble.of(row, 0, NOW));
     }
 
-    private static final IncidentReport OOMS = IncidentReport.of(List.of(new OomIncident(
+    private static final OomIncident OOM = new OomIncident(
             NOW.minusSeconds(5),
             "shop",
             "cart",
@@ -77,7 +80,9 @@ class NodePageTest {
             1 << 20,
             "its limits.memory",
             Value.ABSENT,
-            null)));
+            null);
+    private static final TerminationReport OOMS = TerminationReport.of(List.of(new Termination(
+            OOM.time(), "shop", "cart", "uid", TerminationCause.OOM, List.of(), OOM, null, null, List.of())));
 
     private static NodeReport node(long untilEviction, List<ContainerReport> rows) {
         NodeReport.Memory memory = new NodeReport.Memory(1L << 30, 1L << 29, 100L << 20, untilEviction, 5L, 6L);
@@ -160,7 +165,7 @@ class NodePageTest {
                                 HOSTILE,
                                 "limits",
                                 List.of(HOSTILE))),
-                Rendered.html(new PodPage(node, OOMS, HOSTILE, null, HOSTILE).render()))) {
+                Rendered.html(new PodPage(node, HOSTILE, null, HOSTILE).render()))) {
             assertFalse(page.contains("<script>"), page);
             assertFalse(page.contains("alert(1)</script>"), page);
             assertFalse(page.contains("&\"'"), page);
@@ -170,7 +175,7 @@ class NodePageTest {
     private static String podPage(NodeReport node, Map<String, Object> fields) throws IOException {
         ObjectNode json = JsonMapper.shared().valueToTree(fields);
         json.put("resize", "none").putObject("qos");
-        return Rendered.html(new PodPage(node, OOMS, ReportJson.read(json.toString(), PodReport.class)).render());
+        return Rendered.html(new PodPage(node, ReportJson.read(json.toString(), PodReport.class)).render());
     }
 
     @Test
@@ -194,9 +199,7 @@ class NodePageTest {
                 page);
         assertTrue(page.contains("<b>cart: fractional CPU limit</b>"), page);
         assertFalse(page.contains("full"), "containers of other pods");
-        assertTrue(
-                page.indexOf("5 s ago") < page.indexOf("<table>") && page.indexOf("</table>") < page.indexOf("<pre>"),
-                page);
+        assertTrue(page.indexOf("</table>") < page.indexOf("<pre>"), page);
     }
 
     /** Until the API has named it, it has only a uid. */
@@ -224,7 +227,7 @@ class NodePageTest {
         String page = page(THREE);
         assertTrue(page.contains("<dd>3, 2 in trouble</dd>"), page);
         assertTrue(page.contains("<dt>Until eviction</dt><dd>412 Mi</dd>"), page);
-        assertTrue(page.contains("<time>5 s ago</time> OOM kill in shop/cart/"), page);
+        assertTrue(page.contains("5 s ago</a> OOM kill in shop/cart/"), page);
         assertTrue(
                 page.contains("aria-label=\"at most 25 % of ten seconds&#39; periods throttled\"")
                         || page.contains("aria-label=\"throttled in at most 25 % of periods in any ten seconds\""),

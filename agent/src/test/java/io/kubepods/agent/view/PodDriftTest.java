@@ -7,8 +7,8 @@ import io.kubepods.agent.http.Request;
 import io.kubepods.agent.pods.PodsFile;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.kernel.PosixFiles;
-import io.kubepods.report.IncidentReport;
 import io.kubepods.report.NodeReport;
+import io.kubepods.report.TerminationReport;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ class PodDriftTest {
         String top = TopText.of(node, TopText.UNLIMITED, Integer.MAX_VALUE);
         assertTrue(top.lines().anyMatch(line -> line.startsWith("shop/resized/") && line.contains(words)), top);
         NodeQuery query = NodeQuery.of(new Request("/", Map.of(), ""));
-        NodePage page = new NodePage(node, IncidentReport.of(List.of()), query, "", "1.0", "/metrics");
+        NodePage page = new NodePage(node, TerminationReport.of(List.of()), query, "", "1.0", "/metrics");
         assertTrue(Rendered.html(page.render()).contains("<span>" + words + "</span>"));
     }
 }

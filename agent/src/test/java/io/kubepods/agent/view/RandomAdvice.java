@@ -237,9 +237,8 @@ public final class RandomAdvice {
         PodSpec before = spec(pod);
         ObjectNode after = pod.deepCopy();
         ObjectNode lowered = pod.deepCopy();
-        for (PodReport.Recommended advice : sampler.sample(
-                        model -> PodSearch.explain(model, sampler.ooms(), "default/" + name))
-                .recommended()) {
+        for (PodReport.Recommended advice :
+                PodSearch.explain(sampler, "default/" + name).recommended()) {
             String text = String.join("\n", AdviceText.block(advice)) + "\n";
             String context = pod + "\n" + advice + "\n" + text;
             assertTrue(

@@ -127,7 +127,7 @@ class StoppedContainerTest {
 
     @Test
     void canBeExplained() {
-        PodReport cache = sampler.sample(model -> PodSearch.explain(model, sampler.ooms(), "shop/cache-0/cache"));
+        PodReport cache = PodSearch.explain(sampler, "shop/cache-0/cache");
         assertEquals(
                 "[{\"container\":\"cache\",\"restarts\":3,\"running\":false}]",
                 Rendered.json(cache).path("restarts").toString());

@@ -44,13 +44,14 @@ class TroubleTest {
                 true,
                 0,
                 List.of(),
-                new ContainerReport.Cpu(null, null, known(throttled), known(worst), List.of()),
+                new ContainerReport.Cpu(null, null, known(throttled), known(worst), List.of(), null),
                 new ContainerReport.Memory(
                         null, workingSet < 0 ? null : workingSet, limit < 0 ? null : limit, null, null, null, null),
                 new ContainerReport.PodLimits(
                         known(pod.throttled), known(pod.throttledWorst), known(pod.memory), known(pod.threads)),
                 null,
                 lastOom,
+                null,
                 drift,
                 podDrift,
                 findings,

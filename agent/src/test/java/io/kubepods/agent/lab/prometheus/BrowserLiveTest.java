@@ -25,7 +25,7 @@ class BrowserLiveTest {
                 Browser browser = new Browser(directory.resolve("profile"))) {
             browser.show(1_200, 760, false);
             browser.open("http://127.0.0.1:" + demo.port() + "/");
-            assertEquals("16", browser.evaluate("document.querySelectorAll('tbody tr').length"));
+            assertEquals("25", browser.evaluate("document.querySelectorAll('tbody tr').length"));
 
             // The page refreshes itself until the user stops it.
             String readAt = "document.querySelector('#summary div:last-child dd').textContent";
@@ -37,7 +37,7 @@ class BrowserLiveTest {
 
             // The container that is always throttled moves to the top after enough periods.
             browser.until(
-                    "[...document.querySelectorAll('tbody tr')].slice(0, 6).some(r => r.innerText.includes('cart'))");
+                    "[...document.querySelectorAll('tbody tr')].slice(0, 12).some(r => r.innerText.includes('cart'))");
             browser.until("document.querySelectorAll('svg.spark').length > 0");
 
             // Sorting and filtering work without a page load, and the back button undoes them.
@@ -52,7 +52,7 @@ class BrowserLiveTest {
             assertTrue(browser.evaluate("location.search").contains("namespace=data"));
             assertTrue(browser.evaluate("location.search").contains("sort=name"));
             browser.evaluate("history.back()");
-            browser.until(NAMES + ".split(',').length == 16");
+            browser.until(NAMES + ".split(',').length == 25");
             assertEquals("true", browser.evaluate("window.stayed"));
 
             // A refresh keeps the focus on a link.
@@ -62,11 +62,23 @@ class BrowserLiveTest {
             assertEquals("A", browser.evaluate("document.activeElement.tagName"));
 
             browser.open("http://127.0.0.1:" + demo.port() + "/");
-            browser.evaluate("document.querySelector('tbody a').click()");
+            browser.evaluate("document.querySelector('tbody a[href*=cart]').click()");
             browser.until("location.pathname == '/pod' && document.querySelector('pre') != null"
                     + " && document.querySelector('pre').textContent.includes('cpu.max')");
 
+            // The files are folded away, and a refresh does not fold them again.
+            assertEquals("false", browser.evaluate("document.querySelector('#files').open"));
+            browser.evaluate("(window.files = document.querySelector('#files')).firstElementChild.click()");
+            browser.until("!window.files.isConnected");
+            assertEquals("true", browser.evaluate("document.querySelector('#files').open"));
+
             pictures(demo, browser);
+            for (String pod : List.of("checkout", "pricing", "sessions")) {
+                browser.show(1_200, 440, false);
+                browser.open("http://127.0.0.1:" + demo.port() + "/pod?name=" + pod);
+                browser.until("document.querySelector('.verdict ~ .charts .line')?.getBBox().width > 200");
+                browser.screenshot(picture(pod + ".png"));
+            }
             assertEquals(List.of(), browser.complaints());
         }
     }
@@ -75,11 +87,11 @@ class BrowserLiveTest {
     private void pictures(RunningJar demo, Browser browser) throws Exception {
         for (String page : List.of("node", "pod")) {
             browser.show(1_200, 760, false);
-            browser.open("http://127.0.0.1:" + demo.port() + (page.equals("node") ? "/" : "/pod?name=cart"));
+            browser.open("http://127.0.0.1:" + demo.port() + (page.equals("node") ? "/" : "/pod?name=checkout"));
             browser.until(
                     page.equals("node")
                             ? "document.body.innerText.includes('OOM kill in')"
-                            : "document.querySelector('.trouble') != null");
+                            : "document.querySelector('.verdict ~ .charts .mark') != null");
             browser.screenshot(picture(page + "-light.png"));
             browser.show(1_200, 760, true);
             browser.screenshot(picture(page + "-dark.png"));

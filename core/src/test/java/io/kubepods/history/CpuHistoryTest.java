@@ -1,4 +1,4 @@
-package io.kubepods.throttling;
+package io.kubepods.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

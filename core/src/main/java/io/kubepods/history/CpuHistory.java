@@ -1,16 +1,16 @@
-package io.kubepods.throttling;
+package io.kubepods.history;
 
 import io.kubepods.cgroup.Value;
-import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 
 /**
- * The CPU usage of a container now, and its share of throttled periods in the last ten minutes, one value for each ten seconds. Periods count
- * in which its own CPU limit or its pod's held it back. Shown on the web page.
+ * The CPU usage of a container and its share of throttled periods in the last ten minutes, one value for each ten seconds. Periods count
+ * in which its own CPU limit or its pod's held it back.
  */
 public final class CpuHistory {
     /** The number of ten-second spans. */
-    public static final int SPANS = 60;
+    public static final int SPANS = Ring.SLOTS;
 
     private static final long SPAN_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final double NANOS_PER_MICRO = 1e3;
@@ -18,11 +18,10 @@ public final class CpuHistory {
     /** 1 % of a span. A container that waits less is idle, even if its pod is throttled in every period. */
     private static final long MIN_WAIT_MICROS = TimeUnit.NANOSECONDS.toMicros(SPAN_NANOS) / 100;
 
-    /** Empty until a period was counted, because most containers have no CPU limit. */
-    private float[] throttled = {};
-    /** Cores used in the previous span; NaN if unknown. */
-    private float coresBefore = Float.NaN;
-
+    private final Ring cores = new Ring();
+    private final Ring throttled = new Ring();
+    /** The share of throttled periods in the current span so far. */
+    private float throttledNow = Float.NaN;
     /** The number of the current span, counted from zero on the clock. The next five fields have the values at its start. */
     private long span;
 
@@ -70,13 +69,17 @@ public final class CpuHistory {
         }
         long next = Math.floorDiv(now, SPAN_NANOS);
         boolean isFirst = beginUsage == Value.ABSENT;
+        float byPod = pods.share(podPeriods, podThrottled);
+        float byOwn = own.share(nrPeriods, nrThrottled);
+        byPod = waitMicros - beginWait < MIN_WAIT_MICROS ? 0 * byPod : byPod;
+        throttledNow = byPod > byOwn || Float.isNaN(byOwn) ? byPod : byOwn;
         if (isFirst || next != span || usageMicros < lastUsage) {
-            if (!isFirst) {
-                float byPod = pods.share(podPeriods, podThrottled);
-                float byOwn = own.share(nrPeriods, nrThrottled);
-                byPod = waitMicros - beginWait < MIN_WAIT_MICROS ? 0 * byPod : byPod;
-                end(now, usageMicros, byPod > byOwn || Float.isNaN(byOwn) ? byPod : byOwn, next - span);
+            // Usage over more than two spans cannot be assigned to one of them.
+            if (!isFirst && usageMicros >= lastUsage && now - beginTime <= 2 * SPAN_NANOS && now > beginTime) {
+                throttled.add(span, throttledNow);
+                cores.add(span, (float) ((usageMicros - beginUsage) * NANOS_PER_MICRO / (now - beginTime)));
             }
+            throttledNow = Float.NaN;
             span = next;
             beginTime = now;
             beginUsage = usageMicros;
@@ -88,46 +91,48 @@ public final class CpuHistory {
         lastUsage = usageMicros;
     }
 
-    private void end(long now, long usage, float throttledShare, long spans) {
-        for (long i = Math.max(1, spans - SPANS); i < spans; i++) {
-            set(span + i, Float.NaN); // without a tick
-        }
-        // Usage over more than two spans cannot be assigned to one of them.
-        boolean isKnown = usage >= lastUsage && now - beginTime <= 2 * SPAN_NANOS && now > beginTime;
-        set(span, isKnown ? throttledShare : Float.NaN);
-        coresBefore = isKnown && spans == 1
-                ? (float) ((usage - beginUsage) * NANOS_PER_MICRO / (now - beginTime))
-                : Float.NaN;
-    }
-
-    private void set(long span, float share) {
-        if (throttled.length == 0 && !Float.isNaN(share)) {
-            throttled = new float[SPANS];
-            Arrays.fill(throttled, Float.NaN);
-        }
-        if (throttled.length > 0) {
-            throttled[index(span)] = share;
-        }
-    }
-
-    private static int index(long span) {
-        return (int) Math.floorMod(span, (long) SPANS);
-    }
-
     /** Cores used in the current span, or in the previous one if the current span is younger than a second; NaN if unknown. */
     public double coresNow() {
         long time = lastTime - beginTime;
         if (beginUsage != Value.ABSENT && time >= TimeUnit.SECONDS.toNanos(1)) {
             return (lastUsage - beginUsage) * NANOS_PER_MICRO / time;
         }
-        return coresBefore;
+        return cores.get(span - 1);
     }
 
+    /** The average of the last minute's completed spans; NaN if there is none. */
+    public double coresLastMinute() {
+        return LongStream.range(span - 6, span)
+                .mapToDouble(cores::get)
+                .filter(Double::isFinite)
+                .average()
+                .orElse(Double.NaN);
+    }
+
+    public Series millicoresBefore(long endNanos) {
+        return series(cores, coresNow(), 1_000, endNanos);
+    }
+
+    public Series throttledPercentBefore(long endNanos) {
+        return series(throttled, throttledNow, 100, endNanos);
+    }
+
+    /** Each value has the time of the end of its span. */
+    private Series series(Ring completed, double current, int factor, long endNanos) {
+        Series.Builder series = new Series.Builder(endNanos);
+        for (long each = span - SPANS; each < span; each++) {
+            series.add((each + 1) * SPAN_NANOS, factor * completed.get(each));
+        }
+        if (lastTime != beginTime) {
+            series.add(lastTime, factor * current);
+        }
+        return series.build();
+    }
     /** The share of throttled periods in each completed span, oldest first; NaN if unknown or if there were no periods. */
     public float[] throttled() {
-        float[] all = new float[SPANS - 1]; // the current span uses the place of the oldest
+        float[] all = new float[SPANS - 1];
         for (int i = 0; i < all.length; i++) {
-            all[i] = throttled.length == 0 ? Float.NaN : throttled[index(span + 1 + i)];
+            all[i] = throttled.get(span - all.length + i);
         }
         return all;
     }

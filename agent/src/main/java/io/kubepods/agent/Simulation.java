@@ -1,0 +1,94 @@
+package io.kubepods.agent;
+
+import io.kubepods.agent.demo.DemoNode;
+import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.sampler.NodeSampler;
+import io.kubepods.termination.Terminations;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Moves the demo's node forward together with the agent's ticks. */
+final class Simulation {
+    private static final Duration HISTORY = Duration.ofMinutes(10);
+    /** The time between two samples of CPU usage. */
+    private static final Duration PERIOD = Duration.ofMillis(100);
+
+    /** A very slow machine would never catch up. */
+    private static final int MAX_STEPS = 100;
+
+    final DemoNode node;
+
+    private final LongSupplier realClock;
+    private final Instant startedAt = Instant.now().minus(HISTORY);
+    private final long startNanos;
+
+    /** How much of the history is simulated; null after that. */
+    private volatile @Nullable Duration replayed = Duration.ZERO;
+    /** The time since the last tick that is already simulated. */
+    private Duration ahead = Duration.ZERO;
+
+    Simulation(LongSupplier realClock) throws IOException {
+        this.realClock = realClock;
+        startNanos = realClock.getAsLong() - HISTORY.toNanos();
+        node = DemoNode.create(Files.createTempDirectory("kubepods-demo"), startedAt);
+    }
+
+    /** The sampler's clock. */
+    long nanos() {
+        Duration past = replayed;
+        return past == null ? realClock.getAsLong() : startNanos + past.toNanos();
+    }
+
+    /** Simulates the last ten minutes as fast as possible, most of them in long steps. */
+    void replayHistory(NodeSampler sampler, PodsFile pods) {
+        sampler.useWallClock(() -> startedAt.plusNanos(nanos() - startNanos).toEpochMilli());
+        sampler.tick();
+        Duration past = Duration.ZERO;
+        for (int steps = 0; steps < MAX_STEPS && behind().toSeconds() > 0; steps++) {
+            Duration step = Duration.ofSeconds(behind().toSeconds() > 20 ? 10 : Math.max(1, behind().toSeconds() / 4));
+            past = past.plus(step);
+            replayed = past;
+            step(sampler, step);
+            pods.refresh();
+            sampler.tick();
+        }
+        step(sampler, behind());
+        replayed = null;
+        sampler.useWallClock(System::currentTimeMillis);
+        sampler.takeNewOoms(); // the log is for what happens from now on
+        sampler.terminations(Terminations::drainNews);
+    }
+
+    private Duration behind() {
+        return Duration.ofNanos(realClock.getAsLong() - nanos());
+    }
+
+    void beforePeriodSample(NodeSampler sampler) {
+        step(sampler, PERIOD);
+        ahead = ahead.plus(PERIOD);
+    }
+
+    void beforeTick(NodeSampler sampler, Duration interval) {
+        Duration left = interval.minus(ahead);
+        ahead = Duration.ZERO;
+        if (!left.isNegative()) {
+            step(sampler, left);
+        }
+    }
+
+    /** Under the sampler's lock, so that nothing reads a half-written file. */
+    private void step(NodeSampler sampler, Duration elapsed) {
+        sampler.exclusively(() -> {
+            try {
+                node.step(elapsed);
+            } catch (IOException e) {
+                throw new UncheckedIOException("Cannot write the simulated node: " + e.getMessage(), e);
+            }
+        });
+    }
+}

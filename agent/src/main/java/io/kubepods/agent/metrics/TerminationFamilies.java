@@ -1,0 +1,54 @@
+package io.kubepods.agent.metrics;
+
+import io.kubepods.agent.exposition.Families;
+import io.kubepods.agent.exposition.Family;
+import io.kubepods.termination.TerminationCause;
+import io.kubepods.termination.TerminationCount;
+import io.prometheus.metrics.model.snapshots.Labels;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Abnormal ends. A series starts with the first one, which is no increase, so alerts use the time.
+ *
+ * <pre>
+ * kubepods_container_terminations_total{cause="killed",container="api",namespace="shop",pod="order-api-0",throttled="true"} 7.0
+ * kubepods_pod_evictions_total{namespace="shop",pod="order-api-1",resource="memory"} 1.0
+ * </pre>
+ */
+final class TerminationFamilies {
+    static final List<Family<TerminationCount>> CONTAINERS = of(
+            "kubepods_container_termination",
+            "Abnormal ends of the container by cause: "
+                    + Stream.of(TerminationCause.values())
+                            .map(TerminationCause::label)
+                            .collect(Collectors.joining(", "))
+                    + ". throttled is true if it was throttled in at least half of the periods of its last 30 s.",
+            all -> all.text("cause", count -> count.key().cause())
+                    .text("throttled", count -> Boolean.toString(count.key().throttled())));
+
+    static final List<Family<TerminationCount>> PODS = of(
+            "kubepods_pod_eviction",
+            "Evictions of the pod by the kubelet, by the resource that was short: memory, ephemeral-storage, inodes, pids, unknown.",
+            all -> all.text("resource", count -> count.key().cause()));
+
+    private TerminationFamilies() {}
+
+    static Labels labels(TerminationCount count) {
+        TerminationCount.Key key = count.key();
+        Labels pod = Labels.of("namespace", key.namespace(), "pod", key.pod());
+        return key.container().isEmpty() ? pod : pod.add("container", key.container());
+    }
+
+    private static List<Family<TerminationCount>> of(
+            String name, String help, Consumer<Families<TerminationCount>> labels) {
+        Families<TerminationCount> all = new Families<>(name);
+        labels.accept(all.amount("s_total", TerminationCount::count)
+                .help(help + " A series lasts from the first one until an hour after the pod."));
+        labels.accept(all.add("_last_timestamp_seconds", count -> count.last().toEpochMilli() / 1e3)
+                .help("Time at which " + name + "s_total last rose, in seconds since 1970."));
+        return all.toList();
+    }
+}

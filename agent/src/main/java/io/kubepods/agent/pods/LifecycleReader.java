@@ -1,0 +1,84 @@
+package io.kubepods.agent.pods;
+
+import static io.kubepods.agent.kube.KubernetesJson.find;
+import static io.kubepods.agent.kube.KubernetesJson.objects;
+import static io.kubepods.agent.kube.KubernetesJson.text;
+
+import io.kubepods.agent.kube.ErrorMessages;
+import io.kubepods.kubelet.Lifecycle;
+import java.time.Instant;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
+
+/** Reads the probes of a pod, and why Kubernetes stops it. */
+final class LifecycleReader {
+    private static final int MAX_REASON = 60;
+    private static final int MAX_MESSAGE = 400;
+
+    /** Only the message has these values (evictionMessage of pkg/kubelet/eviction/helpers.go, 1.36). */
+    private static final Pattern SHORTAGE = Pattern.compile(
+            "The node was low on resource: (memory|ephemeral-storage|inodes|pids)\\.(?: Threshold quantity: (\\S+), available: (\\S+)\\.)?");
+
+    private static final Pattern STORAGE_LIMIT = Pattern.compile("ephemeral (local )?storage|EmptyDir volume");
+
+    private LifecycleReader() {}
+
+    static Lifecycle read(JsonNode pod) {
+        JsonNode spec = pod.path("spec");
+        boolean isDeleted = pod.path("metadata").hasNonNull("deletionTimestamp");
+        return new Lifecycle(
+                text(spec, "restartPolicy").equals("Always"),
+                isDeleted,
+                Stream.concat(objects(spec, "initContainers"), objects(spec, "containers"))
+                        .flatMap(LifecycleReader::probes)
+                        .toList(),
+                disruption(pod.path("status"), isDeleted));
+    }
+
+    private static Stream<Lifecycle.Probe> probes(JsonNode container) {
+        return Stream.of("liveness", "startup")
+                .filter(type -> container.hasNonNull(type + "Probe"))
+                .map(type -> new Lifecycle.Probe(
+                        text(container, "name"),
+                        type,
+                        container.path(type + "Probe").path("timeoutSeconds").asInt(1)));
+    }
+
+    /** The control plane sets the condition before it deletes the pod, and the deletion may never follow. */
+    private static Lifecycle.@Nullable Disruption disruption(JsonNode status, boolean isDeleted) {
+        JsonNode condition = find(status, "conditions", "type", "DisruptionTarget");
+        boolean isTarget = text(condition, "status").equals("True");
+        boolean isByKubelet = text(status, "phase").matches("Failed|Succeeded")
+                && !text(status, "reason").isEmpty();
+        if (!isByKubelet && !(isTarget && isDeleted)) {
+            return null;
+        }
+        JsonNode source = isByKubelet ? status : condition;
+        String reason = ErrorMessages.oneLine(text(source, "reason"), MAX_REASON);
+        String message = ErrorMessages.oneLine(text(source, "message"), MAX_MESSAGE);
+        // A pod that the kubelet did not admit has no conditions. Its reason can be Evicted too.
+        boolean isRejected = message.startsWith("Pod was rejected");
+        Instant time = isTarget
+                ? PodReader.instant(condition, "lastTransitionTime")
+                : isRejected ? PodReader.instant(status, "startTime") : null;
+        if (isRejected || !reason.equals("Evicted")) {
+            return new Lifecycle.Disruption(reason, message, time, null, null, null);
+        }
+        Matcher shortage = SHORTAGE.matcher(message);
+        if (shortage.lookingAt()) {
+            return new Lifecycle.Disruption(
+                    reason, message, time, shortage.group(1), amount(shortage.group(2)), amount(shortage.group(3)));
+        }
+        String resource = STORAGE_LIMIT.matcher(message).find() ? "ephemeral-storage" : "unknown";
+        return new Lifecycle.Disruption(reason, message, time, resource, null, null);
+    }
+
+    private static @Nullable Long amount(@Nullable String quantity) {
+        Number amount = quantity == null ? null : QuantityReader.amount(StringNode.valueOf(quantity));
+        return amount == null ? null : amount.longValue();
+    }
+}

@@ -1,0 +1,45 @@
+package io.kubepods.kubelet;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parts of a pod that say why its containers end.
+ *
+ * @param restartsAlways true for {@code restartPolicy: Always}: the main containers should never end
+ * @param disruption null unless Kubernetes stops the pod for a reason of its own
+ */
+public record Lifecycle(
+        boolean restartsAlways,
+        boolean isDeleted,
+        List<Probe> probes,
+        @Nullable Disruption disruption) {
+    public static final Lifecycle UNKNOWN = new Lifecycle(false, false, List.of(), null);
+
+    /**
+     * A probe whose failure makes the kubelet kill the container.
+     *
+     * @param type liveness or startup
+     */
+    public record Probe(String container, String type, int timeoutSeconds) {}
+
+    /**
+     * From {@code status.reason} of a failed pod, or from the condition DisruptionTarget.
+     *
+     * @param reason Evicted, PreemptionByScheduler, EvictionByEvictionAPI, …
+     * @param resource what was short, if the kubelet has evicted the pod: memory, ephemeral-storage, inodes, pids or unknown
+     * @param threshold the kubelet's, in bytes or as a count, like {@code available}
+     */
+    public record Disruption(
+            String reason,
+            String message,
+            @Nullable Instant time,
+            @Nullable String resource,
+            @Nullable Long threshold,
+            @Nullable Long available) {}
+
+    Lifecycle deleted() {
+        return new Lifecycle(restartsAlways, true, probes, disruption);
+    }
+}

@@ -1,0 +1,270 @@
+package io.kubepods.termination;
+
+import io.kubepods.cgroup.Cgroup;
+import io.kubepods.cgroup.CgroupFile;
+import io.kubepods.cgroup.CgroupName;
+import io.kubepods.cgroup.Value;
+import io.kubepods.history.CpuHistory;
+import io.kubepods.history.Growth;
+import io.kubepods.history.MemoryHistory;
+import io.kubepods.history.Timeline;
+import io.kubepods.kubelet.EvictionOrder;
+import io.kubepods.kubelet.Pod;
+import io.kubepods.kubelet.PodSource;
+import io.kubepods.kubelet.Quantities;
+import io.kubepods.node.ContainerState;
+import io.kubepods.node.MemoryHistories;
+import io.kubepods.node.NodeModel;
+import io.kubepods.oom.OomCause;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.log.OomKill;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What the kernel's files showed of containers and pods. It outlives their cgroups, because the API reports an end later. */
+final class Evidence {
+    private static final int MAX_REMOVED = 256;
+    private static final long LAST_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final NodeModel model;
+    private final MemoryHistories memories;
+    private final PodSource pods;
+    private final Deque<SeenContainer> removedContainers = new ArrayDeque<>();
+    private final Deque<SeenPod> removedPods = new ArrayDeque<>();
+    /** The same moment on the monotonic clock and the wall clock. */
+    private long nowNanos;
+
+    private long nowMillis;
+
+    /** @param name null if the API had not named it */
+    private record SeenContainer(
+            String podUid,
+            String id,
+            @Nullable String name,
+            long seenAt,
+            CpuHistory cpu,
+            MemoryHistory memory,
+            double limitCores,
+            long limitBytes,
+            double throttled,
+            double contention) {}
+
+    private record SeenPod(String uid, MemoryHistory memory) {}
+
+    Evidence(NodeModel model, MemoryHistories memories, PodSource pods) {
+        this.model = model;
+        this.memories = memories;
+        this.pods = pods;
+    }
+
+    void setTime(long nanos, long millis) {
+        nowNanos = nanos;
+        nowMillis = millis;
+    }
+
+    /** The time of the last tick. */
+    Instant now() {
+        return Instant.ofEpochMilli(nowMillis);
+    }
+
+    private long nanos(Instant time) {
+        return nowNanos + TimeUnit.MILLISECONDS.toNanos(time.toEpochMilli() - nowMillis);
+    }
+
+    /** Call before the model and the histories forget the cgroup. */
+    void keep(Cgroup removed) {
+        String uid = removed.name().podUid();
+        MemoryHistory memory = memories.of(removed);
+        if (uid == null || memory == null) {
+            return;
+        }
+        if (removed.role() == CgroupName.Role.POD) {
+            keep(new SeenPod(uid, memory), removedPods);
+        }
+        existing(uid).filter(each -> each.memory == memory).forEach(each -> keep(each, removedContainers));
+    }
+
+    private static <T> void keep(T newest, Deque<T> all) {
+        all.addFirst(newest);
+        if (all.size() > MAX_REMOVED) {
+            all.removeLast();
+        }
+    }
+
+    private Stream<SeenContainer> existing(String uid) {
+        return Stream.ofNullable(model.findPod(uid))
+                .flatMap(pod -> pod.containers().stream())
+                .filter(container -> !container.isSandbox())
+                .map(this::seen);
+    }
+
+    private SeenContainer seen(ContainerState container) {
+        double own = container.throttle().ratioSince(nowNanos - LAST_NANOS);
+        double byPod = container.podThrottleRatio() > 0
+                ? container.pod().throttle().ratioSince(nowNanos - LAST_NANOS)
+                : Double.NaN;
+        return new SeenContainer(
+                container.pod().uid(),
+                container.id(),
+                container.isNamed() ? container.name() : null,
+                nowNanos,
+                container.history(),
+                Objects.requireNonNull(memories.of(container.cgroup())),
+                container.effectiveCpuLimit(),
+                container.limit(CgroupFile.MEMORY_MAX),
+                byPod > own || Double.isNaN(own) ? byPod : own,
+                container.contention());
+    }
+
+    private Stream<SeenContainer> containers(String uid) {
+        return Stream.concat(existing(uid), removedContainers.stream().filter(each -> each.podUid.equals(uid)));
+    }
+
+    private Optional<SeenContainer> find(String uid, String id) {
+        return containers(uid).filter(each -> each.id.equals(id)).findFirst();
+    }
+
+    private Stream<SeenPod> allPods() {
+        Stream<SeenPod> existing = model.pods().stream()
+                .flatMap(pod ->
+                        Stream.ofNullable(memories.of(pod.cgroup())).map(memory -> new SeenPod(pod.uid(), memory)));
+        return Stream.concat(existing, removedPods.stream());
+    }
+
+    boolean hasCgroup(String uid) {
+        return model.findPod(uid) != null;
+    }
+
+    boolean hasSeen(String uid) {
+        return hasCgroup(uid) || removedPods.stream().anyMatch(pod -> pod.uid.equals(uid));
+    }
+
+    /** The last time at which the container had a cgroup. */
+    Optional<Instant> lastSeen(String uid, String id) {
+        return find(uid, id).map(seen -> now().minusNanos(nowNanos - seen.seenAt));
+    }
+
+    /** The names by id of the pod's containers that had a cgroup at this time or later. */
+    Map<String, String> containersSince(String uid, Instant time) {
+        Map<String, String> names = new HashMap<>();
+        containers(uid).forEach(each -> {
+            if (each.name != null && each.seenAt - nanos(time) >= 0) {
+                names.put(each.id, each.name);
+            }
+        });
+        return names;
+    }
+
+    /** Adds the memory at the moment of a kill, which no read has seen. */
+    void addPeak(OomIncident oom) {
+        OomKill victim = oom.victim();
+        long bytes = oom.cause() == OomCause.CONTAINER_LIMIT && Value.isNumber(oom.limitBytes())
+                ? oom.limitBytes()
+                : victim == null ? 0 : victim.anonRss();
+        long time = nanos(oom.time());
+        Stream.concat(
+                        find(oom.podUid(), oom.containerId()).stream().map(SeenContainer::memory),
+                        allPods().filter(pod -> pod.uid.equals(oom.podUid())).map(SeenPod::memory))
+                .forEach(memory -> memory.addIfHigher(time, bytes));
+        if (oom.cause().isOfNode()) {
+            memories.readConsumers();
+        }
+    }
+
+    /** @param status null if the API does not have this instance */
+    EndedContainer ended(
+            String uid, String id, String name, Pod.@Nullable Container status, Instant time, boolean watched) {
+        Optional<SeenContainer> seen = find(uid, id);
+        Pod pod = pods.find(uid);
+        return new EndedContainer(
+                name,
+                id,
+                status == null ? null : status.startedAt(),
+                status == null ? null : status.exit(),
+                watched,
+                seen.map(SeenContainer::throttled).filter(Double::isFinite).orElse(null),
+                seen.map(SeenContainer::contention).filter(Double::isFinite).orElse(null),
+                seen.map(each -> Growth.of(each.memory.before(nanos(time)))).orElse(null),
+                pod == null
+                        ? List.of()
+                        : pod.lifecycle().probes().stream()
+                                .filter(probe -> probe.container().equals(name))
+                                .toList());
+    }
+
+    Timeline timeline(ContainerState container) {
+        return timeline(seen(container), container.name(), now());
+    }
+
+    List<Timeline> timelines(String uid, List<EndedContainer> containers, Instant end) {
+        return containers.stream()
+                .flatMap(each ->
+                        find(uid, each.containerId()).map(seen -> timeline(seen, each.container(), end)).stream())
+                .toList();
+    }
+
+    private Timeline timeline(SeenContainer seen, String name, Instant end) {
+        Pod pod = pods.find(seen.podUid);
+        Quantities requests = pod == null
+                ? Quantities.NONE
+                : pod.info().spec().container(name).requests();
+        return new Timeline(
+                name,
+                seen.id,
+                end,
+                ifSet(requests.memoryBytes()),
+                ifSet(seen.limitBytes),
+                ifSet(requests.cpuMillis()),
+                ifSet(Math.round(1_000 * seen.limitCores)),
+                seen.memory.before(nanos(end)),
+                seen.cpu.millicoresBefore(nanos(end)),
+                seen.cpu.throttledPercentBefore(nanos(end)));
+    }
+
+    private static @Nullable Long ifSet(long amount) {
+        return amount > 0 && amount != Value.MAX ? amount : null;
+    }
+
+    /**
+     * @param threshold the kubelet's, for an eviction
+     * @return null if the agent has no values of that time
+     */
+    @Nullable
+    Shortage shortage(String victimUid, Instant time, @Nullable Long threshold) {
+        Map<String, Shortage.Use> byUid = new TreeMap<>();
+        allPods().forEach(pod -> byUid.computeIfAbsent(pod.uid, uid -> use(pod, time)));
+        Stream<Shortage.Use> services = memories.services().stream()
+                .map(cgroup -> Shortage.Use.of(
+                        cgroup.path(),
+                        Objects.requireNonNull(memories.of(cgroup)).before(nanos(time)),
+                        null))
+                .filter(Objects::nonNull);
+        List<Shortage.Use> all =
+                Stream.concat(byUid.values().stream(), services).toList();
+        long limit = model.node().get(0).memory().limit();
+        long used =
+                byUid.values().stream().mapToLong(Shortage.Use::workingSetBytes).sum();
+        String signal = threshold == null || limit < 0 ? null : Shortage.signal(threshold, limit, used);
+        return all.isEmpty() ? null : new Shortage(signal, byUid.get(victimUid), Shortage.suspects(all));
+    }
+
+    private Shortage.@Nullable Use use(SeenPod seen, Instant time) {
+        Pod pod = pods.find(seen.uid);
+        return Shortage.Use.of(
+                pod == null ? seen.uid : pod.namespace() + "/" + pod.name(),
+                seen.memory.before(nanos(time)),
+                pod == null || !pod.info().spec().isKnown()
+                        ? null
+                        : EvictionOrder.memoryRequest(pod.info().spec()));
+    }
+}

@@ -1,0 +1,74 @@
+package io.kubepods.termination;
+
+import io.kubepods.history.Series;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who used the node's memory when it was short.
+ *
+ * @param signal for an eviction: memory.available or allocatableMemory.available; null if unknown
+ * @param victim null if the agent has not seen the pod
+ * @param suspects those that grew most, the largest growth first; then the pod that was furthest above its request
+ */
+public record Shortage(@Nullable String signal, @Nullable Use victim, List<Use> suspects) {
+    public static final int MINUTES = 5;
+
+    private static final int MAX_GROWN = 3;
+    private static final long MIN_BYTES = 8 << 20;
+    /** A cgroup whose last value is older was gone before the shortage. */
+    private static final int MAX_AGE_SECONDS = 20;
+
+    /**
+     * @param name namespace/pod, or the path of a system service's cgroup
+     * @param grownBytes since the lowest value of the last five minutes
+     * @param requestBytes 0 for a pod without a request; null for a service, and if the spec is unknown
+     */
+    public record Use(
+            String name,
+            long workingSetBytes,
+            long grownBytes,
+            @Nullable Long requestBytes) {
+        static @Nullable Use of(String name, Series memory, @Nullable Long requestBytes) {
+            if (memory.size() == 0 || memory.secondsAgo()[memory.size() - 1] > MAX_AGE_SECONDS) {
+                return null;
+            }
+            int peak = memory.indexOfLastPeak();
+            long lowest = memory.values()[memory.indexOfMin(memory.indexBefore(60 * MINUTES), peak)];
+            return new Use(name, memory.values()[peak], memory.values()[peak] - lowest, requestBytes);
+        }
+
+        public long aboveRequest() {
+            return requestBytes == null ? 0 : Math.max(0, workingSetBytes - requestBytes);
+        }
+    }
+
+    /** A leak of days hardly shows in five minutes, but it ends far above its request. */
+    static List<Use> suspects(List<Use> all) {
+        long least = Math.max(
+                MIN_BYTES, all.stream().mapToLong(Use::grownBytes).max().orElse(0) / 4);
+        Stream<Use> grown = all.stream()
+                .filter(use -> use.grownBytes >= least)
+                .sorted(Comparator.comparingLong(Use::grownBytes).reversed())
+                .limit(MAX_GROWN);
+        Optional<Use> largest = all.stream()
+                .filter(use -> use.aboveRequest() >= least)
+                .max(Comparator.comparingLong(Use::aboveRequest));
+        return Stream.concat(grown, largest.stream()).distinct().toList();
+    }
+
+    /**
+     * The kubelet's message is the same for both signals. The pods' values are some seconds old, so a small margin decides nothing.
+     *
+     * @param podsLimit memory.max of kubepods
+     */
+    static @Nullable String signal(long threshold, long podsLimit, long podsWorkingSet) {
+        long margin = podsLimit - podsWorkingSet - threshold;
+        return margin < 0
+                ? "allocatableMemory.available"
+                : margin > Math.max(threshold, podsLimit / 50) ? "memory.available" : null;
+    }
+}

@@ -1,0 +1,45 @@
+package io.kubepods.termination;
+
+import io.kubepods.history.Timeline;
+import io.kubepods.kubelet.Lifecycle;
+import io.kubepods.oom.OomIncident;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The abnormal end of a container, or of a whole pod that Kubernetes stopped. Every OOM kill is one, even if its container survives. The components
+ * are stored in the state file, so a new one must be nullable.
+ *
+ * @param namespace "" if the API has not named the pod; {@code pod} is its uid then
+ * @param containers empty if none was running, or if it is not known which one was OOM-killed
+ * @param oom with another cause than OOM: an earlier kill that the container survived
+ * @param shortage null unless the node was short of memory
+ * @param history of those containers that the agent has seen
+ */
+public record Termination(
+        Instant time,
+        String namespace,
+        String pod,
+        String podUid,
+        TerminationCause cause,
+        List<EndedContainer> containers,
+        @Nullable OomIncident oom,
+        Lifecycle.@Nullable Disruption disruption,
+        @Nullable Shortage shortage,
+        List<Timeline> history) {
+
+    /** True if it ended this container, or belongs to the whole pod. */
+    public boolean concerns(String container) {
+        return containers.isEmpty()
+                || containers.stream().anyMatch(each -> each.container().equals(container));
+    }
+
+    public boolean isCausedBy(OomIncident incident) {
+        return cause == TerminationCause.OOM
+                && oom != null
+                && oom.time().equals(incident.time())
+                && podUid.equals(incident.podUid())
+                && oom.containerId().equals(incident.containerId());
+    }
+}

@@ -1,0 +1,62 @@
+package io.kubepods.termination;
+
+import io.kubepods.cgroup.Cgroup;
+import io.kubepods.cgroup.CgroupReader;
+import io.kubepods.history.Timeline;
+import io.kubepods.kubelet.PodSource;
+import io.kubepods.node.ContainerState;
+import io.kubepods.node.MemoryHistories;
+import io.kubepods.node.NodeModel;
+import io.kubepods.oom.OomHistory;
+import io.kubepods.oom.OomIncident;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Connects the parts of this package for the sampler. */
+public final class Terminations {
+    private final TerminationLog log = new TerminationLog();
+    private final MemoryHistories memories;
+    private final Evidence evidence;
+    private final TerminationDetector detector;
+
+    public Terminations(NodeModel model, CgroupReader reader, PodSource pods) {
+        memories = new MemoryHistories(reader);
+        evidence = new Evidence(model, memories, pods);
+        detector = new TerminationDetector(pods, evidence, log);
+    }
+
+    /** @param container null if the cgroup is none */
+    public void added(Cgroup cgroup, @Nullable ContainerState container, long now) {
+        memories.add(cgroup, container, now);
+    }
+
+    /** Call before the model forgets the cgroup. */
+    public void removed(Cgroup cgroup) {
+        evidence.keep(cgroup);
+        memories.remove(cgroup);
+    }
+
+    public void add(OomIncident oom) {
+        detector.add(oom);
+    }
+
+    /** Call after the OOM ledger's tick. */
+    public void tick(OomHistory ooms, long now, long wallMillis) {
+        memories.tick(now);
+        detector.tick(ooms, now, wallMillis);
+    }
+
+    /** Returns the terminations that were not returned before. */
+    public List<Termination> drainNews() {
+        return detector.drainNews();
+    }
+
+    public TerminationLog log() {
+        return log;
+    }
+
+    /** The last ten minutes of a running container. */
+    public Timeline timeline(ContainerState container) {
+        return evidence.timeline(container);
+    }
+}

@@ -1,0 +1,92 @@
+package io.kubepods.termination;
+
+import io.kubepods.kubelet.ContainerExit;
+import io.kubepods.kubelet.Lifecycle;
+import io.kubepods.kubelet.Pod;
+import io.kubepods.kubelet.PodSpec;
+import io.kubepods.oom.OomIncident;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Decides from a pod's status whether an end is abnormal, and its cause. */
+final class Verdicts {
+    /** A process may notice that its child was killed, and then end by itself. */
+    private static final Duration OOM_TO_EXIT = Duration.ofSeconds(10);
+
+    private Verdicts() {}
+
+    static TerminationCause of(Lifecycle.Disruption disruption) {
+        return switch (disruption.reason()) {
+            case "PreemptionByScheduler", "Preempting" -> TerminationCause.PREEMPTED;
+            case "EvictionByEvictionAPI" -> TerminationCause.DRAINED;
+            default -> disruption.resource() == null ? TerminationCause.STOPPED : TerminationCause.EVICTED;
+        };
+    }
+
+    /** True if the incident was in this instance of a container, or can have been. */
+    static boolean isIn(OomIncident oom, String id, String name, ContainerExit exit, Instant time) {
+        if (!oom.containerId().isEmpty()) {
+            return oom.containerId().equals(id);
+        }
+        return (exit.isOomKilled() || exit.code() == ContainerExit.SIGKILL)
+                && (oom.container().isEmpty() || oom.container().equals(name))
+                && Duration.between(oom.time(), time).abs().compareTo(OOM_TO_EXIT) <= 0;
+    }
+
+    /**
+     * The kernel's counters decide. The status may say OOMKilled for a container that survived the kill of a child (kubernetes#140716), and Error for
+     * one that was OOM-killed. The OOM killer never sends SIGTERM.
+     *
+     * @param oom the last one in this container
+     */
+    static boolean isOom(ContainerExit exit, Instant time, @Nullable OomIncident oom) {
+        return oom == null
+                ? exit.isOomKilled() && exit.code() == ContainerExit.SIGKILL
+                : exit.code() != ContainerExit.SIGTERM && !oom.time().isBefore(time.minus(OOM_TO_EXIT));
+    }
+
+    /** The cause of an end that is no OOM kill; null if the end is normal. */
+    static @Nullable TerminationCause of(Pod pod, String name, ContainerExit exit, Instant time) {
+        PodSpec spec = pod.info().spec();
+        boolean isSidecar = spec.container(name).sidecar();
+        boolean isEphemeral = spec.isKnown()
+                && spec.allContainers().noneMatch(each -> each.name().equals(name));
+        if (isEphemeral || (isSidecar && isDone(pod, time))) {
+            return null;
+        }
+        if (exit.isLost()) {
+            return TerminationCause.UNKNOWN;
+        }
+        return switch (exit.code()) {
+            case 0 ->
+                isSidecar || (pod.lifecycle().restartsAlways() && !isInit(pod, name)) ? TerminationCause.EXITED : null;
+            case ContainerExit.SIGKILL, ContainerExit.SIGTERM -> TerminationCause.KILLED;
+            default -> TerminationCause.ERROR;
+        };
+    }
+
+    /** True for a container that runs once, before the others. */
+    static boolean isInit(Pod pod, String name) {
+        return pod.info().spec().initContainers().stream()
+                .anyMatch(each -> each.name().equals(name) && !each.sidecar());
+    }
+
+    /** True if the pod, such as that of a Job, had done its work by this time. The kubelet then stops its sidecars. */
+    static boolean isDone(Pod pod, Instant time) {
+        List<Pod.Container> workers = pod.containers().values().stream()
+                .filter(each -> each.current()
+                        && !pod.info().spec().container(each.name()).sidecar())
+                .toList();
+        return !pod.lifecycle().restartsAlways()
+                && !workers.isEmpty()
+                && workers.stream().allMatch(each -> hasEndedBy(each, time));
+    }
+
+    static boolean hasEndedBy(Pod.Container container, Instant time) {
+        ContainerExit exit = container.exit();
+        Instant finishedAt = exit == null ? null : exit.finishedAt();
+        return finishedAt != null && !finishedAt.isAfter(time);
+    }
+}
