@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 public record Series(int[] secondsAgo, long[] values) {
     public static final int SECONDS = 600;
 
+    /** Longer than the time between two reads of a calm cgroup. */
+    private static final int PEAK_SECONDS = 12;
+
     public Series {
         if (secondsAgo.length != values.length) {
             throw new IllegalArgumentException("each value needs a time");
@@ -34,11 +37,11 @@ public record Series(int[] secondsAgo, long[] values) {
         return IntStream.rangeClosed(from, toInclusive).reduce(from, (a, b) -> values[b] <= values[a] ? b : a);
     }
 
-    /** The position of the highest value of the last five seconds with values. Memory falls while a container ends. */
+    /** The position of the highest value shortly before the last one, which may have been read after the processes had ended. */
     public int indexOfLastPeak() {
         int last = size() - 1;
         return IntStream.range(0, last)
-                .filter(i -> secondsAgo[i] - secondsAgo[last] <= 5)
+                .filter(i -> secondsAgo[i] - secondsAgo[last] <= PEAK_SECONDS)
                 .reduce(last, (a, b) -> values[b] > values[a] ? b : a);
     }
 

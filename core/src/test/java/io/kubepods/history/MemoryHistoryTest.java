@@ -35,6 +35,13 @@ class MemoryHistoryTest {
         assertArrayEquals(new long[] {7}, history.before(START + 6_001 * SECOND).values());
     }
 
+    @Test
+    void aReadAfterTheEndIsNotTheLastUse() {
+        history.add(START, 300);
+        history.add(START + 10 * SECOND, 4);
+        assertEquals(0, history.before(START + 10 * SECOND).indexOfLastPeak());
+    }
+
     /** Each pair is a second and a value, with straight lines between them. */
     @ParameterizedTest
     @CsvSource({

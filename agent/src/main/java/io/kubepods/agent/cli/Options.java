@@ -181,7 +181,7 @@ public final class Options {
     @Option(
             names = "--state.file",
             paramLabel = "FILE",
-            description = "File that keeps the OOM counts across restarts of the agent.")
+            description = "File that keeps OOM counts and terminations across restarts of the agent.")
     private @Nullable Path stateFile;
 
     @Option(
