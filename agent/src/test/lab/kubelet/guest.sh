@@ -9,6 +9,8 @@
 #   outage/ back/         while the API server is stopped; after it is back with a new certificate authority, with lab/late
 #   refused               what the API server refused to anybody who reads pods or nodes
 #   agent.log, steps      the agent's log; what was waited for, with the time
+#
+# If SHARE has the file "second", second-node.sh changes the node first.
 set -u
 share=$1 java_home=$2 out=$1/out
 cd "$share" || exit
@@ -40,6 +42,10 @@ refused() { kubectl get --raw /metrics | grep -E '^apiserver_request_total\{code
 has_node() { node=$(kubectl get nodes -o jsonpath='{.items[*].metadata.name}') && [[ $node ]]; }
 await has_node
 : >"$out/refused"
+kubepods=/sys/fs/cgroup/kubepods.slice
+before_comparison() { :; }
+# shellcheck source=/dev/null
+[[ ! -e second ]] || . ./second-node.sh
 echo 'podPidsLimit: 60' >>/etc/kubernetes/kubelet.yaml
 systemctl restart kubelet
 pods pods
@@ -79,8 +85,8 @@ await knows_node
 kubelet() { curl -sf "localhost:10255/$1"; }
 
 # On a busy node the kubelet may see a container's cgroup before containerd knows the container. Until it restarts, it has no name for it.
-has_seen_pods() { kubelet metrics/cadvisor >"$out/kubelet/cadvisor" && grep -q '^container_last_seen.*/kubepods.*\.scope"' "$out/kubelet/cadvisor"; }
-misses_names() { grep -qE '^container_last_seen\{.*id="/kubepods[^"]*\.scope".*,name=""' "$out/kubelet/cadvisor"; }
+has_seen_pods() { kubelet metrics/cadvisor >"$out/kubelet/cadvisor" && grep -qE '^container_last_seen.*/kubepods.*[0-9a-f]{64}' "$out/kubelet/cadvisor"; }
+misses_names() { grep -qE '^container_last_seen\{.*id="/kubepods[^"]*[0-9a-f]{64}(\.scope)?".*,name=""' "$out/kubelet/cadvisor"; }
 mkdir -p "$out/kubelet"
 await has_seen_pods
 while misses_names; do
@@ -89,16 +95,16 @@ while misses_names; do
 done
 
 # Frozen pods count nothing more: what the kubelet has read since is what the agent reads.
-frozen=/sys/fs/cgroup/kubepods.slice
-is_frozen() { grep -q 'frozen 1' $frozen/cgroup.events; }
+is_frozen() { grep -q 'frozen 1' $kubepods/cgroup.events; }
 has_read_all() { # each container there is, after the time in $since
   kubelet metrics/cadvisor >"$out/kubelet/cadvisor"
   local seen
   seen=$(awk -v since="$since" '/^container_/ && $NF ~ /^[0-9]+$/ && length($NF) == 13 && $NF < since {old++}
-    /^container_last_seen.*\.scope"/ {seen++} END {print old ? 0 : seen}' "$out/kubelet/cadvisor")
-  ((seen >= $(find $frozen -name '*.scope' | wc -l)))
+    /^container_last_seen.*,name="[0-9a-f]/ {seen++} END {print old ? 0 : seen}' "$out/kubelet/cadvisor")
+  ((seen >= $(find $kubepods -regextype egrep -regex '.*[0-9a-f]{64}(\.scope)?' | wc -l)))
 }
-echo 1 >$frozen/cgroup.freeze
+before_comparison
+echo 1 >$kubepods/cgroup.freeze
 await is_frozen
 capture before
 since=$(($(date +%s%3N) + 6000)) # the kubelet keeps limits and weights for five seconds
@@ -106,7 +112,7 @@ await has_read_all
 kubelet metrics/resource >"$out/kubelet/resource"
 kubelet stats/summary >"$out/kubelet/summary"
 capture after
-echo 0 >$frozen/cgroup.freeze
+echo 0 >$kubepods/cgroup.freeze
 
 pods hungry
 pods limits
@@ -128,7 +134,7 @@ await metric 'kubepods_pod_threads\{namespace="lab",pod="threads"\} 5[67]'
 await metric 'kubepods_container_cpu_throttle_ratio_by_pod\{container="b",namespace="lab",pod="crowded"\} (0\.[5-9]|1)'
 capture killed
 uid=$(kubectl -n lab get pod hungry -o jsonpath='{.metadata.uid}')
-awk '$1 == "oom_kill" {print $2}' $frozen/*/*"${uid//-/_}".slice/memory.events >"$out/killed/kernel"
+awk '$1 == "oom_kill" {print $2}' $kubepods/*/*"${uid##*-}"*/memory.events >"$out/killed/kernel"
 
 refused
 systemctl stop kube-apiserver

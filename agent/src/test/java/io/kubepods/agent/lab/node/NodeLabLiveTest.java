@@ -2,6 +2,7 @@ package io.kubepods.agent.lab.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,9 @@ class NodeLabLiveTest {
             Map.entry("io.psi.some.total", "pressure_waiting_seconds_total resource=io"),
             Map.entry("io.psi.full.total", "pressure_stalled_seconds_total resource=io"));
 
+    /** {@code -Dlab.node=second} runs all tests on the node of second-node.sh. */
+    private static final boolean IS_SECOND = "second".equals(System.getProperty("lab.node"));
+
     private static NodeLab lab;
 
     @BeforeAll
@@ -46,6 +51,9 @@ class NodeLabLiveTest {
         lab = new NodeLab("kubelet");
         Files.copy(Path.of("../deploy/manifests/full.yaml"), lab.share.resolve("manifest.yaml"));
         Files.copy(Path.of(System.getProperty("kubepods.jar")), lab.share.resolve("kubepods-exporter.jar"));
+        if (IS_SECOND) {
+            Files.createFile(lab.share.resolve("second"));
+        }
         lab.run("api", Map.of("PODS", ""));
     }
 
@@ -103,9 +111,38 @@ class NodeLabLiveTest {
                 false);
         System.out.println(comparison);
         assertEquals("", String.join("\n", comparison.unexplained()));
-        assertEquals(List.of(), cadvisor.outdated());
-        assertEquals(List.of(), resource.outdated());
-        assertEquals(List.of(), summary.outdated());
+        if (!IS_SECOND) {
+            assertEquals(List.of(), cadvisor.outdated());
+            assertEquals(List.of(), resource.outdated());
+            assertEquals(List.of(), summary.outdated());
+        }
+    }
+
+    /** Otherwise the comparison would pass on a node that is like the first. */
+    @Test
+    void theSecondNodeDiffers() throws IOException {
+        assumeTrue(IS_SECOND);
+        for (String file : List.of("kubelet/cadvisor", "after/cadvisor")) {
+            assertTrue(sum(file, "container_memory_swap", "id", "/") > 0, file);
+            assertTrue(sum(file, "container_memory_swap", "container", "api") > 0, file);
+            assertTrue(sum(file, "container_memory_rss", "id", "/kubepods/kubepods/burstable") > 0, file);
+            assertTrue(sum(file, "container_memory_rss", "id", "/system.slice/worker.service") > 0, file);
+            assertEquals(
+                    1 << 20, sum(file, "container_blkio_device_usage_total", "major", "7", "container", "api"), file);
+        }
+        assertEquals(1, sum("after/metrics", "kubepods_node_info", "cgroup_driver", "cgroupfs"));
+        assertEquals(1, sum("after/metrics", "kubepods_node_info", "cpu_weight_conversion", "linear"), "crun 1.21");
+    }
+
+    /** @param labels names and values in turns */
+    private static double sum(String file, String name, String... labels) throws IOException {
+        return series(file).entrySet().stream()
+                .filter(each -> each.getKey().name().equals(name)
+                        && IntStream.range(0, labels.length / 2)
+                                .allMatch(
+                                        i -> each.getKey().label(labels[2 * i]).equals(labels[2 * i + 1])))
+                .mapToDouble(Map.Entry::getValue)
+                .sum();
     }
 
     @Test
