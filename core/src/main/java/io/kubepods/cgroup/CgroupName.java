@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,9 +116,16 @@ public record CgroupName(
     /** Parses the path from the root down, as long as {@code goesInto} accepts the next level. */
     private static CgroupName walk(String path, Predicate<CgroupName> goesInto) {
         CgroupName name = OUTSIDE;
-        for (String component : path.split("/", -1)) {
+        String[] components = path.split("/", -1);
+        for (int i = 0; i < components.length; i++) {
+            String component = components[i];
             if (!component.isEmpty() && !component.equals("..")) {
                 CgroupName below = name.child(component);
+                if (name.role == Role.KUBEPODS
+                        && below.role == Role.UNKNOWN
+                        && Stream.of(components).skip(i).anyMatch(CgroupName::isKubepods)) {
+                    below = OUTSIDE; // --cgroup-root=/kubepods/edge
+                }
                 if (!goesInto.test(below)) {
                     return name;
                 }

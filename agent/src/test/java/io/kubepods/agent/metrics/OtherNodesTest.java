@@ -14,6 +14,7 @@ import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.pods.PodsFile;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
+import io.kubepods.cgroup.CgroupName;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.sampler.NodeSampler;
 import java.io.ByteArrayOutputStream;
@@ -288,6 +289,7 @@ class OtherNodesTest {
         upwards(container).forEach(level -> node.write(level, "memory.current", "4096\n"));
         assertEquals(Set.of("kubepods", "burstable"), labels("kubepods_slice_memory_usage_bytes", "slice"));
         assertEquals(1, sampler.status().kubepodsTrees());
+        assertEquals(id(1), CgroupName.ownerOf("/" + container).containerId(), "in the kernel log");
         assertEquals("/" + container, one(CPU, "container", "api").label("id"));
     }
 
