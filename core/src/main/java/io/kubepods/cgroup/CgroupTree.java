@@ -58,6 +58,8 @@ public final class CgroupTree {
 
     /** True while watched cgroups are listed too. */
     private boolean rechecks;
+    /** True if a cgroup was removed to get another role. */
+    private boolean mustSearch;
 
     private int searches;
     private int kubepodsTrees;
@@ -129,6 +131,10 @@ public final class CgroupTree {
             rechecks = everywhere && ++searches % SEARCHES_BETWEEN_RECHECKS == 0;
             int leftOut = capacity.leftOut();
             refresh(root, everywhere, 0, now);
+            if (mustSearch) {
+                mustSearch = false;
+                refresh(root, true, 0, now);
+            }
             if (capacity.leftOut() > 0 && (leftOut == 0 || rechecks)) {
                 dead.leaveOutContainers(root);
                 removeDead(root);
@@ -217,6 +223,8 @@ public final class CgroupTree {
         if (isDeleted || hasChangedRole(cgroup)) {
             Cgroup parent = cgroup.parent();
             if (parent != null) {
+                mustSearch |= !isDeleted;
+                parent.isListed &= isDeleted;
                 parent.children.remove(cgroup);
                 remove(cgroup);
                 return false;
@@ -291,7 +299,7 @@ public final class CgroupTree {
         return isTree ? name : CgroupName.OUTSIDE;
     }
 
-    /** True if its new children give it another {@linkplain #nameOf role}. Then it is removed, and the next search adds it again. */
+    /** True if its new children give it another {@linkplain #nameOf role}. Then it is removed, and added again. */
     private boolean hasChangedRole(Cgroup cgroup) {
         Cgroup parent = cgroup.parent();
         boolean mayChange = cgroup.role() == CgroupName.Role.OUTSIDE

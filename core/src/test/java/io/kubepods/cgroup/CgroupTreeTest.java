@@ -408,6 +408,16 @@ class CgroupTreeTest implements CgroupTree.Listener {
         assertEquals(1, tree.kubepodsTrees());
     }
 
+    @Test
+    void aTreeThatGetsItsFirstSliceIsFoundAtOnce() {
+        node.cgroup("kubepods.slice/stray.scope");
+        tree.refresh(true, 0);
+        assertEquals(0, tree.kubepodsTrees());
+        node.cgroup(containerPath(1, 1));
+        tree.refresh(true, 0);
+        assertTrue(present.containsKey("/" + containerPath(1, 1)));
+    }
+
     /** Creates and removes directories at random. After each refresh the tree must match them. */
     @Test
     void asTheDirectoriesAre() throws IOException {
