@@ -80,6 +80,12 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
                 both.compareTo(Advice.WINDOW) < 0 ? both : Advice.WINDOW);
     }
 
+    /** A container that never runs for long shows only whether its CPU limit is too low. */
+    public Needs inCrashLoop() {
+        Need limit = cpuLimit.basis.kind() == Kind.THROTTLED ? cpuLimit : Need.UNKNOWN;
+        return new Needs(Need.UNKNOWN, limit, Need.UNKNOWN, Need.UNKNOWN, observed);
+    }
+
     /**
      * Adds an OOM kill.
      *

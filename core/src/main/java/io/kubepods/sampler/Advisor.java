@@ -43,6 +43,9 @@ public final class Advisor {
     /** Kinds of workloads whose containers do a piece of work and end. A whole run counts, however short it is. */
     private static final Set<String> JOBS = Set.of("Job", "CronJob", "Workflow", "TaskRun");
 
+    /** The restarts from which a replica keeps the others from being lowered. */
+    private static final int CRASH_LOOP = 3;
+
     private static final int MAX_ENDED = 128;
     private static final CgroupFile[] PEAK = {CgroupFile.MEMORY_PEAK};
 
@@ -262,6 +265,10 @@ public final class Advisor {
                 }
             }
             needs = withKills(withEnded(needs, pod, name, container, now), pod, name, container, heldByPod);
+            boolean isNew = container != null && container.cgroup().isSeenFromBirth();
+            if (needs.equals(Needs.UNKNOWN) && isNew && pod.restarts(name) >= CRASH_LOOP) {
+                needs = needs(Objects.requireNonNull(container)).inCrashLoop();
+            }
             if (!needs.equals(Needs.UNKNOWN)) {
                 sizer = sizer != null
                         ? sizer

@@ -225,6 +225,18 @@ class AdviceApiTest {
     }
 
     @Test
+    void aCrashLoopWithholdsValuesButANewContainerDoesNot() throws IOException {
+        changePods("\"api\", \"containerID\"", "\"api\", \"restartCount\": 3, \"containerID\"");
+        node.remove(PlainNode.podPath(UID));
+        sampler.tick();
+        node.add(UID, API);
+        node.add(UID, LOG);
+        run(20);
+        assertEquals(1, gauge("api", "requests.cpu"));
+        assertEquals(Double.NaN, gauge("log", "requests.cpu"));
+    }
+
+    @Test
     void hiddenProcessesMayHaveSuchAHeap() throws IOException {
         node.write(containerPath(UID, API), "cgroup.procs", "0\n");
         run(610);
