@@ -94,6 +94,14 @@ work() {
   sleep 1
 }
 
+# A program whose own code does not fit may read it again for ever, without an OOM kill. Ends it after 128 MiB, or after 10 MiB and a minute.
+end_thrashing() {
+  local begin=$SECONDS
+  while sleep 3; do
+    (($(key memory.stat workingset_refault_file) < (SECONDS - begin < 60 ? 32768 : 2560))) || put "$container" cgroup.kill=1
+  done
+}
+
 # need FAMILY FACTOR: 0 if it is withheld.
 need() {
   awk -v family="kubepods_container_$1{" -v factor="$2" 'index($0, family) == 1 { n = $NF } END { printf "%.0f", n * factor }' metrics.http
@@ -102,7 +110,7 @@ need() {
 # run ROUND CPU-REQUEST CPU-LIMIT MEMORY-REQUEST MEMORY-LIMIT: in thousandths of a core and MiB; a limit of 0 is none. Sets $needs and $good.
 number=0
 run() {
-  local uid id pod begin start held refaults kills failed=0
+  local uid id pod begin start held refaults kills guard failed=0
   printf -v uid '11111111-2222-4333-8444-%012d' $((++number))
   printf -v id '%064d' $number
   pod=$slice/kubepods-burstable-pod${uid//-/_}.slice container=$pod/cri-containerd-$id.scope
@@ -122,6 +130,8 @@ END
   ((!$3)) || put "$container" cpu.max="$(($3 * 100)) 100000"
   ((!$5)) || put "$container" memory.max="$5M"
 
+  end_thrashing &
+  guard=$!
   begin=$(micros)
   run_shared "$container" 900 "${command[@]}"
   until has_ended || "${program}_ready"; do sleep 0.1; done
@@ -139,6 +149,7 @@ END
     $(($(need memory_recommended_request_bytes 1) >> 20)) $(($(need memory_recommended_limit_bytes 1) >> 20)))
   echo "$program $1 $5 $good $kills $refaults $start $held ${needs[*]} $(grep -c 'withheld{.*heap_follows_limit' metrics.http)" | tr ' ' '\t' >>runs.tsv
 
+  kill $guard
   put "$container" cgroup.kill=1
   await has_ended
   rmdir "/sys/fs/cgroup/$container" "/sys/fs/cgroup/$pod"

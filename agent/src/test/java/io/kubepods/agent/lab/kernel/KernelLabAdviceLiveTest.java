@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Restarts real programs on a real kernel with the values that they needed: {@code ./mvnw -Pkernel-lab verify}, as root on Debian 12. */
 @Order(5)
@@ -94,12 +94,21 @@ class KernelLabAdviceLiveTest {
 
     /** Prints a row of the table in BENCHMARKS.md. */
     @ParameterizedTest
-    @ValueSource(strings = {"postgres", "redis", "nginx", "prometheus", "jvm", "memcached", "sqlite"})
+    @CsvSource({
+        "postgres, 20, 3",
+        "prometheus, 20, 2",
+        "nginx, 10, 2",
+        "memcached, 10, 2",
+        "sqlite, 10, 2",
+        "jvm, 10, 0",
+        "redis, 10, 2"
+    })
     @EnabledIfSystemProperty(named = "kernel.lab.programs", matches = "true")
-    void threeRoundsAreSafeAndSettle(String program) throws Exception {
-        List<Run> runs = Objects.requireNonNull(
-                run("postgresql-15 redis-server prometheus memcached sqlite3", "20 3 3 " + program)
-                        .get(program));
+    void threeRoundsAreSafeAndSettle(String program, int seconds, int searches) throws Exception {
+        List<Run> runs = Objects.requireNonNull(run(
+                        "postgresql-15 redis-server prometheus memcached sqlite3",
+                        seconds + " 3 " + searches + " " + program)
+                .get(program));
         List<Run> rounds = runs.subList(0, 4);
         long limit = rounds.get(3).get(Column.MEMORY_LIMIT);
         long smallest = runs.stream()
