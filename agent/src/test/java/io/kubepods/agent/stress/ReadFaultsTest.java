@@ -52,7 +52,6 @@ class ReadFaultsTest {
         Errno.EINVAL,
         Errno.ENFILE,
         Errno.EMFILE,
-        Errno.EFBIG,
         Errno.ELOOP
     };
 

@@ -103,6 +103,9 @@ final class KernelLabCadvisor {
         }
         if (c.role().equals("root")) {
             put(c, "spec_memory_limit_bytes", OptionalDouble.of(dump.kibibytes("/proc/meminfo", "MemTotal") * 1_024));
+            double swap = dump.kibibytes("/proc/meminfo", "SwapTotal") * 1_024;
+            put(c, "spec_memory_swap_limit_bytes", OptionalDouble.of(swap));
+            put(c, "memory_swap", OptionalDouble.of(swap - dump.kibibytes("/proc/meminfo", "SwapFree") * 1_024));
             return;
         }
         for (Map.Entry<String, String> limit : Map.of(

@@ -48,6 +48,8 @@ class KernelLabComparisonTest {
                 /sys/fs/cgroup/./memory.stat:file 2
                 /sys/fs/cgroup/./memory.stat:inactive_file 3
                 /proc/meminfo:MemTotal:       4 kB
+                /proc/meminfo:SwapTotal:      0 kB
+                /proc/meminfo:SwapFree:       0 kB
                 """);
         Map<String, Double> owed = KernelLabCadvisor.of(dump, root);
         String labels = "container=\"\",%sid=\"/\",image=\"\",name=\"\",namespace=\"\",pod=\"\"";
