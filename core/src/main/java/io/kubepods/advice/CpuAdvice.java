@@ -186,8 +186,9 @@ public final class CpuAdvice {
         } else if (Double.isNaN(bursts)) {
             return need;
         }
-        // A start may be shorter than a poll. It keeps at least one thread busy, whatever its average is.
-        long start = startCores > LEAST_LIMIT ? millis(Math.max(1, OF_START * startCores)) : 0;
+        // One thread may have done a second's work without a pause, so the quota of one period must hold it.
+        double inOnePeriod = Math.min(1, startCores * 1e6 / PERIOD_MICROS);
+        long start = millis(Math.max(inOnePeriod, OF_START * startCores));
         long floor = Math.max(millis(LEAST_LIMIT), settings.minCpuMillis());
         return need.settled(now, (1.1 * margin - 1) * now)
                 .atLeast(Advice.withoutRaising(start, now), Kind.CPU_START)

@@ -50,7 +50,7 @@ class CpuAdviceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.05, -1, 100", "0.3, -1, 1000", "4, -1, 3000", "0.3, 500, 500"})
+    @CsvSource({"0.005, -1, 100", "0.05, -1, 500", "0.3, -1, 1000", "4, -1, 3000", "0.3, 500, 500"})
     void theLimitCoversTheStartHoursLater(double startCores, long spec, long expected) {
         advice.started(0);
         run(3, startCores, 0, 0);
