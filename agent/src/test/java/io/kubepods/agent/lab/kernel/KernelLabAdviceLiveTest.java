@@ -92,7 +92,7 @@ class KernelLabAdviceLiveTest {
         }));
     }
 
-    /** Prints a row of the table in BENCHMARKS.md. */
+    /** Prints the figures for BENCHMARKS.md. */
     @ParameterizedTest
     @CsvSource({
         "postgres, 20, 3",
