@@ -34,8 +34,11 @@ public final class RuntimeFinder {
         boolean isSeen = false;
         for (KernelFile.Name list : LISTS) {
             ids.clear();
-            int length = reader.readText(new KernelFile(cgroup.directory(), list, KernelFile.Use.IN_PIECES), 0, now);
-            ids.parse(reader.text(), length);
+            KernelFile file = new KernelFile(cgroup.directory(), list, KernelFile.Use.IN_PIECES);
+            int length;
+            for (long at = 0; (length = reader.readText(file, at, now)) > 0; at += length) { // its end closes it
+                ids.parse(reader.text(), at == 0 ? length : 0);
+            }
             isListed |= ids.size() > 0 || ids.isOutsideOurNamespace();
             for (int i = 0; i < Math.min(ids.size(), MAX_SEARCHED); i++) {
                 String name = name(ids.get(i), now);

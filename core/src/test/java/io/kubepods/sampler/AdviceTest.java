@@ -14,6 +14,7 @@ import io.kubepods.advice.Basis.Kind;
 import io.kubepods.advice.Needs;
 import io.kubepods.kubelet.Resources;
 import io.kubepods.node.ContainerState;
+import io.kubepods.procfs.AdaptiveRuntime;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,6 +106,15 @@ class AdviceTest {
         node.files.write(API, "memory.swap.current", 145 * MIB + "\n");
         run(100, 1_000);
         assertEquals((151 + 30) * MIB, needs().memoryRequest().amount());
+    }
+
+    @Test
+    void theSearchForARuntimeLeavesNoDescriptor() {
+        node.files.init(API, 70, "java");
+        run(610, 1_000);
+        assertEquals(AdaptiveRuntime.JVM, node.only().advice().runtime());
+        node.sampler.close();
+        assertEquals(0, node.openDescriptors());
     }
 
     private Needs needs() {
