@@ -232,7 +232,7 @@ groups:
   - alert: KubepodsRestartsWhileThrottled
     expr: |
       sum without (cause, throttled) (
-        kubepods_container_terminations_total{throttled="true", cause=~"killed|error|exited"}
+        kubepods_container_terminations_total{throttled="true", cause=~"killed|error|exited|unknown"}
         and kubepods_container_termination_last_timestamp_seconds > time() - 900
       ) > 1
     labels: {severity: warning}

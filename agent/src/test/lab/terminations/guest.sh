@@ -68,11 +68,12 @@ await is_running drained
 await kubectl drain node-lab --pod-selector='app in (drained, finished)' --force --delete-emptydir-data
 await api ../nodes/node-lab -X PATCH -H 'Content-Type: application/merge-patch+json' -d '{"spec": {"unschedulable": false}}' >/dev/null
 
-run_pod probed 'while :; do :; done' 'resources: {limits: {cpu: 50m}},
-  livenessProbe: {exec: {command: [sh, -c, "for i in $(seq 200000); do :; done"]}, initialDelaySeconds: 20, failureThreshold: 1}'
+run_pod probed 'echo >/tmp/index.html; httpd -p 8080 -h /tmp; for i in $(seq 8); do while :; do :; done & done; wait' \
+  'resources: {limits: {cpu: 50m}},
+  livenessProbe: {httpGet: {port: 8080}, initialDelaySeconds: 20, periodSeconds: 2}'
 run_pod preempted 'sleep 3600' 'resources: {requests: {cpu: 500m}}'
 run_pod victim "$(grow 1 80)" 'resources: {requests: {memory: 50Mi}}'
-await pod_has probed '.status.containerStatuses[0].restartCount > 0'
+await grep -q 'lab/probed.*exit code' "$out/agent.log"
 await api lab/pods/probed -X DELETE >/dev/null
 await is_deleted probed
 await is_running preempted
@@ -83,10 +84,9 @@ done >"$out/ranks" &
 run_pod hog "$(grow 22 20)" 'resources: {requests: {cpu: 500m, memory: 50Mi}}' 'priorityClassName: high'
 await pod_has victim '.status.phase == "Failed"'
 kill $!
-journalctl -u kubelet -o short-unix | grep -i evict >"$out/kubelet-ranks"
+journalctl -u kubelet -o short-unix | grep 'ranked for eviction' >"$out/kubelet-ranks"
 
-has_eviction() { grep -q 'lab/victim.*evicted' "$out/agent.log"; }
-await has_eviction
+await grep -q 'lab/victim.*evicted' "$out/agent.log"
 get /api/v1/terminations >"$out/terminations"
 get /metrics >"$out/metrics"
 get /api/v1/node >"$out/node"

@@ -7,7 +7,7 @@ import io.kubepods.agent.kube.ApiException.Reason;
 import io.kubepods.agent.pods.PodEvents;
 import io.kubepods.agent.pods.PodWatcher;
 import io.kubepods.agent.pods.PodsFile;
-import io.kubepods.sampler.NodeSampler.Status;
+import io.kubepods.sampler.Status;
 import java.util.List;
 
 /** The agent's metrics about its parts outside the sampler. */

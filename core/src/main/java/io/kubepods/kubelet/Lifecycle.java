@@ -28,12 +28,13 @@ public record Lifecycle(
      * From {@code status.reason} of a failed pod, or from the condition DisruptionTarget.
      *
      * @param reason Evicted, PreemptionByScheduler, EvictionByEvictionAPI, …
+     * @param time before the containers are stopped; if the kubelet has decided it, afterwards
      * @param resource what was short, if the kubelet has evicted the pod: memory, ephemeral-storage, inodes, pids or unknown
      * @param threshold the kubelet's, in bytes or as a count, like {@code available}
      */
     public record Disruption(
             String reason,
-            String message,
+            String message, boolean byKubelet,
             @Nullable Instant time,
             @Nullable String resource,
             @Nullable Long threshold,

@@ -144,7 +144,7 @@ public final class MemoryHistories {
         boolean isNeeded = track.container != null
                 ? !track.container.isSandbox()
                 : cgroup.role() == CgroupName.Role.POD || isService(cgroup);
-        if (!isNeeded || !reader.readInto(sample, cgroup, USAGE)) {
+        if (!isNeeded || !reader.readInto(sample, cgroup, USAGE, now)) {
             return;
         }
         long usage = sample.single(CgroupFile.MEMORY_CURRENT);
@@ -174,7 +174,7 @@ public final class MemoryHistories {
         if (mayWait && statsLeft-- <= 0) {
             return false;
         }
-        reader.readInto(sample, track.cgroup, STAT);
+        reader.readInto(sample, track.cgroup, STAT, now);
         track.statTime = now;
         track.statUsage = usage;
         track.inactiveFile = sample.memoryStat(MemoryStat.INACTIVE_FILE);

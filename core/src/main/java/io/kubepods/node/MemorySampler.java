@@ -51,7 +51,7 @@ final class MemorySampler {
         if (left > 0
                 && !container.isSandbox()
                 && container.advice().memory().needsSample(tickTime, cgroup.isSeenFromBirth())) {
-            reader.readInto(own, cgroup, FILES);
+            reader.readInto(own, cgroup, FILES, tickTime);
             add(container, own, tickTime);
             left--;
         }

@@ -114,7 +114,7 @@ final class PeriodSampler {
     }
 
     private void read(Place place, Cgroup cgroup, long now) {
-        if (reader.readInto(sample, cgroup, STAT)) {
+        if (reader.readInto(sample, cgroup, STAT, now)) {
             place.samples.add(
                     now,
                     sample.cpuStat(CpuStat.USAGE_USEC),

@@ -107,7 +107,7 @@ final class ThrottlingReader {
     }
 
     private void readContention(ContainerState container) {
-        reader.readInto(own, container.cgroup(), PRESSURE);
+        reader.readInto(own, container.cgroup(), PRESSURE, now);
         container.contention.add(
                 now,
                 own.pressure(CgroupFile.CPU_PRESSURE).fullMicros(),

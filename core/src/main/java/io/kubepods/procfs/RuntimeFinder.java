@@ -1,5 +1,6 @@
 package io.kubepods.procfs;
 
+import io.kubepods.kernel.PosixFiles;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.kernel.KernelDirectory;
 import io.kubepods.kernel.KernelFile;
@@ -19,11 +20,13 @@ public final class RuntimeFinder {
     private static final List<KernelFile.Name> LISTS =
             List.of(new KernelFile.Name("cgroup.procs"), new KernelFile.Name("cgroup.threads"));
 
-    private final ValueReader reader;
+    private final PosixFiles posix;
+private final ValueReader reader;
     private final Path procfs;
     private final ProcessIds ids = new ProcessIds();
 
-    public RuntimeFinder(ValueReader reader, Path procfs) {
+    public RuntimeFinder(PosixFiles posix, ValueReader reader, Path procfs) {
+this.posix = posix;
         this.reader = reader;
         this.procfs = procfs;
     }

@@ -134,11 +134,11 @@ public final class NodeReporter {
             ContainerExit exit = each.exit();
             if (end.disruption() != null) {
                 ended.put(each.container(), ofPod);
-            } else if (exit != null) {
+            } else if (each.ended()) {
                 ended.put(
                         each.container(),
                         new LastTermination(
-                                end.time(), end.cause(), exit.isLost() ? null : exit.code(), each.wasThrottled()));
+                                end.time(), end.cause(), exit == null || exit.isLost() ? null : exit.code(), each.wasThrottled()));
             }
         }
         if (ended.isEmpty() && end.disruption() != null && pod != null) {

@@ -97,7 +97,7 @@ public final class Advisor {
         findJobs();
         for (int i = 0; i < jobs.size(); i++) {
             ContainerState job = jobs.get(i);
-            job.advice().memory().peaked(peak(job.cgroup()));
+            job.advice().memory().peaked(peak(job.cgroup(), now));
             findRuntime(job, now);
         }
     }
@@ -115,8 +115,8 @@ public final class Advisor {
         return pod != null && JOBS.contains(pod.info().workload().kind());
     }
 
-    private long peak(@Nullable Cgroup cgroup) {
-        return cgroup != null && reader.readInto(sample, cgroup, PEAK) ? sample.single(CgroupFile.MEMORY_PEAK) : 0;
+    private long peak(@Nullable Cgroup cgroup, long now) {
+        return cgroup != null && reader.readInto(sample, cgroup, PEAK, now) ? sample.single(CgroupFile.MEMORY_PEAK) : 0;
     }
 
     private void findRuntime(ContainerState container, long now) {
@@ -145,7 +145,7 @@ public final class Advisor {
             return;
         }
         if (isJob(pod) && !pod.info().onlyContainer().isEmpty()) {
-            advice.memory().peaked(peak(container.pod().cgroup())); // the pod's cgroup has seen the last second too
+            advice.memory().peaked(peak(container.pod().cgroup(), now)); // the pod's cgroup has seen the last second too
         }
         ended.add(0, new Ended(pod, container.name(), container.id(), needs(container), now));
         if (ended.size() > MAX_ENDED) {

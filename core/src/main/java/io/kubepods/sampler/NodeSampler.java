@@ -80,22 +80,6 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     /** True if the last sample included the connections. */
     private boolean hasConnections;
 
-    /** The agent's own state, for its metrics. */
-    public record Status(
-            int cgroups,
-            int kubepodsTrees,
-            int unknownCgroups,
-            int unnamedContainers,
-            int cappedPods,
-            int cappedContainers,
-            int containersLeftOut,
-            int podsQosMismatched,
-            int openFiles,
-            int openFilesLimit,
-            int openDirectories,
-            int watchedDirectories,
-            boolean hiddenByCgroupNamespace,
-            boolean hiddenByPidNamespace) {}
 
     /**
      * @param posix keeps open file descriptors
@@ -128,7 +112,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         oomHistory = new OomHistory(clock, () -> wallMillis.getAsLong(), terminations::add);
         oomLedger = new OomLedger(oomHistory, new NestedCgroups(directories, reader.cgroups()), pods);
         namespaces = new NamespaceCheck(cgroupfs, tree, reader.processes());
-        RuntimeFinder runtimes = new RuntimeFinder(new ValueReader(files, readErrors, malformed), procfs);
+        RuntimeFinder runtimes = new RuntimeFinder(posix, new ValueReader(files, readErrors, malformed), procfs);
         advisor = new Advisor(model, pods, reader.cgroups(), runtimes);
     }
 

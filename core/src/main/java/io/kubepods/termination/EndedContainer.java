@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The facts about the end of one instance of a container. Null means unknown.
  *
+ * @param ended false after an OOM kill, until the status shows that the container has not survived it
  * @param watched true if the agent was running then, and so would have seen an OOM kill
  * @param throttledRatio the share of the periods of its last 30 seconds
  * @param contentionRatio the share of its last minute in which it waited for CPUs that others used
@@ -19,7 +20,7 @@ public record EndedContainer(
         String container,
         String containerId,
         @Nullable Instant startedAt,
-        @Nullable ContainerExit exit,
+        boolean ended, @Nullable ContainerExit exit,
         boolean watched,
         @Nullable Double throttledRatio,
         @Nullable Double contentionRatio,

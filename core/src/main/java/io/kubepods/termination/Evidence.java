@@ -45,6 +45,7 @@ final class Evidence {
     private long nowNanos;
 
     private long nowMillis;
+ private long firstMillis;
 
     /** @param name null if the API had not named it */
     private record SeenContainer(
@@ -70,7 +71,12 @@ final class Evidence {
     void setTime(long nanos, long millis) {
         nowNanos = nanos;
         nowMillis = millis;
-    }
+ firstMillis = firstMillis == 0 ? millis : firstMillis;
+ }
+
+ boolean wasWatching(Instant time) {
+ return time.toEpochMilli() > firstMillis;
+ }
 
     /** The time of the last tick. */
     Instant now() {
@@ -149,9 +155,9 @@ final class Evidence {
         return hasCgroup(uid) || removedPods.stream().anyMatch(pod -> pod.uid.equals(uid));
     }
 
-    /** The last time at which the container had a cgroup. */
-    Optional<Instant> lastSeen(String uid, String id) {
-        return find(uid, id).map(seen -> now().minusNanos(nowNanos - seen.seenAt));
+    /** When the container's cgroup was removed; empty if it still exists or was never seen. */
+    Optional<Instant> removedAt(String id) {
+        return removedContainers.stream().filter(each -> each.id.equals(id)).findFirst().map(seen -> now().minusNanos(nowNanos - seen.seenAt));
     }
 
     /** The names by id of the pod's containers that had a cgroup at this time or later. */
@@ -183,15 +189,14 @@ final class Evidence {
 
     /** @param status null if the API does not have this instance */
     EndedContainer ended(
-            String uid, String id, String name, Pod.@Nullable Container status, Instant time, boolean watched) {
+            String uid, String id, String name, Pod.@Nullable Container status, Instant time, boolean hasEnded) {
         Optional<SeenContainer> seen = find(uid, id);
         Pod pod = pods.find(uid);
         return new EndedContainer(
                 name,
                 id,
                 status == null ? null : status.startedAt(),
-                status == null ? null : status.exit(),
-                watched,
+                hasEnded, status == null ? null : status.exit(), wasWatching(time),
                 seen.map(SeenContainer::throttled).filter(Double::isFinite).orElse(null),
                 seen.map(SeenContainer::contention).filter(Double::isFinite).orElse(null),
                 seen.map(each -> Growth.of(each.memory.before(nanos(time)))).orElse(null),

@@ -21,7 +21,7 @@ public enum Suspicion {
                     : shortage.victim() == null ? null : OTHERS_GREW;
         }
         return switch (end.cause()) {
-            case KILLED, EXITED, ERROR ->
+            case KILLED, EXITED, ERROR, UNKNOWN ->
                 end.containers().isEmpty() ? null : of(end.containers().get(0), end.cause());
             default -> null;
         };
@@ -35,6 +35,6 @@ public enum Suspicion {
         if (container.wasThrottled()) {
             return PROBE_WHILE_THROTTLED;
         }
-        return container.wasCrowdedOut() ? PROBE_WHILE_CROWDED_OUT : cause == TerminationCause.ERROR ? null : PROBE;
+        return container.wasCrowdedOut() ? PROBE_WHILE_CROWDED_OUT : cause == TerminationCause.ERROR || cause == TerminationCause.UNKNOWN ? null : PROBE;
     }
 }

@@ -19,7 +19,7 @@ public enum TerminationCause {
     ERROR,
     /** With exit code 0, although it should keep running. */
     EXITED,
-    /** The kubelet has lost the container. */
+    /** The pod's status does not say how it ended. */
     UNKNOWN;
 
     public String label() {

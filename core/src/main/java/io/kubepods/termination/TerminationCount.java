@@ -19,7 +19,7 @@ public record TerminationCount(Key key, String podUid, long count, Instant last)
     static List<Key> keys(Termination end) {
         Lifecycle.Disruption disruption = end.disruption();
         Stream<Key> containers = end.containers().stream()
-                .filter(each -> each.exit() != null || disruption != null)
+                .filter(EndedContainer::ended)
                 .map(each -> new Key(
                         end.namespace(),
                         end.pod(),

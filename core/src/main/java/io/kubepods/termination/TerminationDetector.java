@@ -1,5 +1,6 @@
 package io.kubepods.termination;
 
+import java.util.stream.Collectors;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Lifecycle;
 import io.kubepods.kubelet.Pod;
@@ -37,6 +38,9 @@ final class TerminationDetector {
     /** Such an end may be weeks old, so it counts as forgotten. */
     private static final Instant UNKNOWN_TIME = Instant.EPOCH;
 
+    /** The status never shows the end of a container that the kubelet removes too early (seen with 1.36). */
+    private static final ContainerExit UNREPORTED = new ContainerExit(-1, "Unknown", null);
+
     private final PodSource pods;
     private final Evidence evidence;
     private final TerminationLog log;
@@ -48,7 +52,7 @@ final class TerminationDetector {
     private final Map<String, Notice> notices = new LinkedHashMap<>();
 
     private List<OomIncident> ooms = List.of();
-    private Instant startedAt = Instant.MAX;
+    private Map<String, Pod> scanned = Map.of();
     private Instant forgottenUntil = Instant.EPOCH;
     private long generation = -1;
     private boolean isWaiting;
@@ -88,16 +92,16 @@ final class TerminationDetector {
     void tick(OomHistory history, long nanos, long wallMillis) {
         now = nanos;
         evidence.setTime(nanos, wallMillis);
-        if (ticks == 0) {
-            startedAt = evidence.now();
-        }
+        
         if (!newOoms.isEmpty()) {
             newOoms.entrySet().removeIf(each -> examine(each.getKey(), each.getValue()));
         }
         if (generation != pods.generation()) {
             generation = pods.generation();
             scans++;
-            pods.all().stream().filter(this::isHere).forEach(this::scan);
+            Map<String, Pod> before = scanned;
+ scanned = pods.all().stream().filter(this::isHere).collect(Collectors.toMap(Pod::uid, pod -> pod));
+ scanned.forEach((uid, pod) -> scan(pod, before.getOrDefault(uid, pod)));
             isWaiting = true;
         }
         if (isWaiting) {
@@ -144,7 +148,7 @@ final class TerminationDetector {
         if (log.ofPod(uid).noneMatch(each -> each.isCausedBy(oom))) {
             List<EndedContainer> killed = oom.container().isEmpty()
                     ? List.of()
-                    : List.of(evidence.ended(uid, oom.containerId(), oom.container(), null, oom.time(), true));
+                    : List.of(evidence.ended(uid, oom.containerId(), oom.container(), null, oom.time(), false));
             record(new Termination(
                     oom.time(),
                     oom.namespace(),
@@ -167,7 +171,12 @@ final class TerminationDetector {
                 : null;
     }
 
-    private void scan(Pod pod) {
+    private void scan(Pod pod, Pod previous) {
+        previous.containers().forEach((id, container) -> {
+            if (container.exit() == null && !pod.containers().containsKey(id)) {
+                once(id, notice -> examine(pod, id, container, UNREPORTED, notice));
+            }
+        });
         scanExits(pod);
         Pod before = pods.beforeDeletion(pod);
         if (before != null) {
@@ -197,13 +206,11 @@ final class TerminationDetector {
     private boolean hasRecord(Pod pod, String id) {
         return log.ofPod(pod.uid())
                 .flatMap(each -> each.containers().stream())
-                .anyMatch(each -> each.containerId().equals(id) && each.exit() != null);
+                .anyMatch(each -> each.containerId().equals(id) && each.ended());
     }
 
     private boolean examine(Pod pod, String id, Pod.Container container, ContainerExit exit, Notice notice) {
-        Instant time = Optional.ofNullable(exit.finishedAt())
-                .or(() -> evidence.lastSeen(pod.uid(), id))
-                .orElse(UNKNOWN_TIME);
+        Instant time = endOf(id, container).orElse(UNKNOWN_TIME);
         OomIncident oom = ooms.stream()
                 .filter(each ->
                         each.podUid().equals(pod.uid()) && Verdicts.isIn(each, id, container.name(), exit, time))
@@ -244,7 +251,7 @@ final class TerminationDetector {
                 .filter(finishedAt.plus(INEXACT)::isAfter)
                 .orElse(finishedAt);
         List<EndedContainer> ended =
-                List.of(evidence.ended(pod.uid(), id, container.name(), container, time, time.isAfter(startedAt)));
+                List.of(evidence.ended(pod.uid(), id, container.name(), container, time, true));
         Termination end = new Termination(
                 time,
                 pod.namespace(),
@@ -272,13 +279,16 @@ final class TerminationDetector {
         Lifecycle.Disruption disruption = pod.lifecycle().disruption();
         ContainerExit exit = container.exit();
         boolean hasInitialized = exit != null && exit.code() == 0 && Verdicts.isInit(pod, container.name());
-        // Without a time of its own, the containers' ends can be a grace period apart.
-        return disruption != null
-                && !hasInitialized
-                && !Verdicts.hasEndedBy(
-                        container,
-                        time(pod, disruption)
-                                .minus(disruption.time() == null && container.current() ? SETTLED : INEXACT));
+        return disruption != null && !hasInitialized && !Verdicts.hasEndedBy(container, earliestStop(pod, disruption));
+    }
+
+    private Optional<Instant> endOf(String id, Pod.@Nullable Container status) {
+        return Optional.ofNullable(status).map(Pod.Container::exit).map(ContainerExit::finishedAt).or(() -> evidence.removedAt(id));
+    }
+
+    /** The kubelet reports its own decision up to a grace period after the first container has ended. */
+    private Instant earliestStop(Pod pod, Lifecycle.Disruption disruption) {
+        return time(pod, disruption).minus(disruption.byKubelet() ? SETTLED : INEXACT);
     }
 
     private Instant time(Pod pod, Lifecycle.Disruption disruption) {
@@ -293,18 +303,14 @@ final class TerminationDetector {
         if (!pod.info().hasEnded() && !pod.info().nothingRuns() && evidence.hasCgroup(uid)) {
             return false;
         }
-        Instant time = time(pod, disruption);
+        Map<String, String> names = stoppedContainers(pod, disruption);
+        Instant time = names.keySet().stream().flatMap(id -> endOf(id, pod.containers().get(id)).stream())
+                .reduce(time(pod, disruption), (a, b) -> a.isBefore(b) ? a : b);
         TerminationCause cause = Verdicts.of(disruption);
         boolean drainsFinishedJob = cause == TerminationCause.DRAINED && Verdicts.isDone(pod, time.minus(INEXACT));
         if (drainsFinishedJob || isForgotten(time) || log.ofPod(uid).anyMatch(each -> each.disruption() != null)) {
             return true;
         }
-        // The kubelet removes the containers of an evicted pod, and the status may then lose their ids.
-        Map<String, String> names = evidence.containersSince(uid, time.minus(INEXACT));
-        pod.containers()
-                .forEach((id, container) -> names.compute(
-                        id,
-                        (key, name) -> wasStopped(pod, container) && !hasRecord(pod, id) ? container.name() : null));
         List<EndedContainer> ended = names.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue())
                 .map(each -> evidence.ended(
@@ -313,7 +319,7 @@ final class TerminationDetector {
                         each.getValue(),
                         pod.containers().get(each.getKey()),
                         time,
-                        time.isAfter(startedAt)))
+                        true))
                 .toList();
         Shortage shortage =
                 "memory".equals(disruption.resource()) ? evidence.shortage(uid, time, disruption.threshold()) : null;
@@ -331,9 +337,17 @@ final class TerminationDetector {
         return true;
     }
 
+    /** Their names by id. The kubelet removes the containers of an evicted pod at once, and the status loses their ids. */
+    private Map<String, String> stoppedContainers(Pod pod, Lifecycle.Disruption disruption) {
+        Map<String, String> names = evidence.containersSince(pod.uid(), earliestStop(pod, disruption));
+        pod.containers().forEach((id, container) -> names.compute(id, (key, name) -> wasStopped(pod, container) ? container.name() : null));
+        names.keySet().removeIf(id -> hasRecord(pod, id));
+        return names;
+    }
+
     /** True if this agent or the previous one may have recorded the end already, and has dropped the record since. */
     private boolean isForgotten(Instant time) {
-        return !time.isAfter(forgottenUntil) && (time.isBefore(startedAt) || isOlder(time, SETTLED));
+        return !time.isAfter(forgottenUntil) && (!evidence.wasWatching(time) || isOlder(time, SETTLED));
     }
 
     private boolean isOlder(Instant time, Duration age) {

@@ -57,7 +57,7 @@ final class Verdicts {
             return null;
         }
         if (exit.isLost()) {
-            return TerminationCause.UNKNOWN;
+            return isInit(pod, name) ? null : TerminationCause.UNKNOWN;
         }
         return switch (exit.code()) {
             case 0 ->

@@ -9,7 +9,7 @@ import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.kernel.ErrorCounts;
 import io.kubepods.kernel.ErrorCounts.Kind;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.NodeSampler.Status;
+import io.kubepods.sampler.Status;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Timer;

@@ -66,15 +66,15 @@ final class LifecycleReader {
                 ? PodReader.instant(condition, "lastTransitionTime")
                 : isRejected ? PodReader.instant(status, "startTime") : null;
         if (isRejected || !reason.equals("Evicted")) {
-            return new Lifecycle.Disruption(reason, message, time, null, null, null);
+            return new Lifecycle.Disruption(reason, message, isByKubelet, time, null, null, null);
         }
         Matcher shortage = SHORTAGE.matcher(message);
         if (shortage.lookingAt()) {
             return new Lifecycle.Disruption(
-                    reason, message, time, shortage.group(1), amount(shortage.group(2)), amount(shortage.group(3)));
+                    reason, message, isByKubelet, time, shortage.group(1), amount(shortage.group(2)), amount(shortage.group(3)));
         }
         String resource = STORAGE_LIMIT.matcher(message).find() ? "ephemeral-storage" : "unknown";
-        return new Lifecycle.Disruption(reason, message, time, resource, null, null);
+        return new Lifecycle.Disruption(reason, message, isByKubelet, time, resource, null, null);
     }
 
     private static @Nullable Long amount(@Nullable String quantity) {

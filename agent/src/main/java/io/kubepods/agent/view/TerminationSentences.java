@@ -37,7 +37,7 @@ public final class TerminationSentences {
         return switch (cause) {
             case OOM -> "OOM-killed";
             case ERROR -> "failed";
-            case UNKNOWN -> "lost";
+            case UNKNOWN -> "ended";
             default -> cause.label();
         };
     }
@@ -132,18 +132,21 @@ public final class TerminationSentences {
 
     private static void exit(Termination end, EndedContainer container, List<String> facts) {
         ContainerExit exit = container.exit();
-        if (exit == null) {
-            return;
-        }
+        
         Instant startedAt = container.startedAt();
         String after =
                 startedAt == null ? "" : " after " + HumanUnits.duration(Duration.between(startedAt, end.time()));
-        facts.add("Container " + end.namespace() + "/" + end.pod() + "/" + container.container()
-                + switch (end.cause()) {
+        String subject = "Container " + end.namespace() + "/" + end.pod() + "/" + container.container();
+        if (exit == null || exit.isLost()) {
+            facts.add(subject + " ended" + after + ", but the pod's status does not say how.");
+            facts.add(container.watched() ? "" : "The agent was not running then; the node may have restarted.");
+            slowness(container, facts);
+            return;
+        }
+        facts.add(subject + switch (end.cause()) {
                     case OOM -> " was OOM-killed" + after + ", according to its status.";
                     case EXITED -> " exited with code 0" + after + ", although it should keep running.";
-                    case UNKNOWN ->
-                        " disappeared, and the kubelet does not know how it ended. The node or the container runtime may have restarted.";
+                    
                     case KILLED -> " ended with " + code(exit) + after + ".";
                     default ->
                         exit.reason().matches("StartError|ContainerCannotRun")
@@ -151,7 +154,7 @@ public final class TerminationSentences {
                                 : " failed with " + code(exit) + after + ". Its log should say why.";
                 });
         facts.add(kernel(end, container, exit));
-        if (end.cause() != TerminationCause.OOM && !exit.isLost()) {
+        if (end.cause() != TerminationCause.OOM ) {
             slowness(container, facts);
         }
     }

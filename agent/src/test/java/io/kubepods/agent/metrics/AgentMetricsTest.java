@@ -19,7 +19,7 @@ import io.kubepods.kubelet.PodSource;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.Workload;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.NodeSampler.Status;
+import io.kubepods.sampler.Status;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.ref.WeakReference;

@@ -191,7 +191,7 @@ class TerminationsTest {
         "Always,   0, Completed,              exited,  although it should keep running",
         "Never,  139, Error,                  error,   exit code 139 (SIGSEGV)",
         "Never,  128, StartError,             error,   could not start",
-        "Always, 137, ContainerStatusUnknown, unknown, does not know how it ended",
+        "Always, 137, ContainerStatusUnknown, unknown, does not say how",
     })
     void anExitGetsItsCause(String policy, int code, String reason, String cause, String words) {
         end("", "restartPolicy: " + policy, exit(1, code, reason));
@@ -231,6 +231,25 @@ class TerminationsTest {
         pods.remove(pod(1, DELETED, spec, target("EvictionByEvictionAPI") + status));
         ticks(15);
         assertEquals("", causes());
+    }
+
+    @Test
+    void aRestartCountsIfTheStatusSkipsTheEnd() {
+        end("", "", "containerStatuses: [{name: main, containerID: 'c://" + id(2) + "', restartCount: 1, state: {running: {}}}]");
+        assertEquals("unknown", causes());
+        assertEquals(1, counted());
+    }
+
+    @Test
+    void anEvictionHasTheValuesFromBeforeTheGracePeriod() {
+        node.remove(containerPath(1, 1));
+        use(1, podPath(1));
+        ticks(30);
+        pods.put(pod(1, "", "", target("TerminationByKubelet") + EVICTED));
+        ticks(15);
+        assertEquals("evicted", causes());
+        assertHas("The pod used 80Mi", line());
+        assertEquals(1, counted());
     }
 
     @Test

@@ -259,7 +259,7 @@ final class SimulatedDay implements AutoCloseable {
         check(unnamed() == 0, "a container has no name");
         int shown = agent.sampler().sample(model -> model.shownContainers().size());
         check(shown == 2 * PODS, shown + " containers are shown");
-        NodeSampler.Status status = agent.sampler().status();
+        Status status = agent.sampler().status();
         long open = NoDescriptors.openBelow(root);
         check(
                 open == status.openFiles() + status.openDirectories() + 1, // the kernel log
