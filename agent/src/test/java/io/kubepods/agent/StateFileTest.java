@@ -226,6 +226,28 @@ class StateFileTest {
         assertKeeps("the state file", before, new ObjectMapper().readTree(Files.readString(path)));
     }
 
+    /** A file of commit 64de99bd, which must not be regenerated either. */
+    @Test
+    void theSecondReleasesFileIsReadWhole() throws IOException {
+        bootId("the-boot");
+        Files.copy(Path.of("src/test/resources/state/64de99bd.json"), path);
+        JsonNode before = new ObjectMapper().readTree(Files.readString(path));
+        StateFile next = StateFile.open(path, directory.resolve("proc"));
+        assertTrue(next.write(next.read().orElseThrow(), 0));
+        assertKeeps("the state file", before, new ObjectMapper().readTree(Files.readString(path)));
+    }
+
+    @Test
+    void damagedTerminationsCostNoOomCounts() throws IOException {
+        file.write(STATE, 0);
+        Files.writeString(
+                path, Files.readString(path).replace("\"records\":[]", "\"records\":[{\"cause\":\"LATER\"}]"));
+        try (CapturedLog log = new CapturedLog(StateFile.class)) {
+            assertEquals(Optional.of(STATE), file.read());
+            assertEquals(1, log.lines().size());
+        }
+    }
+
     /** Unknown fields of later versions are allowed. */
     private static void assertKeeps(String where, JsonNode before, JsonNode after) {
         if (before.isContainer()) {

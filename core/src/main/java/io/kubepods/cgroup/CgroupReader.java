@@ -123,15 +123,17 @@ public final class CgroupReader {
      *
      * @return false if one of the files has no value
      */
-    public boolean readInto(CgroupSample sample, Cgroup cgroup, CgroupFile[] which, long now) { boolean complete = true;
+    public boolean readInto(CgroupSample sample, Cgroup cgroup, CgroupFile[] which, long now) {
+        boolean complete = true;
         for (CgroupFile file : which) {
             int length = readText(file(cgroup, file), file);
             InterfaceFile value = sample.value(file);
             if (length <= 0 || !value.parse(text, length)) {
-                value.clear(); complete = false;
- }
- if (length < 0 && !ValueReader.isGone(length)) {
- readErrors.count(file.fileName(), Errno.name(-length), file(cgroup, file), now);
+                value.clear();
+                complete = false;
+            }
+            if (length < 0 && !ValueReader.isGone(length)) {
+                readErrors.count(file.fileName(), Errno.name(-length), file(cgroup, file), now);
             }
         }
         return complete;

@@ -34,7 +34,8 @@ public record Lifecycle(
      */
     public record Disruption(
             String reason,
-            String message, boolean byKubelet,
+            String message,
+            boolean byKubelet,
             @Nullable Instant time,
             @Nullable String resource,
             @Nullable Long threshold,

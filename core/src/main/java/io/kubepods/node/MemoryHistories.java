@@ -11,7 +11,6 @@ import io.kubepods.history.MemoryHistory;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +34,7 @@ public final class MemoryHistories {
 
     private final CgroupReader reader;
     private final CgroupSample sample = new CgroupSample();
-    private final Map<Cgroup, Track> byCgroup = new IdentityHashMap<>();
+    private final IdentityHashMap<Cgroup, Track> byCgroup = new IdentityHashMap<>();
     private final List<Track> tracks = new ArrayList<>();
     private final List<Cgroup> services = new ArrayList<>();
     private final PollSchedule<Track> schedule = new PollSchedule<>(CALM_SECONDS, this::needsEveryTick, this::read);
@@ -98,7 +97,8 @@ public final class MemoryHistories {
     /** False for a group of services or pods, whose memory would be counted twice. */
     private static boolean isService(Cgroup cgroup) {
         Cgroup parent = cgroup.parent();
-        return parent != null && parent.parent() == null ? !cgroup.hasChildren() : !cgroup.hasPodsBelow();
+        boolean isTopLevel = parent != null && parent.parent() == null;
+        return isTopLevel ? !cgroup.hasChildren() : !cgroup.hasPodsBelow();
     }
 
     public void remove(Cgroup cgroup) {

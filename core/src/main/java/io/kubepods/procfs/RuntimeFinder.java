@@ -1,9 +1,9 @@
 package io.kubepods.procfs;
 
-import io.kubepods.kernel.PosixFiles;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.kernel.KernelDirectory;
 import io.kubepods.kernel.KernelFile;
+import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kernel.ValueReader;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,12 +21,12 @@ public final class RuntimeFinder {
             List.of(new KernelFile.Name("cgroup.procs"), new KernelFile.Name("cgroup.threads"));
 
     private final PosixFiles posix;
-private final ValueReader reader;
+    private final ValueReader reader;
     private final Path procfs;
     private final ProcessIds ids = new ProcessIds();
 
     public RuntimeFinder(PosixFiles posix, ValueReader reader, Path procfs) {
-this.posix = posix;
+        this.posix = posix;
         this.reader = reader;
         this.procfs = procfs;
     }

@@ -138,7 +138,10 @@ public final class NodeReporter {
                 ended.put(
                         each.container(),
                         new LastTermination(
-                                end.time(), end.cause(), exit == null || exit.isLost() ? null : exit.code(), each.wasThrottled()));
+                                end.time(),
+                                end.cause(),
+                                exit == null || exit.isLost() ? null : exit.code(),
+                                each.wasThrottled()));
             }
         }
         if (ended.isEmpty() && end.disruption() != null && pod != null) {

@@ -145,7 +145,8 @@ public final class Advisor {
             return;
         }
         if (isJob(pod) && !pod.info().onlyContainer().isEmpty()) {
-            advice.memory().peaked(peak(container.pod().cgroup(), now)); // the pod's cgroup has seen the last second too
+            advice.memory()
+                    .peaked(peak(container.pod().cgroup(), now)); // the pod's cgroup has seen the last second too
         }
         ended.add(0, new Ended(pod, container.name(), container.id(), needs(container), now));
         if (ended.size() > MAX_ENDED) {

@@ -80,7 +80,6 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     /** True if the last sample included the connections. */
     private boolean hasConnections;
 
-
     /**
      * @param posix keeps open file descriptors
      * @param files reads files: {@code posix}, or a test's wrapper

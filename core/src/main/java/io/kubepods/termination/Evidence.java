@@ -45,7 +45,7 @@ final class Evidence {
     private long nowNanos;
 
     private long nowMillis;
- private long firstMillis;
+    private long firstMillis;
 
     /** @param name null if the API had not named it */
     private record SeenContainer(
@@ -71,12 +71,12 @@ final class Evidence {
     void setTime(long nanos, long millis) {
         nowNanos = nanos;
         nowMillis = millis;
- firstMillis = firstMillis == 0 ? millis : firstMillis;
- }
+        firstMillis = firstMillis == 0 ? millis : firstMillis;
+    }
 
- boolean wasWatching(Instant time) {
- return time.toEpochMilli() > firstMillis;
- }
+    boolean wasWatching(Instant time) {
+        return time.toEpochMilli() > firstMillis;
+    }
 
     /** The time of the last tick. */
     Instant now() {
@@ -157,7 +157,10 @@ final class Evidence {
 
     /** When the container's cgroup was removed; empty if it still exists or was never seen. */
     Optional<Instant> removedAt(String id) {
-        return removedContainers.stream().filter(each -> each.id.equals(id)).findFirst().map(seen -> now().minusNanos(nowNanos - seen.seenAt));
+        return removedContainers.stream()
+                .filter(each -> each.id.equals(id))
+                .findFirst()
+                .map(seen -> now().minusNanos(nowNanos - seen.seenAt));
     }
 
     /** The names by id of the pod's containers that had a cgroup at this time or later. */
@@ -196,7 +199,9 @@ final class Evidence {
                 name,
                 id,
                 status == null ? null : status.startedAt(),
-                hasEnded, status == null ? null : status.exit(), wasWatching(time),
+                hasEnded,
+                status == null ? null : status.exit(),
+                wasWatching(time),
                 seen.map(SeenContainer::throttled).filter(Double::isFinite).orElse(null),
                 seen.map(SeenContainer::contention).filter(Double::isFinite).orElse(null),
                 seen.map(each -> Growth.of(each.memory.before(nanos(time)))).orElse(null),

@@ -35,6 +35,8 @@ public enum Suspicion {
         if (container.wasThrottled()) {
             return PROBE_WHILE_THROTTLED;
         }
-        return container.wasCrowdedOut() ? PROBE_WHILE_CROWDED_OUT : cause == TerminationCause.ERROR || cause == TerminationCause.UNKNOWN ? null : PROBE;
+        return container.wasCrowdedOut()
+                ? PROBE_WHILE_CROWDED_OUT
+                : cause == TerminationCause.ERROR || cause == TerminationCause.UNKNOWN ? null : PROBE;
     }
 }

@@ -1,6 +1,5 @@
 package io.kubepods.termination;
 
-import java.util.stream.Collectors;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Lifecycle;
 import io.kubepods.kubelet.Pod;
@@ -18,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Finds new ends in the pods' status and among the OOM incidents, and records each once. */
@@ -92,7 +92,7 @@ final class TerminationDetector {
     void tick(OomHistory history, long nanos, long wallMillis) {
         now = nanos;
         evidence.setTime(nanos, wallMillis);
-        
+
         if (!newOoms.isEmpty()) {
             newOoms.entrySet().removeIf(each -> examine(each.getKey(), each.getValue()));
         }
@@ -100,8 +100,8 @@ final class TerminationDetector {
             generation = pods.generation();
             scans++;
             Map<String, Pod> before = scanned;
- scanned = pods.all().stream().filter(this::isHere).collect(Collectors.toMap(Pod::uid, pod -> pod));
- scanned.forEach((uid, pod) -> scan(pod, before.getOrDefault(uid, pod)));
+            scanned = pods.all().stream().filter(this::isHere).collect(Collectors.toMap(Pod::uid, pod -> pod));
+            scanned.forEach((uid, pod) -> scan(pod, before.getOrDefault(uid, pod)));
             isWaiting = true;
         }
         if (isWaiting) {
@@ -250,8 +250,7 @@ final class TerminationDetector {
         Instant time = kill.map(OomIncident::time)
                 .filter(finishedAt.plus(INEXACT)::isAfter)
                 .orElse(finishedAt);
-        List<EndedContainer> ended =
-                List.of(evidence.ended(pod.uid(), id, container.name(), container, time, true));
+        List<EndedContainer> ended = List.of(evidence.ended(pod.uid(), id, container.name(), container, time, true));
         Termination end = new Termination(
                 time,
                 pod.namespace(),
@@ -283,7 +282,10 @@ final class TerminationDetector {
     }
 
     private Optional<Instant> endOf(String id, Pod.@Nullable Container status) {
-        return Optional.ofNullable(status).map(Pod.Container::exit).map(ContainerExit::finishedAt).or(() -> evidence.removedAt(id));
+        return Optional.ofNullable(status)
+                .map(Pod.Container::exit)
+                .map(ContainerExit::finishedAt)
+                .or(() -> evidence.removedAt(id));
     }
 
     /** The kubelet reports its own decision up to a grace period after the first container has ended. */
@@ -304,7 +306,8 @@ final class TerminationDetector {
             return false;
         }
         Map<String, String> names = stoppedContainers(pod, disruption);
-        Instant time = names.keySet().stream().flatMap(id -> endOf(id, pod.containers().get(id)).stream())
+        Instant time = names.keySet().stream()
+                .flatMap(id -> endOf(id, pod.containers().get(id)).stream())
                 .reduce(time(pod, disruption), (a, b) -> a.isBefore(b) ? a : b);
         TerminationCause cause = Verdicts.of(disruption);
         boolean drainsFinishedJob = cause == TerminationCause.DRAINED && Verdicts.isDone(pod, time.minus(INEXACT));
@@ -314,12 +317,7 @@ final class TerminationDetector {
         List<EndedContainer> ended = names.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue())
                 .map(each -> evidence.ended(
-                        uid,
-                        each.getKey(),
-                        each.getValue(),
-                        pod.containers().get(each.getKey()),
-                        time,
-                        true))
+                        uid, each.getKey(), each.getValue(), pod.containers().get(each.getKey()), time, true))
                 .toList();
         Shortage shortage =
                 "memory".equals(disruption.resource()) ? evidence.shortage(uid, time, disruption.threshold()) : null;
@@ -340,7 +338,9 @@ final class TerminationDetector {
     /** Their names by id. The kubelet removes the containers of an evicted pod at once, and the status loses their ids. */
     private Map<String, String> stoppedContainers(Pod pod, Lifecycle.Disruption disruption) {
         Map<String, String> names = evidence.containersSince(pod.uid(), earliestStop(pod, disruption));
-        pod.containers().forEach((id, container) -> names.compute(id, (key, name) -> wasStopped(pod, container) ? container.name() : null));
+        pod.containers()
+                .forEach((id, container) ->
+                        names.compute(id, (key, name) -> wasStopped(pod, container) ? container.name() : null));
         names.keySet().removeIf(id -> hasRecord(pod, id));
         return names;
     }

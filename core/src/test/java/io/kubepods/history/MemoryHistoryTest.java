@@ -11,35 +11,35 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MemoryHistoryTest {
     private static final long SECOND = 1_000_000_000L;
-    private static final long START = Long.MAX_VALUE - 100 * SECOND;
+    private final long start = Math.subtractExact(Long.MAX_VALUE, 100 * SECOND); // nanoTime may overflow
 
-    private final MemoryHistory history = new MemoryHistory(START);
+    private final MemoryHistory history = new MemoryHistory(start);
 
     @Test
     void keepsTheLastMinuteAndThePeaksOfTenMinutes() {
         for (int second = 0; second < 2_000; second++) {
-            history.add(START + second * SECOND, second == 1_703 ? 9_999 : second);
+            history.add(start + second * SECOND, second == 1_703 ? 9_999 : second);
         }
-        Series series = history.before(START + 1_999 * SECOND);
+        Series series = history.before(start + 1_999 * SECOND);
         assertEquals(54 + 60, series.size());
         assertEquals(1_409, series.values()[0]);
         assertEquals(9_999, series.values()[series.indexBefore(290)]);
         assertEquals(1_996, series.values()[series.indexBefore(3)]);
-        assertEquals(0, history.before(START + 2_700 * SECOND).size());
+        assertEquals(0, history.before(start + 2_700 * SECOND).size());
     }
 
     @Test
     void aPauseLeavesNoOldValues() {
-        history.add(START, 5);
-        history.add(START + 6_001 * SECOND, 7);
-        assertArrayEquals(new long[] {7}, history.before(START + 6_001 * SECOND).values());
+        history.add(start, 5);
+        history.add(start + 6_001 * SECOND, 7);
+        assertArrayEquals(new long[] {7}, history.before(start + 6_001 * SECOND).values());
     }
 
     @Test
     void aReadAfterTheEndIsNotTheLastUse() {
-        history.add(START, 300);
-        history.add(START + 10 * SECOND, 4);
-        assertEquals(0, history.before(START + 10 * SECOND).indexOfLastPeak());
+        history.add(start, 300);
+        history.add(start + 10 * SECOND, 4);
+        assertEquals(0, history.before(start + 10 * SECOND).indexOfLastPeak());
     }
 
     /** Each pair is a second and a value, with straight lines between them. */
@@ -55,16 +55,16 @@ class MemoryHistoryTest {
     void tellsGrowthFromAJump(String corners, String expected) {
         int[] numbers =
                 Stream.of(corners.split("[: ]")).mapToInt(Integer::parseInt).toArray();
-        history.add(START - (numbers[1] == 0 ? SECOND : 0), numbers[1]);
+        history.add(start - (numbers[1] == 0 ? SECOND : 0), numbers[1]);
         for (int i = 2; i < numbers.length; i += 2) {
             for (int second = numbers[i - 2]; second <= numbers[i]; second++) {
                 long rise = (long) (numbers[i + 1] - numbers[i - 1])
                         * (second - numbers[i - 2])
                         / (numbers[i] - numbers[i - 2]);
-                history.add(START + second * SECOND, numbers[i - 1] + rise);
+                history.add(start + second * SECOND, numbers[i - 1] + rise);
             }
         }
-        Growth growth = Objects.requireNonNull(Growth.of(history.before(START + numbers[numbers.length - 2] * SECOND)));
+        Growth growth = Objects.requireNonNull(Growth.of(history.before(start + numbers[numbers.length - 2] * SECOND)));
         assertEquals(
                 expected, growth.shape() + " " + growth.fromBytes() + " " + growth.toBytes() + " " + growth.seconds());
     }

@@ -71,7 +71,13 @@ final class LifecycleReader {
         Matcher shortage = SHORTAGE.matcher(message);
         if (shortage.lookingAt()) {
             return new Lifecycle.Disruption(
-                    reason, message, isByKubelet, time, shortage.group(1), amount(shortage.group(2)), amount(shortage.group(3)));
+                    reason,
+                    message,
+                    isByKubelet,
+                    time,
+                    shortage.group(1),
+                    amount(shortage.group(2)),
+                    amount(shortage.group(3)));
         }
         String resource = STORAGE_LIMIT.matcher(message).find() ? "ephemeral-storage" : "unknown";
         return new Lifecycle.Disruption(reason, message, isByKubelet, time, resource, null, null);

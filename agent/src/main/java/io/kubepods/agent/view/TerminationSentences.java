@@ -132,7 +132,7 @@ public final class TerminationSentences {
 
     private static void exit(Termination end, EndedContainer container, List<String> facts) {
         ContainerExit exit = container.exit();
-        
+
         Instant startedAt = container.startedAt();
         String after =
                 startedAt == null ? "" : " after " + HumanUnits.duration(Duration.between(startedAt, end.time()));
@@ -143,10 +143,11 @@ public final class TerminationSentences {
             slowness(container, facts);
             return;
         }
-        facts.add(subject + switch (end.cause()) {
+        facts.add(subject
+                + switch (end.cause()) {
                     case OOM -> " was OOM-killed" + after + ", according to its status.";
                     case EXITED -> " exited with code 0" + after + ", although it should keep running.";
-                    
+
                     case KILLED -> " ended with " + code(exit) + after + ".";
                     default ->
                         exit.reason().matches("StartError|ContainerCannotRun")
@@ -154,7 +155,7 @@ public final class TerminationSentences {
                                 : " failed with " + code(exit) + after + ". Its log should say why.";
                 });
         facts.add(kernel(end, container, exit));
-        if (end.cause() != TerminationCause.OOM ) {
+        if (end.cause() != TerminationCause.OOM) {
             slowness(container, facts);
         }
     }

@@ -235,7 +235,11 @@ class TerminationsTest {
 
     @Test
     void aRestartCountsIfTheStatusSkipsTheEnd() {
-        end("", "", "containerStatuses: [{name: main, containerID: 'c://" + id(2) + "', restartCount: 1, state: {running: {}}}]");
+        end(
+                "",
+                "",
+                "containerStatuses: [{name: main, containerID: 'c://" + id(2)
+                        + "', restartCount: 1, state: {running: {}}}]");
         assertEquals("unknown", causes());
         assertEquals(1, counted());
     }

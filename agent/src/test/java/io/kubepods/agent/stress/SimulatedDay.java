@@ -13,7 +13,7 @@ import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.ServedCounters;
-import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

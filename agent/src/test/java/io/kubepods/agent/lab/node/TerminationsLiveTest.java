@@ -1,6 +1,5 @@
 package io.kubepods.agent.lab.node;
 
-import io.kubepods.termination.TerminationCause;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +8,7 @@ import io.kubepods.agent.view.TerminationSentences;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
+import io.kubepods.termination.TerminationCause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,13 +35,15 @@ class TerminationsLiveTest {
         Files.copy(Path.of(System.getProperty("kubepods.jar")), lab.share.resolve("kubepods-exporter.jar"));
         lab.run("cluster", Map.of());
         ends = ReportJson.read(lab.text("terminations"), TerminationReport.class).terminations().stream()
- .filter(end -> !isSkippedByStatus(end)).toList();
- }
+                .filter(end -> !isSkippedByStatus(end))
+                .toList();
+    }
 
- /** The kubelet's garbage collection can remove a container before its end is reported. */
- private static boolean isSkippedByStatus(TerminationReport.Entry end) {
- return end.cause() == TerminationCause.UNKNOWN && Set.of("lab/crashing", "lab/probed").contains(end.podPath());
- }
+    /** The kubelet's garbage collection can remove a container before its end is reported. */
+    private static boolean isSkippedByStatus(TerminationReport.Entry end) {
+        return end.cause() == TerminationCause.UNKNOWN
+                && Set.of("lab/crashing", "lab/probed").contains(end.podPath());
+    }
 
     @Test
     void eachPodGetsItsVerdictAndNoOther() {
