@@ -1,5 +1,6 @@
 package io.kubepods.agent;
 
+import java.util.concurrent.atomic.AtomicLong;
 import io.kubepods.agent.demo.DemoNode;
 import io.kubepods.agent.pods.PodsFile;
 import io.kubepods.sampler.NodeSampler;
@@ -27,8 +28,7 @@ final class Simulation {
     private final Instant startedAt = Instant.now().minus(HISTORY);
     private final long startNanos;
 
-    /** How much of the history is simulated; null after that. */
-    private volatile @Nullable Duration replayed = Duration.ZERO;
+    private final AtomicLong simulatedNanos = new AtomicLong();
     /** The time since the last tick that is already simulated. */
     private Duration ahead = Duration.ZERO;
 
@@ -40,26 +40,22 @@ final class Simulation {
 
     /** The sampler's clock. */
     long nanos() {
-        Duration past = replayed;
-        return past == null ? realClock.getAsLong() : startNanos + past.toNanos();
+        return startNanos + simulatedNanos.get();
     }
 
     /** Simulates the last ten minutes as fast as possible, most of them in long steps. */
     void replayHistory(NodeSampler sampler, PodsFile pods) {
-        sampler.useWallClock(() -> startedAt.plusNanos(nanos() - startNanos).toEpochMilli());
+        sampler.useWallClock(() -> startedAt.plusNanos(simulatedNanos.get()).toEpochMilli());
         sampler.tick();
-        Duration past = Duration.ZERO;
+        
         for (int steps = 0; steps < MAX_STEPS && behind().toSeconds() > 0; steps++) {
             Duration step = Duration.ofSeconds(behind().toSeconds() > 20 ? 10 : Math.max(1, behind().toSeconds() / 4));
-            past = past.plus(step);
-            replayed = past;
+            
             step(sampler, step);
             pods.refresh();
             sampler.tick();
         }
-        step(sampler, behind());
-        replayed = null;
-        sampler.useWallClock(System::currentTimeMillis);
+        
         sampler.takeNewOoms(); // the log is for what happens from now on
         sampler.terminations(Terminations::drainNews);
     }
@@ -86,6 +82,7 @@ final class Simulation {
         sampler.exclusively(() -> {
             try {
                 node.step(elapsed);
+ simulatedNanos.addAndGet(elapsed.toNanos());
             } catch (IOException e) {
                 throw new UncheckedIOException("Cannot write the simulated node: " + e.getMessage(), e);
             }

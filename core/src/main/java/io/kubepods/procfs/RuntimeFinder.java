@@ -3,7 +3,6 @@ package io.kubepods.procfs;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.kernel.KernelDirectory;
 import io.kubepods.kernel.KernelFile;
-import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kernel.ValueReader;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,13 +19,11 @@ public final class RuntimeFinder {
     private static final List<KernelFile.Name> LISTS =
             List.of(new KernelFile.Name("cgroup.procs"), new KernelFile.Name("cgroup.threads"));
 
-    private final PosixFiles posix;
     private final ValueReader reader;
     private final Path procfs;
     private final ProcessIds ids = new ProcessIds();
 
-    public RuntimeFinder(PosixFiles posix, ValueReader reader, Path procfs) {
-        this.posix = posix;
+    public RuntimeFinder(ValueReader reader, Path procfs) {
         this.reader = reader;
         this.procfs = procfs;
     }

@@ -453,7 +453,9 @@ class TerminationsTest {
     }
 
     private static long liveHeap() {
-        System.gc();
+        for (int i = 0; i < 4; i++) { // only every fourth collection leaves no gaps (MarkSweepAlwaysCompactCount)
+System.gc();
+}
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 }
