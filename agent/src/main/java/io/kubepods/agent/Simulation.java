@@ -1,6 +1,5 @@
 package io.kubepods.agent;
 
-import java.util.concurrent.atomic.AtomicLong;
 import io.kubepods.agent.demo.DemoNode;
 import io.kubepods.agent.pods.PodsFile;
 import io.kubepods.sampler.NodeSampler;
@@ -10,8 +9,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** Moves the demo's node forward together with the agent's ticks. */
 final class Simulation {
@@ -47,15 +46,15 @@ final class Simulation {
     void replayHistory(NodeSampler sampler, PodsFile pods) {
         sampler.useWallClock(() -> startedAt.plusNanos(simulatedNanos.get()).toEpochMilli());
         sampler.tick();
-        
+
         for (int steps = 0; steps < MAX_STEPS && behind().toSeconds() > 0; steps++) {
             Duration step = Duration.ofSeconds(behind().toSeconds() > 20 ? 10 : Math.max(1, behind().toSeconds() / 4));
-            
+
             step(sampler, step);
             pods.refresh();
             sampler.tick();
         }
-        
+
         sampler.takeNewOoms(); // the log is for what happens from now on
         sampler.terminations(Terminations::drainNews);
     }
@@ -82,7 +81,7 @@ final class Simulation {
         sampler.exclusively(() -> {
             try {
                 node.step(elapsed);
- simulatedNanos.addAndGet(elapsed.toNanos());
+                simulatedNanos.addAndGet(elapsed.toNanos());
             } catch (IOException e) {
                 throw new UncheckedIOException("Cannot write the simulated node: " + e.getMessage(), e);
             }

@@ -111,7 +111,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         oomHistory = new OomHistory(clock, () -> wallMillis.getAsLong(), terminations::add);
         oomLedger = new OomLedger(oomHistory, new NestedCgroups(directories, reader.cgroups()), pods);
         namespaces = new NamespaceCheck(cgroupfs, tree, reader.processes());
-        RuntimeFinder runtimes = new RuntimeFinder( new ValueReader(files, readErrors, malformed), procfs);
+        RuntimeFinder runtimes = new RuntimeFinder(new ValueReader(files, readErrors, malformed), procfs);
         advisor = new Advisor(model, pods, reader.cgroups(), runtimes);
     }
 

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The JVM has the image's options, a class cache like the image's since JDK 25, and the options of {@code -Dbenchmark.jvm=…}. As in the chart, the agent
  * gets its pods from an API server with TLS, and has a state file.
  *
- * <p>{@code -Dbenchmark.other="-XX:AOTCache=old.aot -jar old.jar"} measures another version at the same time, in a second row.
+ * <p>{@code -Dbenchmark.other="-XX:AOTCache=old.aot -jar old.jar"} measures other versions, separated by commas, at the same time.
  * {@code -Dbenchmark.formats=TEXT,PROTOBUF} runs one agent for each format at the same time.
  */
 class NodeBenchmark {
@@ -113,10 +113,10 @@ class NodeBenchmark {
                         System.getProperty("benchmark.formats", "TEXT").split(",", -1)) {
                     Format format = Format.valueOf(name);
                     runs.add(start(jvm + " -jar " + JAR + " " + flags + runs.size(), format));
-                    if (!OTHER.isEmpty()) {
-                        runs.add(start(jvm() + " " + OTHER + " " + flags + runs.size(), format));
                     }
-                }
+ for (String other : OTHER.isEmpty() ? List.<String>of() : List.of(OTHER.split(",", -1))) {
+ runs.add(start(jvm() + " " + other + " " + flags + runs.size(), runs.get(0).format));
+ }
                 printRows(pods, runs);
                 printGroups(runs.get(0).jar);
             } finally {

@@ -454,8 +454,8 @@ class TerminationsTest {
 
     private static long liveHeap() {
         for (int i = 0; i < 4; i++) { // only every fourth collection leaves no gaps (MarkSweepAlwaysCompactCount)
-System.gc();
-}
+            System.gc();
+        }
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 }

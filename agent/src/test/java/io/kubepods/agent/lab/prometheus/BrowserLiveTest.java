@@ -63,8 +63,8 @@ class BrowserLiveTest {
 
             browser.open("http://127.0.0.1:" + demo.port() + "/");
             browser.evaluate("document.querySelector('tbody a[href*=cart]').click()");
-            browser.until("location.pathname == '/pod' && document.querySelector('pre') != null"
-                    + " && document.querySelector('pre').textContent.includes('cpu.max')");
+            browser.until("location.pathname == '/pod' && document.querySelector('#files pre') != null"
+                    + " && document.querySelector('#files pre').textContent.includes('cpu.max')");
 
             // The files are folded away, and a refresh does not fold them again.
             assertEquals("false", browser.evaluate("document.querySelector('#files').open"));
