@@ -232,8 +232,8 @@ groups:
   - alert: KubepodsRestartsWhileThrottled
     expr: |
       sum without (cause, throttled) (
-        kubepods_container_terminations_total{throttled="true", cause=~"killed|error|exited|unknown"}
-        and kubepods_container_termination_last_timestamp_seconds > time() - 900
+        (kubepods_container_terminations_total - kubepods_container_terminations_total offset 1h >= 0 or kubepods_container_terminations_total)
+        and kubepods_container_termination_last_timestamp_seconds{throttled="true", cause=~"killed|error|exited|unknown"} > time() - 900
       ) > 1
     labels: {severity: warning}
     annotations:

@@ -921,6 +921,13 @@ tests:
   - {series: 'kubepods_container_termination_last_timestamp_seconds{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", cause="killed", throttled="true"}', values: '_x20 60+0x40'}
   alert_rule_test:
   - {alertname: KubepodsRestartsWhileThrottled, eval_time: 21m, exp_alerts: []}
+- name: "KubepodsRestartsWhileThrottled: twice, but hours apart"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_terminations_total{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", cause="killed", throttled="true"}', values: '1+0x119 2+0x5'}
+  - {series: 'kubepods_container_termination_last_timestamp_seconds{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", cause="killed", throttled="true"}', values: '0+0x119 7190+0x5'}
+  alert_rule_test:
+  - {alertname: KubepodsRestartsWhileThrottled, eval_time: 122m, exp_alerts: []}
 - name: "KubepodsCpuContention: half of the time"
   interval: 1m
   input_series:

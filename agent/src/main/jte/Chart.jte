@@ -28,7 +28,7 @@
       <text class="end" x="${mark.position() - 4}" y="12" text-anchor="end">${mark.text()}</text>
     @endfor
     @for(var level : chart.levels())
-      <text x="${Chart.LEFT + 4 + 90 * chart.levels().indexOf(level)}"
+      <text x="${Chart.LEFT + 4 + chart.indent(level)}"
           y="${level.position() + (level.position() < 2 * Chart.TOP ? 14 : -5)}">${level.text()}</text>
     @endfor
   </svg>

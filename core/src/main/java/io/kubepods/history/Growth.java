@@ -32,10 +32,10 @@ public record Growth(Shape shape, long fromBytes, long toBytes, int seconds) {
         long rise = bytes[peak] - bytes[lowest];
         if (rise <= noise) {
             int since = recent;
-            while (since > first && bytes[since - 1] - bytes[peak] <= noise) {
+            while (since > first && bytes[since - 1] - bytes[peak] <= 3 * noise) {
                 since--;
             }
-            boolean hasFallen = bytes[since] - bytes[peak] > noise;
+            boolean hasFallen = bytes[since] - bytes[peak] > 3 * noise;
             return hasFallen ? null : between(Shape.STEADY, memory, since, peak);
         }
         if (2 * (bytes[peak] - bytes[recent]) < rise) {

@@ -1,28 +1,42 @@
 package io.kubepods.kubelet;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of a pod that say why its containers end.
  *
  * @param restartsAlways true for {@code restartPolicy: Always}: the main containers should never end
+ * @param versions by container: a hash of the settings whose change makes the kubelet restart it
  * @param disruption null unless Kubernetes stops the pod for a reason of its own
  */
 public record Lifecycle(
         boolean restartsAlways,
         boolean isDeleted,
         List<Probe> probes,
+        Map<String, Integer> versions,
         @Nullable Disruption disruption) {
-    public static final Lifecycle UNKNOWN = new Lifecycle(false, false, List.of(), null);
+    public static final Lifecycle UNKNOWN = new Lifecycle(false, false, List.of(), Map.of(), null);
 
     /**
      * A probe whose failure makes the kubelet kill the container.
      *
      * @param type liveness or startup
+     * @param withinSeconds a startup probe has succeeded or failed by this age of the container; null for a liveness probe
      */
-    public record Probe(String container, String type, int timeoutSeconds) {}
+    public record Probe(
+            String container,
+            String type,
+            int timeoutSeconds,
+            @Nullable Long withinSeconds) {
+        /** Allows two minutes for the grace period. */
+        public boolean canEnd(Duration age) {
+            return withinSeconds == null || age.minusMinutes(2).toSeconds() <= withinSeconds;
+        }
+    }
 
     /**
      * From {@code status.reason} of a failed pod, or from the condition DisruptionTarget.
@@ -42,6 +56,6 @@ public record Lifecycle(
             @Nullable Long available) {}
 
     Lifecycle deleted() {
-        return new Lifecycle(restartsAlways, true, probes, disruption);
+        return new Lifecycle(restartsAlways, true, probes, versions, disruption);
     }
 }

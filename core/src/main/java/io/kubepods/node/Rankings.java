@@ -48,7 +48,7 @@ final class Rankings {
 
     /**
      * The kubelet has no stats for a pod without a running container, and evicts such pods first (listPodStatsPartiallyFromCRI and
-     * removeTerminatedContainers of pkg/kubelet/stats/cri_stats_provider.go; seen with 1.36).
+     * removeTerminatedContainers of pkg/kubelet/stats/cri_stats_provider.go; seen with 1.34).
      */
     private static boolean hasStats(PodState pod) {
         return !pod.nothingRuns()

@@ -8,6 +8,7 @@ import io.kubepods.history.CpuHistory;
 import io.kubepods.history.Growth;
 import io.kubepods.history.MemoryHistory;
 import io.kubepods.history.Timeline;
+import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.EvictionOrder;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSource;
@@ -18,6 +19,7 @@ import io.kubepods.node.NodeModel;
 import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.log.OomKill;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -60,7 +62,7 @@ final class Evidence {
             double throttled,
             double contention) {}
 
-    private record SeenPod(String uid, MemoryHistory memory) {}
+    private record SeenPod(String uid, MemoryHistory memory, long seenAt) {}
 
     Evidence(NodeModel model, MemoryHistories memories, PodSource pods) {
         this.model = model;
@@ -95,7 +97,7 @@ final class Evidence {
             return;
         }
         if (removed.role() == CgroupName.Role.POD) {
-            keep(new SeenPod(uid, memory), removedPods);
+            keep(new SeenPod(uid, memory, nowNanos), removedPods);
         }
         existing(uid).filter(each -> each.memory == memory).forEach(each -> keep(each, removedContainers));
     }
@@ -142,8 +144,8 @@ final class Evidence {
 
     private Stream<SeenPod> allPods() {
         Stream<SeenPod> existing = model.pods().stream()
-                .flatMap(pod ->
-                        Stream.ofNullable(memories.of(pod.cgroup())).map(memory -> new SeenPod(pod.uid(), memory)));
+                .flatMap(pod -> Stream.ofNullable(memories.of(pod.cgroup()))
+                        .map(memory -> new SeenPod(pod.uid(), memory, nowNanos)));
         return Stream.concat(existing, removedPods.stream());
     }
 
@@ -151,12 +153,27 @@ final class Evidence {
         return model.findPod(uid) != null;
     }
 
+    /** The last time at which the pod had a cgroup. */
+    Optional<Instant> podSeenAt(String uid) {
+        return allPods()
+                .filter(pod -> pod.uid.equals(uid))
+                .findFirst()
+                .map(pod -> now().minusNanos(nowNanos - pod.seenAt));
+    }
+
     boolean hasSeen(String uid) {
         return hasCgroup(uid) || removedPods.stream().anyMatch(pod -> pod.uid.equals(uid));
     }
 
-    /** When the container's cgroup was removed; empty if it still exists or was never seen. */
-    Optional<Instant> removedAt(String id) {
+    /** When a container ended according to its status, or else when its cgroup was removed. */
+    Optional<Instant> endOf(String id, Pod.@Nullable Container status) {
+        return Optional.ofNullable(status)
+                .map(Pod.Container::exit)
+                .map(ContainerExit::finishedAt)
+                .or(() -> removedAt(id));
+    }
+
+    private Optional<Instant> removedAt(String id) {
         return removedContainers.stream()
                 .filter(each -> each.id.equals(id))
                 .findFirst()
@@ -195,10 +212,12 @@ final class Evidence {
             String uid, String id, String name, Pod.@Nullable Container status, Instant time, boolean hasEnded) {
         Optional<SeenContainer> seen = find(uid, id);
         Pod pod = pods.find(uid);
+        Instant startedAt = status == null ? null : status.startedAt();
+        Duration age = startedAt == null ? Duration.ZERO : Duration.between(startedAt, time);
         return new EndedContainer(
                 name,
                 id,
-                status == null ? null : status.startedAt(),
+                startedAt,
                 hasEnded,
                 status == null ? null : status.exit(),
                 wasWatching(time),
@@ -208,7 +227,7 @@ final class Evidence {
                 pod == null
                         ? List.of()
                         : pod.lifecycle().probes().stream()
-                                .filter(probe -> probe.container().equals(name))
+                                .filter(probe -> probe.container().equals(name) && probe.canEnd(age))
                                 .toList());
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param signal for an eviction: memory.available or allocatableMemory.available; null if unknown
  * @param victim null if the agent has not seen the pod
- * @param suspects those that grew most, the largest growth first; then the pod that was furthest above its request
+ * @param suspects those that grew most beyond their requests, and the pod that was furthest above its request; the likeliest first
  */
 public record Shortage(@Nullable String signal, @Nullable Use victim, List<Use> suspects) {
     public static final int MINUTES = 5;
@@ -41,23 +41,35 @@ public record Shortage(@Nullable String signal, @Nullable Use victim, List<Use> 
             return new Use(name, memory.values()[peak], memory.values()[peak] - lowest, requestBytes);
         }
 
+        /** The scheduler has reserved what a pod requests, so growth up to that causes no shortage. */
+        private long unplannedGrowth() {
+            return requestBytes == null ? grownBytes : Math.min(grownBytes, aboveRequest());
+        }
+
+        /** A leak of days hardly shows in five minutes, but it ends far above its request. */
+        private long weight() {
+            return Math.max(unplannedGrowth(), aboveRequest() / 10);
+        }
+
         public long aboveRequest() {
             return requestBytes == null ? 0 : Math.max(0, workingSetBytes - requestBytes);
         }
     }
 
-    /** A leak of days hardly shows in five minutes, but it ends far above its request. */
     static List<Use> suspects(List<Use> all) {
-        long least = Math.max(
-                MIN_BYTES, all.stream().mapToLong(Use::grownBytes).max().orElse(0) / 4);
+        long least =
+                Math.max(MIN_BYTES, all.stream().mapToLong(Use::weight).max().orElse(0) / 4);
         Stream<Use> grown = all.stream()
-                .filter(use -> use.grownBytes >= least)
-                .sorted(Comparator.comparingLong(Use::grownBytes).reversed())
+                .filter(use -> use.unplannedGrowth() >= least)
+                .sorted(Comparator.comparingLong(Use::unplannedGrowth).reversed())
                 .limit(MAX_GROWN);
         Optional<Use> largest = all.stream()
                 .filter(use -> use.aboveRequest() >= least)
                 .max(Comparator.comparingLong(Use::aboveRequest));
-        return Stream.concat(grown, largest.stream()).distinct().toList();
+        return Stream.concat(grown, largest.stream())
+                .distinct()
+                .sorted(Comparator.comparingLong(Use::weight).reversed())
+                .toList();
     }
 
     /**

@@ -10,14 +10,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds new ends in the pods' status and among the OOM incidents, and records each once. */
@@ -32,13 +35,8 @@ final class TerminationDetector {
     private static final Duration SETTLED = Duration.ofMinutes(2);
     /** An older end gets a record, but no count and no line in the log. */
     private static final Duration NEWS = Duration.ofHours(1);
-    /** The times of the API are rounded, and come from several machines. */
-    private static final Duration INEXACT = Duration.ofSeconds(3);
 
-    /** Such an end may be weeks old, so it counts as forgotten. */
-    private static final Instant UNKNOWN_TIME = Instant.EPOCH;
-
-    /** The status never shows the end of a container that the kubelet removes too early (seen with 1.36). */
+    /** The status never shows the end of a container that the kubelet removes too early (seen with 1.34). */
     private static final ContainerExit UNREPORTED = new ContainerExit(-1, "Unknown", null);
 
     private final PodSource pods;
@@ -50,6 +48,9 @@ final class TerminationDetector {
     private final Deque<Termination> news = new ArrayDeque<>();
     /** The ends that the API shows, by container id, or by uid for a whole pod. */
     private final Map<String, Notice> notices = new LinkedHashMap<>();
+
+    /** Ids of running containers that the kubelet will restart, because their spec has changed. */
+    private final Set<String> outdated = new HashSet<>();
 
     private List<OomIncident> ooms = List.of();
     private Map<String, Pod> scanned = Map.of();
@@ -100,8 +101,13 @@ final class TerminationDetector {
             generation = pods.generation();
             scans++;
             Map<String, Pod> before = scanned;
-            scanned = pods.all().stream().filter(this::isHere).collect(Collectors.toMap(Pod::uid, pod -> pod));
+            scanned = pods.all().stream()
+                    .filter(this::isHere)
+                    .collect(Collectors.toMap(Pod::uid, pod -> pod, (a, b) -> b));
             scanned.forEach((uid, pod) -> scan(pod, before.getOrDefault(uid, pod)));
+            outdated.removeIf(id -> !notices.containsKey(id)
+                    && scanned.values().stream()
+                            .noneMatch(pod -> pod.containers().containsKey(id)));
             isWaiting = true;
         }
         if (isWaiting) {
@@ -173,6 +179,13 @@ final class TerminationDetector {
 
     private void scan(Pod pod, Pod previous) {
         previous.containers().forEach((id, container) -> {
+            String name = container.name();
+            if (container.exit() == null
+                    && !Objects.equals(
+                            previous.lifecycle().versions().get(name),
+                            pod.lifecycle().versions().get(name))) {
+                outdated.add(id);
+            }
             if (container.exit() == null && !pod.containers().containsKey(id)) {
                 once(id, notice -> examine(pod, id, container, UNREPORTED, notice));
             }
@@ -210,12 +223,8 @@ final class TerminationDetector {
     }
 
     private boolean examine(Pod pod, String id, Pod.Container container, ContainerExit exit, Notice notice) {
-        Instant time = endOf(id, container).orElse(UNKNOWN_TIME);
-        OomIncident oom = ooms.stream()
-                .filter(each ->
-                        each.podUid().equals(pod.uid()) && Verdicts.isIn(each, id, container.name(), exit, time))
-                .findFirst()
-                .orElse(null);
+        Instant time = evidence.endOf(id, container).orElse(TerminationLog.UNKNOWN_TIME);
+        OomIncident oom = lastOom(pod, id, container.name(), exit, time);
         boolean isOom = Verdicts.isOom(exit, time, oom);
         boolean mayBeOom = exit.isOomKilled() || exit.code() == ContainerExit.SIGKILL;
         boolean hasWaited =
@@ -227,10 +236,25 @@ final class TerminationDetector {
                 || wasStopped(Objects.requireNonNullElse(pods.find(pod.uid()), pod), container);
         TerminationCause cause =
                 isOom ? TerminationCause.OOM : wasAskedToEnd ? null : Verdicts.of(pod, container.name(), exit, time);
-        if (cause != null && !isForgotten(time)) {
+        boolean isUpdate = outdated.remove(id) && cause != TerminationCause.OOM && cause != TerminationCause.ERROR;
+        if (cause != null && !isUpdate && !isForgotten(pod, time)) {
             recordExit(pod, id, container, time, cause, oom);
         }
         return true;
+    }
+
+    private @Nullable OomIncident lastOom(Pod pod, String id, String name, ContainerExit exit, Instant time) {
+        List<OomIncident> ofPod =
+                ooms.stream().filter(each -> each.podUid().equals(pod.uid())).toList();
+        Predicate<String> isKnown =
+                other -> pod.containers().containsKey(other) || notices.containsKey(other) || hasRecord(pod, other);
+        return Stream.concat(
+                        ofPod.stream().filter(each -> each.containerId().equals(id)),
+                        ofPod.stream()
+                                .filter(each -> !isKnown.test(each.containerId())
+                                        && Verdicts.canHaveEnded(each, name, exit, time)))
+                .findFirst()
+                .orElse(null);
     }
 
     /** An OOM kill already has a record, which now gets the exit code. */
@@ -248,7 +272,7 @@ final class TerminationDetector {
                 .findFirst());
         // Without the kernel log, a kill during a restart of the agent has the time at which it was read.
         Instant time = kill.map(OomIncident::time)
-                .filter(finishedAt.plus(INEXACT)::isAfter)
+                .filter(finishedAt.plus(StoppedPod.INEXACT)::isAfter)
                 .orElse(finishedAt);
         List<EndedContainer> ended = List.of(evidence.ended(pod.uid(), id, container.name(), container, time, true));
         Termination end = new Termination(
@@ -276,27 +300,7 @@ final class TerminationDetector {
     /** True if the container was running when Kubernetes began to stop its pod. */
     private boolean wasStopped(Pod pod, Pod.Container container) {
         Lifecycle.Disruption disruption = pod.lifecycle().disruption();
-        ContainerExit exit = container.exit();
-        boolean hasInitialized = exit != null && exit.code() == 0 && Verdicts.isInit(pod, container.name());
-        return disruption != null && !hasInitialized && !Verdicts.hasEndedBy(container, earliestStop(pod, disruption));
-    }
-
-    private Optional<Instant> endOf(String id, Pod.@Nullable Container status) {
-        return Optional.ofNullable(status)
-                .map(Pod.Container::exit)
-                .map(ContainerExit::finishedAt)
-                .or(() -> evidence.removedAt(id));
-    }
-
-    /** The kubelet reports its own decision up to a grace period after the first container has ended. */
-    private Instant earliestStop(Pod pod, Lifecycle.Disruption disruption) {
-        return time(pod, disruption).minus(disruption.byKubelet() ? SETTLED : INEXACT);
-    }
-
-    private Instant time(Pod pod, Lifecycle.Disruption disruption) {
-        return Optional.ofNullable(disruption.time())
-                .or(pod::lastExit)
-                .orElse(evidence.hasSeen(pod.uid()) ? evidence.now() : UNKNOWN_TIME);
+        return disruption != null && new StoppedPod(pod, disruption, evidence).mayHaveStopped(container);
     }
 
     /** Returns false to wait until the containers have ended. */
@@ -305,19 +309,18 @@ final class TerminationDetector {
         if (!pod.info().hasEnded() && !pod.info().nothingRuns() && evidence.hasCgroup(uid)) {
             return false;
         }
-        Map<String, String> names = stoppedContainers(pod, disruption);
-        Instant time = names.keySet().stream()
-                .flatMap(id -> endOf(id, pod.containers().get(id)).stream())
-                .reduce(time(pod, disruption), (a, b) -> a.isBefore(b) ? a : b);
-        TerminationCause cause = Verdicts.of(disruption);
-        boolean drainsFinishedJob = cause == TerminationCause.DRAINED && Verdicts.isDone(pod, time.minus(INEXACT));
-        if (drainsFinishedJob || isForgotten(time) || log.ofPod(uid).anyMatch(each -> each.disruption() != null)) {
+        StoppedPod stopped = new StoppedPod(pod, disruption, evidence);
+        Map<String, String> ids =
+                stopped.containers(id -> hasRecord(pod, id) || (disruption.byKubelet() && wasReportedEarlier(id)));
+        Instant time = stopped.time(ids.values());
+        if (stopped.hadFinished()
+                || isForgotten(pod, time)
+                || log.ofPod(uid).anyMatch(each -> each.disruption() != null)) {
             return true;
         }
-        List<EndedContainer> ended = names.entrySet().stream()
-                .sorted(Map.Entry.comparingByValue())
+        List<EndedContainer> ended = ids.entrySet().stream()
                 .map(each -> evidence.ended(
-                        uid, each.getKey(), each.getValue(), pod.containers().get(each.getKey()), time, true))
+                        uid, each.getValue(), each.getKey(), pod.containers().get(each.getValue()), time, true))
                 .toList();
         Shortage shortage =
                 "memory".equals(disruption.resource()) ? evidence.shortage(uid, time, disruption.threshold()) : null;
@@ -326,7 +329,7 @@ final class TerminationDetector {
                 pod.namespace(),
                 pod.name(),
                 uid,
-                cause,
+                Verdicts.of(disruption),
                 ended,
                 null,
                 disruption,
@@ -335,19 +338,15 @@ final class TerminationDetector {
         return true;
     }
 
-    /** Their names by id. The kubelet removes the containers of an evicted pod at once, and the status loses their ids. */
-    private Map<String, String> stoppedContainers(Pod pod, Lifecycle.Disruption disruption) {
-        Map<String, String> names = evidence.containersSince(pod.uid(), earliestStop(pod, disruption));
-        pod.containers()
-                .forEach((id, container) ->
-                        names.compute(id, (key, name) -> wasStopped(pod, container) ? container.name() : null));
-        names.keySet().removeIf(id -> hasRecord(pod, id));
-        return names;
+    private boolean wasReportedEarlier(String id) {
+        Notice notice = notices.get(id);
+        return notice != null && notice.examination == null && notice.firstTick != ticks;
     }
 
     /** True if this agent or the previous one may have recorded the end already, and has dropped the record since. */
-    private boolean isForgotten(Instant time) {
-        return !time.isAfter(forgottenUntil) && (!evidence.wasWatching(time) || isOlder(time, SETTLED));
+    private boolean isForgotten(Pod pod, Instant time) {
+        return !time.isAfter(forgottenUntil)
+                && (!evidence.wasWatching(time) || (isOlder(time, SETTLED) && !evidence.hasSeen(pod.uid())));
     }
 
     private boolean isOlder(Instant time, Duration age) {

@@ -18,6 +18,9 @@ public final class TerminationLog {
     public static final int MAX_RECORDS = 128;
     public static final int MAX_COUNTS = 500;
 
+    /** An end without a time may be weeks old, so it counts as forgotten. */
+    static final Instant UNKNOWN_TIME = Instant.EPOCH;
+
     private static final int MAX_OF_CONTAINER = 5;
     private static final long KEPT_NANOS = TimeUnit.HOURS.toNanos(1);
 

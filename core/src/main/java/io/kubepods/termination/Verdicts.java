@@ -25,13 +25,12 @@ final class Verdicts {
         };
     }
 
-    /** True if the incident was in this instance of a container, or can have been. */
-    static boolean isIn(OomIncident oom, String id, String name, ContainerExit exit, Instant time) {
-        if (!oom.containerId().isEmpty()) {
-            return oom.containerId().equals(id);
-        }
+    /** For a kill in no known container, as in gVisor's sandbox: true if it can have ended this one. */
+    static boolean canHaveEnded(OomIncident oom, String name, ContainerExit exit, Instant time) {
         return (exit.isOomKilled() || exit.code() == ContainerExit.SIGKILL)
-                && (oom.container().isEmpty() || oom.container().equals(name))
+                && (oom.container().isEmpty()
+                        || !oom.hasName()
+                        || oom.container().equals(name))
                 && Duration.between(oom.time(), time).abs().compareTo(OOM_TO_EXIT) <= 0;
     }
 
@@ -44,7 +43,9 @@ final class Verdicts {
     static boolean isOom(ContainerExit exit, Instant time, @Nullable OomIncident oom) {
         return oom == null
                 ? exit.isOomKilled() && exit.code() == ContainerExit.SIGKILL
-                : exit.code() != ContainerExit.SIGTERM && !oom.time().isBefore(time.minus(OOM_TO_EXIT));
+                : exit.code() != 0
+                        && exit.code() != ContainerExit.SIGTERM
+                        && !oom.time().isBefore(time.minus(OOM_TO_EXIT));
     }
 
     /** The cause of an end that is no OOM kill; null if the end is normal. */

@@ -7,8 +7,11 @@ import static io.kubepods.agent.kube.KubernetesJson.text;
 import io.kubepods.agent.kube.ErrorMessages;
 import io.kubepods.kubelet.Lifecycle;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -30,22 +33,38 @@ final class LifecycleReader {
     static Lifecycle read(JsonNode pod) {
         JsonNode spec = pod.path("spec");
         boolean isDeleted = pod.path("metadata").hasNonNull("deletionTimestamp");
+        List<JsonNode> containers = Stream.concat(objects(spec, "initContainers"), objects(spec, "containers"))
+                .toList();
         return new Lifecycle(
                 text(spec, "restartPolicy").equals("Always"),
                 isDeleted,
-                Stream.concat(objects(spec, "initContainers"), objects(spec, "containers"))
-                        .flatMap(LifecycleReader::probes)
-                        .toList(),
+                containers.stream().flatMap(LifecycleReader::probes).toList(),
+                containers.stream()
+                        .collect(Collectors.toUnmodifiableMap(
+                                each -> text(each, "name"), LifecycleReader::version, Math::max)),
                 disruption(pod.path("status"), isDeleted));
     }
 
     private static Stream<Lifecycle.Probe> probes(JsonNode container) {
         return Stream.of("liveness", "startup")
                 .filter(type -> container.hasNonNull(type + "Probe"))
-                .map(type -> new Lifecycle.Probe(
-                        text(container, "name"),
-                        type,
-                        container.path(type + "Probe").path("timeoutSeconds").asInt(1)));
+                .map(type -> probe(text(container, "name"), type, container.path(type + "Probe")));
+    }
+
+    private static Lifecycle.Probe probe(String container, String type, JsonNode probe) {
+        int timeout = probe.path("timeoutSeconds").asInt(1);
+        long attempt = Math.max(timeout, probe.path("periodSeconds").asInt(10));
+        long within = probe.path("initialDelaySeconds").asInt(0)
+                + attempt * probe.path("failureThreshold").asInt(3);
+        return new Lifecycle.Probe(container, type, timeout, type.equals("startup") ? within : null);
+    }
+
+    private static int version(JsonNode container) {
+        List<JsonNode> restarting = objects(container, "resizePolicy")
+                .filter(policy -> text(policy, "restartPolicy").equals("RestartContainer"))
+                .flatMap(policy -> container.path("resources").findValues(text(policy, "resourceName")).stream())
+                .toList();
+        return Objects.hash(text(container, "image"), restarting);
     }
 
     /** The control plane sets the condition before it deletes the pod, and the deletion may never follow. */

@@ -78,6 +78,12 @@ record Chart(
         return pairs;
     }
 
+    /** Moves the text of a request aside if it is close to that of the limit. */
+    int indent(Label level) {
+        Label first = levels.get(0);
+        return !level.equals(first) && Math.abs(level.position - first.position) < 2 * TOP ? 90 : 0;
+    }
+
     /** Converts times and values to coordinates. */
     private static final class Plot {
         private final Timeline newest;

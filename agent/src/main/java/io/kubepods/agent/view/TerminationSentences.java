@@ -59,8 +59,7 @@ public final class TerminationSentences {
                 "a process sent that signal, or the program exited with this code by itself. Look at its log and the pod's events.";
             case VICTIM_GREW ->
                 "this pod caused the shortage. Raise its requests.memory, or find out what fills the memory.";
-            case OTHERS_GREW ->
-                "others caused the shortage. Give the first one named a request that covers its use, and a limit.";
+            case OTHERS_GREW -> "others caused the shortage. Limit or reserve the memory of the first one named.";
         };
     }
 
@@ -221,7 +220,7 @@ public final class TerminationSentences {
     private static String suspects(List<Shortage.Use> suspects) {
         String before = "In the " + Shortage.MINUTES + " minutes before, ";
         return suspects.isEmpty()
-                ? before + "the agent saw no pod or system service grow much."
+                ? before + "the agent saw no pod grow much beyond its request, and no system service."
                 : suspects.stream()
                         .map(use -> use.name()
                                 + (use.grownBytes() < 1 << 20

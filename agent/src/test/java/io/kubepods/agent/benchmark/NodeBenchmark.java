@@ -113,10 +113,10 @@ class NodeBenchmark {
                         System.getProperty("benchmark.formats", "TEXT").split(",", -1)) {
                     Format format = Format.valueOf(name);
                     runs.add(start(jvm + " -jar " + JAR + " " + flags + runs.size(), format));
-                    }
- for (String other : OTHER.isEmpty() ? List.<String>of() : List.of(OTHER.split(",", -1))) {
- runs.add(start(jvm() + " " + other + " " + flags + runs.size(), runs.get(0).format));
- }
+                }
+                for (String other : OTHER.isEmpty() ? List.<String>of() : List.of(OTHER.split(",", -1))) {
+                    runs.add(start(jvm() + " " + other + " " + flags + runs.size(), runs.get(0).format));
+                }
                 printRows(pods, runs);
                 printGroups(runs.get(0).jar);
             } finally {

@@ -257,6 +257,75 @@ class TerminationsTest {
     }
 
     @Test
+    void aContainerThatHadFinishedDoesNotBackdateAnEviction() {
+        String spec = "containers: [{name: main}, {name: helper}]";
+        String status = "containerStatuses: [{name: main, containerID: 'c://" + id(1) + "'}, "
+                + status("helper", 7, 0, "Completed")
+                        .substring(1)
+                        .replace("NOW", "'" + START.plusSeconds(second) + "'");
+        pods.put(pod(1, "", spec, status));
+        ticks(90);
+        Instant evictedAt = START.plusSeconds(second);
+        end("", spec, target("TerminationByKubelet") + EVICTED + ", " + status);
+        assertEquals(evictedAt, log().all().get(0).time());
+        assertEquals(1, counted());
+    }
+
+    @Test
+    void anEvictionThatIsReportedLateSurvivesACrashLoop() {
+        node.remove(podPath(1));
+        for (int id = 11; id <= 18; id++) {
+            ticks(25);
+            pods.put(pod(2, "", "", exit(id, 1, "Error")));
+        }
+        pods.put(pod(1, "", "", target("TerminationByKubelet") + EVICTED));
+        ticks(15);
+        assertHas("The pod used 80Mi", ExplainText.of(PodSearch.explain(sampler, "p1")));
+    }
+
+    @Test
+    void aNewPodIsNotBlamedForASlowLeak() {
+        use(3_000, podPath(1));
+        ticks(400);
+        run(2);
+        ticks(60);
+        end("", "", target("TerminationByKubelet") + EVICTED);
+        assertHas("before, shop/p1 stayed at 2.93Gi, 2.88Gi above its request of 50Mi. Suspicion: this pod", line());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "image: next",
+                "resources: {limits: {memory: 2Gi}}, resizePolicy: [{resourceName: memory, restartPolicy: RestartContainer}]"
+            })
+    void aRestartForAChangedSpecIsNoTrouble(String change) {
+        end("", "restartPolicy: Always, containers: [{name: main, " + change + "}]", exit(1, 143, "Error"));
+        assertEquals("", causes());
+    }
+
+    @Test
+    void aStartupProbeIsNoSuspectDaysLater() {
+        end(
+                "",
+                "containers: [{name: main, startupProbe: {}}]",
+                exit(1, 137, "Error, startedAt: '2026-02-01T00:00:00Z'"));
+        assertFalse(line().contains("probe"), line());
+    }
+
+    @Test
+    void anOomKillInTheSandboxEndsTheContainer() {
+        node.add(uid(1), id(9));
+        node.writeEvents(containerPath(1, 9));
+        ticks(5);
+        node.count(podPath(1), PlainNode.Event.OOM, 1);
+        node.count(containerPath(1, 9), PlainNode.Event.OOM_KILL, 1);
+        end("", "", exit(1, 137, "Error"));
+        assertEquals("oom", causes());
+        assertEquals(1, counted());
+    }
+
+    @Test
     void aFailureCountsIfThePodIsDeletedAtOnce() {
         pods.put(pod(1, "", "", exit(1, 2, "Error")));
         end(DELETED, "", exit(1, 2, "Error"));
@@ -337,7 +406,7 @@ class TerminationsTest {
                 "Pod shop/p1 was evicted by the kubelet because memory was short: allocatableMemory.available was 50Mi, below the threshold of"
                         + " 100Mi. The pod used 80Mi, 30Mi above its request of 50Mi. The container's working set had been near 80Mi for 6 min. In the 5"
                         + " minutes before, shop/p2 grew by 400Mi to 480Mi, 430Mi above its request of 50Mi; /system.slice/backup.service grew by 200Mi to"
-                        + " 300Mi. Suspicion: others caused the shortage. Give the first one named a request that covers its use, and a limit.",
+                        + " 300Mi. Suspicion: others caused the shortage. Limit or reserve the memory of the first one named.",
                 line());
         assertHas("not running; evicted", top());
         assertEquals(1, log().counts().evictions().get(0).count());

@@ -31,13 +31,18 @@ class ContentionLiveTest {
                 .filter(line -> line.startsWith("result "))
                 .toList();
         results.forEach(System.out::println);
-        assertEquals(4, results.size());
+        assertEquals(5, results.size());
         for (String result : results) {
             String[] words = result.split(" ", -1);
             boolean isQuota = words[1].equals("quota");
             double waited = Double.parseDouble(words[4]);
             assertTrue(waited > 0.25, result);
-            assertEquals(isQuota ? 0 : waited, Double.parseDouble(words[3]), isQuota ? 0.05 : 0.1, result);
+            double ratio = Double.parseDouble(words[3]);
+            if (result.startsWith("result neighbours 4 ")) { // these threads also wait for each other
+                assertTrue(ratio > 0.25 && ratio < waited + 0.1, result);
+            } else {
+                assertEquals(isQuota ? 0 : waited, ratio, isQuota ? 0.05 : 0.1, result);
+            }
             assertEquals(isQuota ? "none" : "lab/greedy", words[5], result);
         }
     }
