@@ -54,13 +54,15 @@ groups:
         * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
           group by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_recommendation_observed_seconds)
       )
-  # Present while the container is observed. A run of a CronJob counts for eight more hours, so that three nightly runs make a day.
+  # Present while the container is observed. A scheduled run counts for eight more hours, so that three nightly runs make a day.
   - record: workload_container:kubepods_recommendation_observed:group
     expr: |
       group by (cluster, namespace, workload_kind, workload, container) (
         (workload_container:kubepods_memory_recommended_request_bytes:max or workload_container:kubepods_recommendation_withheld:max)
         and on (cluster, namespace, workload_kind, workload) kubepods_pod_recommendation_observed_seconds > 0
-        or last_over_time(workload_container:kubepods_memory_recommended_request_bytes:max{workload_kind="CronJob"}[8h])
+        or last_over_time(workload_container:kubepods_memory_recommended_request_bytes:max{workload_kind=~"CronJob|CronWorkflow|ScheduledSparkApplication|ScaledJob"}[8h])
+        and on (cluster, namespace, workload_kind, workload)
+          max_over_time(kubepods_pod_recommendation_observed_seconds{workload_kind=~"CronJob|CronWorkflow|ScheduledSparkApplication|ScaledJob"}[8h]) > 0
       )
   # What one pod needs to request. Init containers and the pod's own resources make it differ from the sum of its containers.
   - record: workload:kubepods_cpu_recommended_request_cores:max

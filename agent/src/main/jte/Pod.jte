@@ -61,7 +61,12 @@
     @if(page.pod().recommended().isEmpty())
       <p>None yet. It takes ten minutes without a restart.</p>
     @else
-      <pre>${ExplainText.recommendations(page.pod())}</pre>
+      @for(var advice : page.pod().recommended())
+        <pre>Container ${advice.container() + "\n" + String.join("\n", AdviceText.resources(advice))}</pre>
+        @for(String remark : AdviceText.remarks(advice))
+          <p>${remark}</p>
+        @endfor
+      @endfor
     @endif
     <h2>Spec and kernel</h2>
     @for(String sentence : ExplainText.differences(page.pod()))

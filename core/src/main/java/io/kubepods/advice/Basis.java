@@ -19,6 +19,7 @@ public record Basis(Kind kind, long amount) {
         CPU_START,
         /** The amount is page cache that the container does not need. */
         WORKING_SET,
+        WITHOUT_CACHE,
         /** The amount is the need at the peak. */
         MEMORY_PEAK,
         MEMORY_NEED,
@@ -30,6 +31,8 @@ public record Basis(Kind kind, long amount) {
         NODE_SIZE,
         HIGHEST_CONTAINER_LIMIT,
         SUM_OF_REQUESTS,
+        /** No value, but other replicas and runs may still lower it. */
+        SHORT_RUN,
 
         // Reasons to withhold a value. Their names are label values.
         NOT_OBSERVED,
@@ -37,6 +40,7 @@ public record Basis(Kind kind, long amount) {
         HEAP_FOLLOWS_LIMIT,
         PROCESSES_HIDDEN,
         CACHE_USE_UNKNOWN,
+        PEAK_UNKNOWN,
         KILLED;
 
         /** True if the container was held back, so that its real need may be higher. */

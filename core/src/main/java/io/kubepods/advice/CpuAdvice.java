@@ -23,6 +23,11 @@ public final class CpuAdvice {
     /** The smallest factor for a value that holds the container back. */
     static final double LEAST_RAISE = 1.2;
 
+    /** The most cores that inexact readings show for one busy thread. */
+    private static final double ONE_THREAD = 1.15;
+
+    private static final double NEARLY_ALL = 0.9;
+
     /** A request is not raised for less. */
     private static final long FEW_MILLIS = 10;
 
@@ -50,6 +55,10 @@ public final class CpuAdvice {
     /** The highest average of a sampled second, in this half hour and the one before. */
     private double sampledCores;
 
+    /** The usage in the last poll, and the same with throttled time. */
+    private double lastCores;
+
+    private double runnableCores;
     private double sampledBefore;
     private boolean isBusierThanSampled;
 
@@ -104,6 +113,8 @@ public final class CpuAdvice {
             double used = usageMicros - lastUsage;
             double waited = missed - lastMissed; // the sum of all threads
             double cores = used / micros;
+            lastCores = cores;
+            runnableCores = (used + waited) / micros;
             recentCores = Math.max(cores, recentCores * (1 - Math.min(1, micros / FADING_MICROS)));
             isBusierThanSampled |= recentCores > BUSIER * Math.max(sampledCores, sampledBefore);
             double wanted = used + Math.min(used, waited);
@@ -182,7 +193,8 @@ public final class CpuAdvice {
                 ? Need.UNKNOWN
                 : new Need(millis(margin * bursts), new Basis(Kind.CPU_BURSTS, millis(periods.highest())), null);
         if (throttledAt > 0) {
-            need = new Need(Math.max(need.amount(), millis(LEAST_RAISE * throttledAt)), Kind.THROTTLED);
+            need = new Need(
+                    millis(unthrottled(Double.isNaN(bursts) ? 0 : bursts, throttledAt, margin)), Kind.THROTTLED);
         } else if (Double.isNaN(bursts)) {
             return need;
         }
@@ -194,6 +206,13 @@ public final class CpuAdvice {
                 .atLeast(Advice.withoutRaising(start, now), Kind.CPU_START)
                 .atLeast(Advice.withoutRaising(floor, now), Kind.FLOOR)
                 .doubted(isStartSeen ? null : Kind.START_NOT_SEEN);
+    }
+
+    private double unthrottled(double bursts, double throttledAt, double margin) {
+        boolean neverRests = runnableCores >= NEARLY_ALL && lastCores >= NEARLY_ALL * throttledAt;
+        double demand = Math.max(bursts, neverRests ? runnableCores : 0);
+        double limit = Math.max(margin * demand, LEAST_RAISE * throttledAt);
+        return demand <= ONE_THREAD && throttledAt < 1 ? Math.min(1, limit) : limit;
     }
 
     private static long millis(double cores) {

@@ -23,6 +23,9 @@ public final class MemoryAdvice {
     /** A request is not raised for less. */
     private static final long FEW_BYTES = 16 << 20;
 
+    /** The most cache in the request of a container that has none yet. */
+    private static final long CACHE_IN_FIRST_REQUEST = 256 << 20;
+
     /** CRI-O does not start containers with a lower memory limit (VerifyMemoryIsEnough). */
     private static final long LEAST_LIMIT = 12 << 20;
 
@@ -38,6 +41,7 @@ public final class MemoryAdvice {
     /** Usage and swap without cold cache. At least the working set, by which the kubelet chooses the pods to evict. */
     private final HighestOfHour needs = new HighestOfHour(Advice.WINDOW.toNanos());
 
+    private final HighestOfHour withoutCache = new HighestOfHour(Advice.WINDOW.toNanos());
     private final MinutesOfHour refaulting = new MinutesOfHour();
 
     private boolean hasBegun;
@@ -45,6 +49,7 @@ public final class MemoryAdvice {
     private long lastTime;
     private long lastPeak = Value.ABSENT;
     private long lastCold;
+    private long lastCache;
     private long lastReclaimed;
     private long lastRefaulted;
     private long lastStalled = Value.ABSENT;
@@ -61,6 +66,10 @@ public final class MemoryAdvice {
     private long peakWithoutCache;
     /** memory.peak before the agent saw the container; {@link Value#ABSENT} if unknown. Any part of it may have been cache. */
     private long unseenPeak;
+    /** The highest need that memory.peak cannot rule out, because cache may have set it. */
+    private long possiblePeak;
+
+    private boolean hasPeakFile;
     /** memory.peak if it was read after the last sample. */
     private long laterPeak;
 
@@ -80,13 +89,23 @@ public final class MemoryAdvice {
         if (isFirst || (isSeenFromBirth && now - firstTime < Advice.START_NANOS)) {
             peakNeed = Math.max(peakNeed, need);
         }
-        peakWithoutCache = Math.max(peakWithoutCache, use.usage - use.cache + use.swapped);
+        between(now, need, use.usage - use.cache + use.swapped);
+        hasPeakFile = use.peak != Value.ABSENT;
+        possiblePeak = Math.max(possiblePeak, hasPeakFile ? use.peak - use.coldCache : 0);
+        lastCache = use.cache;
         lastPeak = Math.max(use.peak, use.usage);
         lastCold = use.coldCache;
         lastReclaimed = use.reclaimed;
         lastRefaulted = use.refaulted;
         lastStalled = use.stalledMicros;
         lastLimitHits = use.limitHits;
+    }
+
+    /** Adds one of the cheaper readings between two samples. */
+    public void between(long now, long workingSet, long unreclaimable) {
+        needs.add(now, workingSet);
+        withoutCache.add(now, unreclaimable);
+        peakWithoutCache = Math.max(peakWithoutCache, unreclaimable);
     }
 
     /** Estimates the need at a peak since the last sample. At a limit, a peak replaces cache and memory.peak stays the same. */
@@ -100,6 +119,9 @@ public final class MemoryAdvice {
         boolean isOver = use.peak - use.usage > LITTLE * use.peak;
         long cold = isOver ? Math.min(lastCold, use.coldCache) : use.coldCache;
         peakNeed = Math.max(peakNeed, use.peak - cold + (wasAtLimit ? use.swapped : -reclaimed));
+        if (use.peak - use.usage > Math.max(FEW_BYTES, LITTLE * (use.usage - use.coldCache))) {
+            possiblePeak = Math.max(possiblePeak, use.peak - lastCold);
+        }
         if (!wasAtLimit) {
             peakWithoutCache = Math.max(peakWithoutCache, use.peak - use.cache - reclaimed);
         }
@@ -165,6 +187,12 @@ public final class MemoryAdvice {
         Basis basis = shortage != null
                 ? new Basis(shortage)
                 : new Basis(Kind.WORKING_SET, lastCold > LITTLE * need ? lastCold : Value.ABSENT);
+        long own = Math.max(withoutCache.get(), laterPeak > lastPeak ? laterPeak - lastCache : 0);
+        long most = now > 0 ? Math.max(now, own) : own + CACHE_IN_FIRST_REQUEST;
+        if (shortage == null && need > most) {
+            basis = need - most > FEW_BYTES ? new Basis(Kind.WITHOUT_CACHE) : basis;
+            need = most;
+        }
         return new Need(Math.max(1, need), basis, null)
                 .settled(now, Math.max(FEW_BYTES, LITTLE * now))
                 .atLeast(Advice.withoutRaising(settings.minMemoryBytes(), now), Kind.FLOOR);
@@ -181,6 +209,10 @@ public final class MemoryAdvice {
         long bound = Math.max(unseenPeak, isCacheUseKnown ? 0 : lastPeak);
         boolean isVague = bound > 2 * Math.max(seen, floor);
         long most = isVague ? seen : Math.max(seen, bound);
+        boolean mayHidePeak = possiblePeak > 2 * Math.max(seen, floor);
+        if (!mayHidePeak && possiblePeak > (1 + margin) * most) {
+            most = possiblePeak;
+        }
         Basis basis =
                 most > (1 + LITTLE) * highestOfHour() ? new Basis(Kind.MEMORY_PEAK, most) : new Basis(Kind.MEMORY_NEED);
         long amount = (long) ((1 + margin) * most);
@@ -192,6 +224,7 @@ public final class MemoryAdvice {
         return new Need(amount, basis, null)
                 .settled(now, 0)
                 .atLeast(Advice.withoutRaising(floor, now), Kind.FLOOR)
+                .doubted(mayHidePeak || !hasPeakFile ? Kind.PEAK_UNKNOWN : null)
                 .doubted(isVague || unseenPeak == Value.ABSENT ? Kind.START_NOT_SEEN : null)
                 .doubted(isVague && !isCacheUseKnown ? Kind.CACHE_USE_UNKNOWN : null);
     }

@@ -80,6 +80,20 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
                 both.compareTo(Advice.WINDOW) < 0 ? both : Advice.WINDOW);
     }
 
+    /** Adds the memory of an instance that ended early. It shows what is needed at least, but not what is enough. */
+    public Needs andShortRun(Needs run) {
+        if (equals(UNKNOWN)) {
+            Need none = Need.UNKNOWN.doubted(Kind.SHORT_RUN);
+            return new Needs(none, none, run.memoryRequest, run.memoryLimit, Duration.ZERO);
+        }
+        return new Needs(
+                cpuRequest,
+                cpuLimit,
+                memoryRequest.atLeast(run.memoryRequest),
+                memoryLimit.atLeast(run.memoryLimit),
+                observed);
+    }
+
     /** A container that never runs for long shows only whether its CPU limit is too low. */
     public Needs inCrashLoop() {
         Need limit = cpuLimit.basis.kind() == Kind.THROTTLED ? cpuLimit : Need.UNKNOWN;

@@ -58,7 +58,7 @@ public final class PodSizer {
     private record Pair(ResourceSetting request, ResourceSetting limit) {}
 
     /**
-     * @param allocatable of the node; absent if unknown
+     * @param allocatable what the node has for this pod; absent if unknown
      * @param memoryCapacity of the node; not positive if unknown
      */
     public PodSizer(PodSpec spec, Quantities allocatable, long memoryCapacity) {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  *
  * @param settings the requests of CPU and memory, then their limits
  * @param podSettings those of the pod's own resources that must rise too
- * @param observed zero if the container was OOM-killed before it could be observed
+ * @param observed zero if the container ended before it could be observed
  * @param surplus how much less the pod would request with this container's needs
  * @param notes what else changes with these values
  */
@@ -30,6 +30,11 @@ public record Recommendation(
 
     public ResourceSetting limit(Resource resource) {
         return settings.get(resource == Resource.CPU ? 2 : 3);
+    }
+
+    /** True if only instances that ended early are known. That is no advice yet, but counts for the workload's highest need. */
+    public boolean isOfShortRuns() {
+        return request(Resource.CPU).reason().kind() == Basis.Kind.SHORT_RUN;
     }
 
     public boolean isLowerBound(Resource resource) {

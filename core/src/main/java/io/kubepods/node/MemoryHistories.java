@@ -51,10 +51,11 @@ public final class MemoryHistories {
         long alertUntil;
         /** The working set that growth is measured from. */
         long baseline = Value.MAX;
-        /** The next three are from the last read of memory.stat. */
+        /** The next four are from the last read of memory.stat. */
         long statTime;
 
         long statUsage;
+        long otherCache;
         long inactiveFile = Value.ABSENT;
 
         Track(Cgroup cgroup, @Nullable ContainerState container, long now) {
@@ -161,6 +162,9 @@ public final class MemoryHistories {
         }
         long workingSet = Math.max(0, usage - track.inactiveFile);
         track.history.add(now, workingSet);
+        if (track.container != null) {
+            track.container.advice().memory().between(now, workingSet, workingSet - track.otherCache);
+        }
         boolean hasGrown = workingSet - change > track.baseline;
         track.baseline = hasGrown ? workingSet : Math.min(track.baseline, workingSet);
         if (hasGrown || (track.container != null && LimitUse.isNear(LimitUse.share(workingSet, limit)))) {
@@ -177,6 +181,8 @@ public final class MemoryHistories {
         reader.readInto(sample, track.cgroup, STAT, now);
         track.statTime = now;
         track.statUsage = usage;
+        track.otherCache = Math.max(0, sample.memoryStat(MemoryStat.ACTIVE_FILE))
+                + Math.max(0, sample.memoryStat(MemoryStat.SLAB_RECLAIMABLE));
         track.inactiveFile = sample.memoryStat(MemoryStat.INACTIVE_FILE);
         return track.inactiveFile != Value.ABSENT;
     }

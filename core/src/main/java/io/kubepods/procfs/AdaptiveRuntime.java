@@ -2,11 +2,14 @@ package io.kubepods.procfs;
 
 import org.jspecify.annotations.Nullable;
 
-/** A language runtime that reads the cgroup's limits when it starts, and uses CPU and memory accordingly. */
+/** A runtime or program that reads the cgroup's limits when it starts, and uses CPU and memory accordingly. */
 public enum AdaptiveRuntime {
     JVM,
     NODE,
     DOTNET,
+    DATABASE,
+    /** Any program that gets its memory limit in an environment variable. */
+    ENVIRONMENT,
     /** It may be any of them, because the agent cannot see the processes. */
     HIDDEN;
 
@@ -16,6 +19,7 @@ public enum AdaptiveRuntime {
             case "java", "VM Thread", "JIT Sampler" -> JVM;
             case "node", "nodejs", "node-MainThread", "V8Worker", "node-V8Worker" -> NODE;
             case "dotnet", ".NET Finalizer" -> DOTNET;
+            case "mongod", "clickhouse", "clickhouse-serv", "clckhouse-watch" -> DATABASE;
             default -> null;
         };
     }

@@ -31,6 +31,7 @@ public final class AdviceReporter {
     public static AdviceReport report(NodeModel model, List<PodRecommendation> pods) {
         List<Row> all = pods.stream()
                 .flatMap(pod -> pod.containers().stream().map(each -> new Row(pod, each)))
+                .filter(each -> !each.advice.isOfShortRuns())
                 .sorted(Comparator.comparingDouble((Row each) -> -each.advice.risk())
                         .thenComparingDouble(each -> -each.advice.savings())
                         .thenComparing(Row::name))

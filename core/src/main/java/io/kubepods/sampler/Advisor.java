@@ -12,24 +12,23 @@ import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupReader;
 import io.kubepods.cgroup.CgroupSample;
-import io.kubepods.cgroup.MemoryEvents;
-import io.kubepods.cgroup.Value;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.kubelet.PodSpec;
+import io.kubepods.kubelet.Quantities;
 import io.kubepods.node.ContainerState;
 import io.kubepods.node.NodeModel;
 import io.kubepods.node.NodeState;
 import io.kubepods.node.PodState;
-import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.procfs.AdaptiveRuntime;
 import io.kubepods.procfs.RuntimeFinder;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,9 +39,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes the recommendations for this node's pods from their running containers, ended instances and OOM kills. */
 public final class Advisor {
-    /** Kinds of workloads whose containers do a piece of work and end. A whole run counts, however short it is. */
-    private static final Set<String> JOBS = Set.of("Job", "CronJob", "Workflow", "TaskRun");
-
     /** The restarts from which a replica keeps the others from being lowered. */
     private static final int CRASH_LOOP = 3;
 
@@ -59,10 +55,8 @@ public final class Advisor {
 
     /** Instances that ended in the last hour, the newest first. */
     private final List<Ended> ended = new ArrayList<>();
-    /** The memory limit when a kill was first seen, by container id. A resize may change the limit later. */
-    private Map<String, Long> limitsAtKills = new HashMap<>();
 
-    private Map<String, Long> limitsBefore = Map.of();
+    private final KnownKills kills;
     private List<ContainerState> shown = List.of();
     private List<ContainerState> jobs = List.of();
     private List<OomIncident> ooms = List.of();
@@ -72,13 +66,33 @@ public final class Advisor {
     private long updatedAt;
     private boolean isOutdated = true;
 
-    private record Ended(Pod pod, String name, String id, Needs needs, long time) {}
+    private record Ended(Pod pod, String name, String id, Needs needs, long time, boolean isSeenFromBirth) {
+        /** True if it may not have come to its work. A job's whole run counts, unless it failed. */
+        boolean isShort() {
+            Pod.Container status = pod.containers().get(id);
+            ContainerExit exit = status == null ? null : status.exit();
+            boolean hasFailed = exit != null
+                    && exit.code() != 0
+                    && !pod.info().spec().container(name).sidecar();
+            return needs.observed().compareTo(Advice.ENOUGH) < 0 && (!isJob(pod) || !isSeenFromBirth || hasFailed);
+        }
+
+        boolean isLike(Pod other, String container) {
+            return name.equals(container)
+                    && isSameWorkload(pod, other)
+                    && pod.info()
+                            .spec()
+                            .container(name)
+                            .equals(other.info().spec().container(name));
+        }
+    }
 
     Advisor(NodeModel model, PodSource source, CgroupReader reader, RuntimeFinder runtimes) {
         this.model = model;
         this.source = source;
         this.reader = reader;
         this.runtimes = runtimes;
+        kills = new KnownKills(model);
     }
 
     /** @param isCacheUseKnown false if the kernel's list of active pages does not show which files are in use */
@@ -112,7 +126,7 @@ public final class Advisor {
     }
 
     private static boolean isJob(@Nullable Pod pod) {
-        return pod != null && JOBS.contains(pod.info().workload().kind());
+        return pod != null && pod.info().workload().runsToCompletion();
     }
 
     private long peak(@Nullable Cgroup cgroup, long now) {
@@ -141,21 +155,40 @@ public final class Advisor {
 
     private void end(ContainerState container, Pod pod, long now) {
         Advice advice = container.advice();
-        if (!advice.isEnough() && !(isJob(pod) && container.cgroup().isSeenFromBirth())) {
+        boolean isInit = pod.info().spec().initContainers().stream()
+                .anyMatch(each -> !each.sidecar() && each.name().equals(container.name()));
+        if (isInit && !advice.isEnough() && !isJob(pod)) {
             return;
         }
         if (isJob(pod) && !pod.info().onlyContainer().isEmpty()) {
             advice.memory()
                     .peaked(peak(container.pod().cgroup(), now)); // the pod's cgroup has seen the last second too
         }
-        ended.add(0, new Ended(pod, container.name(), container.id(), needs(container), now));
+        ended.add(
+                0,
+                new Ended(
+                        pod,
+                        container.name(),
+                        container.id(),
+                        needs(container),
+                        now,
+                        container.cgroup().isSeenFromBirth()));
         if (ended.size() > MAX_ENDED) {
-            ended.remove(MAX_ENDED);
+            // Crash loops must not push out what matters.
+            ended.remove(ended.stream()
+                    .filter(Ended::isShort)
+                    .min(Comparator.comparingLong(
+                            each -> each.needs.memoryLimit().amount()))
+                    .orElse(ended.get(MAX_ENDED)));
         }
     }
 
     private Needs needs(ContainerState container) {
         PodSpec spec = container.pod().spec();
+        if (container.advice().runtime() == null
+                && spec.container(container.name()).isMemoryLimitInEnv()) {
+            container.advice().setRuntime(AdaptiveRuntime.ENVIRONMENT);
+        }
         // Containers that share the pod's resources need no floor each.
         AdviceSettings own = spec.resources() == null
                 ? settings
@@ -178,8 +211,7 @@ public final class Advisor {
         generation = source.generation();
         ooms = incidents;
         updatedAt = now;
-        limitsBefore = limitsAtKills;
-        limitsAtKills = new HashMap<>();
+        kills.update(incidents);
         ended.replaceAll(this::withStatus);
         ended.removeIf(each -> now - each.time > Advice.WINDOW.toNanos() || isUseless(each));
         List<PodRecommendation> all = recommendAll(now);
@@ -191,22 +223,41 @@ public final class Advisor {
         Pod pod = source.find(instance.pod.uid());
         return pod == null || !isJob(pod)
                 ? instance
-                : new Ended(pod, instance.name, instance.id, instance.needs, instance.time);
+                : new Ended(pod, instance.name, instance.id, instance.needs, instance.time, instance.isSeenFromBirth);
     }
 
-    /** A job that failed may not have come to its work. */
+    /** A replica that ran long enough has exported its needs. */
     private boolean isUseless(Ended instance) {
-        if (!isJob(instance.pod)) {
-            return source.find(instance.pod.uid()) == null;
-        }
-        Pod.Container status = instance.pod.containers().get(instance.id);
-        ContainerExit exit = status == null ? null : status.exit();
-        boolean isSidecar = instance.pod.info().spec().container(instance.name).sidecar();
-        return exit != null
-                && exit.code() != 0
-                && !exit.isOomKilled()
-                && !isSidecar
-                && instance.needs.observed().compareTo(Advice.ENOUGH) < 0;
+        return !isJob(instance.pod) && !instance.isShort() && source.find(instance.pod.uid()) == null;
+    }
+
+    /** Pods of jobs with a kill, on any node, the newest first. */
+    private List<Pod> killedRuns() {
+        return Stream.concat(ended.stream().map(Ended::pod), source.all().stream())
+                .filter(pod -> isJob(pod) && kills.hasAny(pod))
+                .sorted(Comparator.comparing((Pod pod) -> pod.lastExit().orElse(Instant.MAX))
+                        .reversed())
+                .toList();
+    }
+
+    /** Pods that every node like this one has. */
+    private List<Pod> daemons() {
+        Stream<Pod> here = source.hasOtherNodes()
+                ? model.shownPods().stream().flatMap(each -> Stream.ofNullable(each.pod()))
+                : source.all().stream();
+        return here.filter(pod -> !pod.info().hasEnded()
+                        && (pod.info().isStatic() || pod.workload().kind().equals("DaemonSet")))
+                .toList();
+    }
+
+    private long room(Resource resource, Pod pod, List<Pod> daemons) {
+        long allocatable = resource.in(model.node().get(0).status().allocatable());
+        long taken = daemons.stream()
+                .filter(each -> !isSameWorkload(each, pod))
+                .mapToLong(
+                        each -> Math.max(0, resource.in(each.info().resources().requests())))
+                .sum();
+        return allocatable <= 0 ? allocatable : Math.max(1, allocatable - taken);
     }
 
     private List<PodRecommendation> recommendAll(long now) {
@@ -215,38 +266,61 @@ public final class Advisor {
         shown.forEach(each ->
                 running.computeIfAbsent(each.pod(), pod -> new ArrayList<>()).add(each));
         Map<String, PodRecommendation> byName = new LinkedHashMap<>();
+        List<Pod> killedRuns = killedRuns();
+        List<Pod> daemons = daemons();
         List<Pod> advised = new ArrayList<>();
         running.forEach((state, containers) -> {
             Pod pod = Objects.requireNonNullElseGet(
                     state.pod(), () -> new Pod(state.uid(), "", state.name(), Map.of(), Pod.Info.UNKNOWN));
-            PodRecommendation found = recommend(pod, containers, now);
-            state.setRecommendations(found == null ? List.of() : found.containers());
+            PodRecommendation found = recommend(pod, containers, killedRuns, daemons, now);
+            state.setRecommendations(
+                    found == null
+                            ? List.of()
+                            : found.containers().stream()
+                                    .filter(each -> !each.isOfShortRuns())
+                                    .toList());
             byName.putIfAbsent(state.toString(), found);
             advised.add(pod);
         });
-        // Pods without a cgroup: the last run of each job, and those that a kill has ended.
+        // Pods without a cgroup: the last run of each job, and those that were killed or ended early.
         List<Pod> gone = new ArrayList<>();
         ended.stream().map(Ended::pod).filter(Advisor::isJob).forEach(gone::add);
         ooms.stream()
                 .flatMap(oom -> Stream.ofNullable(source.find(oom.podUid())))
                 .forEach(gone::add);
+        gone.addAll(source.hasOtherNodes() ? List.of() : killedRuns);
+        for (Ended each : ended) {
+            if (each.isShort()
+                    && Stream.concat(advised.stream(), gone.stream()).noneMatch(pod -> each.isLike(pod, each.name))) {
+                gone.add(each.pod);
+            }
+        }
         for (Pod pod : gone) {
-            if (advised.stream().noneMatch(other -> isSameWork(pod, other))) {
+            if (advised.stream()
+                    .noneMatch(other -> isSameWork(pod, other) && names(pod).equals(names(other)))) {
                 advised.add(pod);
-                byName.putIfAbsent(pod.namespace() + "/" + pod.name(), recommend(pod, List.of(), now));
+                byName.putIfAbsent(
+                        pod.namespace() + "/" + pod.name(), recommend(pod, List.of(), killedRuns, daemons, now));
             }
         }
         return byName.values().stream().filter(Objects::nonNull).toList();
     }
 
-    private static boolean isSameWork(Pod one, Pod other) {
-        return one.uid().equals(other.uid())
-                || (isJob(one)
-                        && one.namespace().equals(other.namespace())
-                        && one.workload().equals(other.workload()));
+    /** Pods of one job may differ, like Spark's driver and executors. */
+    private static List<String> names(Pod pod) {
+        return pod.info().spec().allContainers().map(ContainerSpec::name).toList();
     }
 
-    private @Nullable PodRecommendation recommend(Pod pod, List<ContainerState> running, long now) {
+    private static boolean isSameWork(Pod one, Pod other) {
+        return one.uid().equals(other.uid()) || (isJob(one) && isSameWorkload(one, other));
+    }
+
+    private static boolean isSameWorkload(Pod one, Pod other) {
+        return one.namespace().equals(other.namespace()) && one.workload().equals(other.workload());
+    }
+
+    private @Nullable PodRecommendation recommend(
+            Pod pod, List<ContainerState> running, List<Pod> killedRuns, List<Pod> daemons, long now) {
         PodSpec spec = pod.info().spec();
         NodeState node = model.node().get(0);
         PodSizer sizer = null;
@@ -265,16 +339,32 @@ public final class Advisor {
                     heldByPod.add(Resource.CPU);
                 }
             }
-            needs = withKills(withEnded(needs, pod, name, container, now), pod, name, container, heldByPod);
+            needs = kills.addTo(withEnded(needs, pod, name, container, now), spec, pod, name, container, heldByPod);
+            for (Pod run : killedRuns) {
+                if (isSameWorkload(pod, run)
+                        && !run.uid().equals(pod.uid())
+                        && names(run).contains(name)) {
+                    needs = kills.addTo(needs, spec, run, name, null, heldByPod);
+                }
+            }
             boolean isNew = container != null && container.cgroup().isSeenFromBirth();
             if (needs.equals(Needs.UNKNOWN) && isNew && pod.restarts(name) >= CRASH_LOOP) {
                 needs = needs(Objects.requireNonNull(container)).inCrashLoop();
+            }
+            for (Ended each : ended) {
+                if (each.isLike(pod, name)
+                        && each.isShort()
+                        && each.needs.memoryLimit().amount() != ABSENT) {
+                    needs = needs.andShortRun(each.needs);
+                }
             }
             if (!needs.equals(Needs.UNKNOWN)) {
                 sizer = sizer != null
                         ? sizer
                         : new PodSizer(
-                                spec, node.status().allocatable(), node.memory().total());
+                                spec,
+                                new Quantities(room(Resource.CPU, pod, daemons), room(Resource.MEMORY, pod, daemons)),
+                                node.memory().total());
                 sizer.add(
                         name,
                         needs,
@@ -286,30 +376,15 @@ public final class Advisor {
     }
 
     private static @Nullable ContainerState named(List<ContainerState> containers, String name) {
-        for (ContainerState container : containers) {
-            if (container.name().equals(name)) {
-                return container;
-            }
-        }
-        return null;
+        return containers.stream().filter(each -> each.name().equals(name)).findFirst().orElse(null);
     }
 
     /** Adds earlier instances with the same resources. Their page cache may still serve this one, without being charged to it. */
     private Needs withEnded(Needs own, Pod pod, String name, @Nullable ContainerState container, long now) {
         Needs needs = own;
         for (Ended each : ended) {
-            if (each.name.equals(name)
-                    && isSameWork(pod, each.pod)
-                    && each.pod
-                            .info()
-                            .spec()
-                            .container(name)
-                            .equals(pod.info().spec().container(name))) {
-                boolean isThisPod = each.pod.uid().equals(pod.uid());
-                needs = needs.and(
-                        isThisPod
-                                ? each.needs
-                                : withKills(each.needs, each.pod, name, null, EnumSet.noneOf(Resource.class)));
+            if (each.isLike(pod, name) && isSameWork(pod, each.pod) && !each.isShort()) {
+                needs = needs.and(each.needs);
             }
         }
         if (container != null && !container.advice().isEnough() && !needs.equals(own)) {
@@ -317,73 +392,5 @@ public final class Advisor {
             return needs.and(needs(container)); // it may need more already
         }
         return needs;
-    }
-
-    /** @param heldByPod gets MEMORY if the pod's own limit was hit */
-    private Needs withKills(
-            Needs observedNeeds, Pod pod, String name, @Nullable ContainerState container, Set<Resource> heldByPod) {
-        List<OomIncident> own = new ArrayList<>();
-        for (OomIncident oom : ooms) {
-            if (oom.podUid().equals(pod.uid())
-                    && (oom.container().equals(name) || oom.container().isEmpty())) {
-                own.add(oom);
-            }
-        }
-        List<String> killed = killedInstances(pod, name, container);
-        if (own.isEmpty() && killed.isEmpty()) {
-            return observedNeeds;
-        }
-        long limit = Resource.MEMORY.limit(pod.info().spec().container(name).resources());
-        long podLimit = Resource.MEMORY.limit(pod.info().spec().podLevel());
-        long killedAt = ABSENT;
-        long podKilledAt = ABSENT;
-        for (OomIncident oom : own) {
-            if (oom.cause() != OomCause.UNKNOWN) {
-                killed.remove(oom.containerId());
-            }
-            if (oom.cause() == OomCause.CONTAINER_LIMIT && !oom.container().isEmpty()) {
-                killedAt = Math.max(killedAt, asInSpec(oom.limitBytes(), limit));
-            } else if (oom.cause() == OomCause.POD_LIMIT && podLimit == ABSENT) {
-                long sum = pod.info().resources().limits().memoryBytes(); // rises with the container's limit
-                killedAt = Math.max(killedAt, asInSpec(oom.limitBytes(), sum) >= sum ? limit : ABSENT);
-            } else if (oom.cause() == OomCause.POD_LIMIT) {
-                podKilledAt = Math.max(podKilledAt, asInSpec(oom.limitBytes(), podLimit));
-            }
-        }
-        for (String id : killed) { // without a known cause, the nearest limit is the likeliest one
-            long then = limitsBefore.getOrDefault(id, limit == ABSENT ? podLimit : limit);
-            limitsAtKills.put(id, then);
-            killedAt = limit == ABSENT ? killedAt : Math.max(killedAt, then);
-            podKilledAt = limit == ABSENT ? Math.max(podKilledAt, then) : podKilledAt;
-        }
-        if (podLimit != ABSENT && podKilledAt >= podLimit) {
-            heldByPod.add(Resource.MEMORY);
-        }
-        return observedNeeds.afterKill(killedAt, limit);
-    }
-
-    /** The ids of instances with a kill in their status or their counters, which may be older than the agent. */
-    private static List<String> killedInstances(Pod pod, String name, @Nullable ContainerState container) {
-        List<String> ids = new ArrayList<>();
-        pod.containers().forEach((id, status) -> {
-            ContainerExit exit = status.exit();
-            if (status.name().equals(name) && exit != null && exit.isOomKilled()) {
-                ids.add(id);
-            }
-        });
-        if (container != null
-                && container.cgroup().sample().memoryEvents(MemoryEvents.OOM_KILL) > 0
-                && !ids.contains(container.id())) {
-            ids.add(container.id());
-        }
-        return ids;
-    }
-
-    /** The kernel rounds a limit down to whole pages. */
-    private long asInSpec(long ofKernel, long ofSpec) {
-        return ofKernel == Value.ABSENT
-                        || Math.abs(ofSpec - ofKernel) < model.node().get(0).pageSize()
-                ? ofSpec
-                : ofKernel;
     }
 }

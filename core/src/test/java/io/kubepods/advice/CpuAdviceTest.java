@@ -60,6 +60,16 @@ class CpuAdviceTest {
         assertNull(need.doubt());
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.05, 1, 1000", "0.9, 1, 1000", "0.5, 4, 4800"})
+    void threadsThatNeverRestGetTheirLimitAtOnce(double limit, int threads, long expected) {
+        run(5, limit, threads - limit, 0);
+        assertEquals(
+                expected,
+                advice.limit(Math.round(limit * 1e3), limit, AdviceSettings.DEFAULT)
+                        .amount());
+    }
+
     @Test
     void anUnseenStartMayHaveNeededMore() {
         run(600, 0.1, 0, 0);

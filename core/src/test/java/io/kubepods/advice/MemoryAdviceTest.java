@@ -100,12 +100,37 @@ class MemoryAdviceTest {
 
     /** The node was short of memory, and the kernel dropped the cache. */
     @Test
-    void aPeakOfReclaimedPageCacheIsNoNeed() {
+    void aPeakOfReclaimedPageCacheIsNoNeedButMayHideOne() {
         sample(0, 100, 50);
         use.peak = 1_100 * MIB;
         use.reclaimed = 950 * MIB;
         sample(400, 100, 50);
-        assertNeeds(100, 100);
+        assertEquals(115.0 * MIB, (double) limit().amount(), 1);
+        assertEquals(Kind.PEAK_UNKNOWN, limit().doubt());
+    }
+
+    @Test
+    void anOutputFileMayHideThePeakBeforeIt() {
+        sample(0, 150, 0);
+        use.peak = 900 * MIB;
+        sample(400, 150, 700);
+        assertEquals(Kind.PEAK_UNKNOWN, limit().doubt());
+    }
+
+    @Test
+    void shortPeaksAreUnknownWithoutMemoryPeak() {
+        use.peak = Value.ABSENT;
+        sample(0, 150, 0);
+        assertEquals(Kind.PEAK_UNKNOWN, limit().doubt());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"150, 256, 256", "400, 256, 400", "150, 8192, 7150", "150, 0, 406"})
+    void cacheKeepsARequestButDoesNotRaiseIt(long anon, long now, long expected) {
+        hotMib = 7_000;
+        sample(0, anon, 0);
+        assertEquals(
+                expected * MIB, advice.request(now * MIB, limit(), NO_FLOOR).amount());
     }
 
     @Test

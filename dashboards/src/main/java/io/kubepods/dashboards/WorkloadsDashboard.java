@@ -76,7 +76,7 @@ final class WorkloadsDashboard {
                             "Requests to write into the manifests",
                             "",
                             "The highest need of all replicas in the time range. Apply a whole row, so that the QoS class stays; only a BestEffort"
-                                    + " pod becomes Burstable. Do not lower a value whose cell is empty: less than a day was observed, or it is withheld.",
+                                    + " pod becomes Burstable. Do not lower a value whose cell is empty: less than a day was observed, it was raised in the last day, or it is withheld.",
                             observed(),
                             safeRequest("requests.cpu", "suffix:cores", "cpu_recommended_request_cores"),
                             safeRequest("requests.memory", "bytes", "memory_recommended_request_bytes"),
@@ -100,29 +100,71 @@ final class WorkloadsDashboard {
         return column("Observed", "s", Rows.WORKLOAD_CONTAINERS.each("600 * " + TEN_MINUTES_OBSERVED));
     }
 
+    /** A container's request has no series. A need above its limit, or above the request of its whole pod, is a raise. */
     private static Query safeRequest(String setting, String unit, String need) {
-        return column(setting, unit, Rows.WORKLOAD_CONTAINERS.each(safe(setting, need)));
+        return column(
+                setting,
+                unit,
+                Rows.WORKLOAD_CONTAINERS.each(safe(setting, need) + " or " + aboveLimit(need) + " or " + highest(need)
+                        + " > on (@workload) group_left () " + podRequest(need, "")));
     }
 
     /** Only for containers that have a limit. */
     private static Query safeLimit(String setting, String unit, String need) {
-        String current = "last_over_time(" + EACH + need.replace("_recommended", "") + ":min" + RANGE;
-        return column(setting, unit, Rows.WORKLOAD_CONTAINERS.each(safe(setting, need), current));
+        return column(
+                setting,
+                unit,
+                Rows.WORKLOAD_CONTAINERS.each(safe(setting, need) + " or " + aboveLimit(need), limit(need, "")));
+    }
+
+    private static String highest(String need) {
+        return "max_over_time(" + EACH + need + ":max" + RANGE;
+    }
+
+    private static String aboveLimit(String need) {
+        return highest(need) + " > 1.001 * " + limit(need, "");
+    }
+
+    private static String limit(String need, String offset) {
+        return last(EACH + (need.startsWith("cpu") ? "cpu_limit_cores" : "memory_limit_bytes") + ":min", offset);
+    }
+
+    private static String podRequest(String need, String offset) {
+        String request = need.startsWith("cpu") ? "cpu_request_cores" : "memory_request_bytes";
+        return "(" + last("workload:kubepods_" + request + ":sum", offset) + " / "
+                + last("workload:kubepods_pods:count", offset) + ")";
+    }
+
+    private static String last(String series, String offset) {
+        return "last_over_time(" + series + "{@}[$__range]" + offset + ")";
     }
 
     /** The query of deploy/rules/README.md. */
     private static String safe(String setting, String need) {
-        return "max_over_time(" + EACH + need + ":max" + RANGE + " and " + A_DAY_OBSERVED
+        return highest(need) + " and " + A_DAY_OBSERVED + spansADay(EACH + need + ":max") + unlessRaised(need)
                 + " unless ignoring (setting, reason) max_over_time(" + WITHHELD + "{@, setting=\"" + setting
                 + "\"}[$__range])";
+    }
+
+    /** 144 steps of ten minutes. The observed time alone includes eight hours after each scheduled run. */
+    private static String spansADay(String series) {
+        String times = "_over_time(timestamp(" + series + "{@})[$__range:10m])";
+        return " and max" + times + " - min" + times + " >= 85800";
+    }
+
+    /** The days before a raise say nothing about the release that needed it. */
+    private static String unlessRaised(String need) {
+        String before = " offset 1d";
+        return " unless on (@workload) " + limit(need, "") + " > " + limit(need, before) + " unless on (@workload) "
+                + podRequest(need, "") + " > 1.001 * " + podRequest(need, before);
     }
 
     /** The highest need of the time range, for all pods of a workload together. In the first day, only a need above the requests. */
     private static String recommended(String request) {
         String need = "workload:kubepods_" + request.replace("_request", "_recommended_request") + ":max";
         String pods = "workload:kubepods_pods:count{@} * ";
-        return "(" + pods + "max_over_time(" + need + RANGE + " and on (@workload) " + A_DAY_OBSERVED + " or " + pods
-                + need + "{@} > workload:kubepods_" + request + ":sum{@})";
+        return "(" + pods + "max_over_time(" + need + RANGE + " and on (@workload) " + A_DAY_OBSERVED + spansADay(need)
+                + unlessRaised(request) + " or " + pods + need + "{@} > workload:kubepods_" + request + ":sum{@})";
     }
 
     private static String surplus(String request) {

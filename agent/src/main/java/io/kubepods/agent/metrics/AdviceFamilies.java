@@ -124,7 +124,7 @@ final class AdviceFamilies {
     /** Absent while a container is too new, unless another one was killed. Its request would hide the week's savings. */
     private static long needed(PodRecommendation pod, Resource resource) {
         boolean isTooNew = pod.observed().isZero()
-                && pod.containers().stream().noneMatch(each -> each.observed().isZero());
+                && pod.containers().stream().noneMatch(each -> each.observed().isZero() && !each.isOfShortRuns());
         long needed = resource.in(pod.neededRequests());
         return isTooNew || needed == 0 ? Quantities.ABSENT : needed;
     }

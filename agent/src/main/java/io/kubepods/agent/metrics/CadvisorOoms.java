@@ -56,13 +56,15 @@ final class CadvisorOoms {
 
     static Labels labels(OomSeries series) {
         Instance first = series.counts().first();
+        String sandbox = CadvisorNames.CRIO.sandboxContainer;
+        boolean isNamedSandbox = first != null && first.id().startsWith("k8s_" + sandbox + "_");
         return CadvisorRow.labels(
                 "",
                 first == null ? "" : first.id(),
                 first == null ? "" : first.image(),
                 series.namespace(),
                 series.pod(),
-                series.container());
+                isNamedSandbox ? sandbox : series.container());
     }
 
     /** The current instance of each container, also of one that waits for its restart. */

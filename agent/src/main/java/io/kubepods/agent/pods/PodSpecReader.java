@@ -152,6 +152,17 @@ final class PodSpecReader {
         return a != Quantities.ABSENT && b != Quantities.ABSENT && a != b;
     }
 
+    /** An init container may read the limit of another container, to write its configuration. */
+    private static boolean isMemoryLimitInEnv(JsonNode spec, String name) {
+        return Stream.concat(objects(spec, "initContainers"), objects(spec, "containers"))
+                .anyMatch(reader -> objects(reader, "env").anyMatch(variable -> {
+                    JsonNode field = variable.path("valueFrom").path("resourceFieldRef");
+                    String of = text(field, "containerName");
+                    return text(field, "resource").equals("limits.memory")
+                            && name.equals(of.isEmpty() ? text(reader, "name") : of);
+                }));
+    }
+
     private static List<ContainerSpec> containers(JsonNode spec, String list, JsonNode status, String statuses) {
         return objects(spec, list)
                 .map(container -> {
@@ -164,7 +175,8 @@ final class PodSpecReader {
                             new Resources(
                                     amounts(granted.isEmpty() ? resources.path("requests") : granted),
                                     amounts(resources.path("limits"))),
-                            text(container, "restartPolicy").equals("Always"));
+                            text(container, "restartPolicy").equals("Always"),
+                            isMemoryLimitInEnv(spec, name));
                 })
                 .toList();
     }

@@ -22,23 +22,25 @@ final class AdviceSentences {
             case CPU_BURSTS -> "throttles less than 1 % of periods" + busiest(amount);
             case CPU_START -> "less would slow down its start";
             case WORKING_SET -> "the highest working set" + cache(amount);
-            case MEMORY_PEAK -> "its highest peak took " + QuantityText.measured(amount);
+            case WITHOUT_CACHE -> "the rest of its working set is cache that the kernel can reclaim";
+            case MEMORY_PEAK -> "its highest peak took up to " + QuantityText.measured(amount);
             case MEMORY_NEED -> "the highest need and a margin";
             case MEMORY_PRESSURE -> "at least, because it waited for memory at a limit";
             case REFAULTS -> "at least, because a limit makes it read the same files again and again";
             case OOM_KILL -> "at least, because it was OOM-killed. Look again after the change";
-            case FLOOR -> "the smallest value that is recommended";
+            case FLOOR -> "it needs less, but a lower value would save little";
             case EXCLUSIVE_CPUS -> "its whole cores may be exclusive";
             case NODE_SIZE -> "it needs more, but the node is too small";
             case HIGHEST_CONTAINER_LIMIT -> "no container may have more";
-            case SUM_OF_REQUESTS -> "it must cover what its containers request and need";
-            case NOT_OBSERVED -> "no advice, because it was not observed long enough";
+            case SUM_OF_REQUESTS -> "it must cover the sum of its containers' requests";
+            case NOT_OBSERVED, SHORT_RUN -> "no advice, because it was not observed long enough";
             case START_NOT_SEEN -> "no advice, because the agent did not see its start";
             case HEAP_FOLLOWS_LIMIT -> "no advice, because a lower limit may shrink its heap";
             case PROCESSES_HIDDEN ->
                 "no advice, because the agent cannot see whether it runs a JVM or a similar runtime";
             case CACHE_USE_UNKNOWN ->
                 "no advice, because this kernel does not show how much of its page cache is in use";
+            case PEAK_UNKNOWN -> "no advice, because a short peak may have gone unseen";
             case KILLED -> "no advice, because an OOM kill hid how much it needs";
         };
     }
@@ -48,10 +50,11 @@ final class AdviceSentences {
             return "With any of these values, the pod's QoS class changes from BestEffort to Burstable, so that it is evicted later.";
         }
         if (effect instanceof SideEffect.WithoutCpuLimit other) {
-            return "Often better: remove limits.cpu and keep requests.cpu"
+            return "Often better than these CPU values: remove limits.cpu and leave requests.cpu as it is today"
                     + (other.memoryBytes() < 0
                             ? ""
-                            : ", with a memory request and limit of " + QuantityText.bytes(other.memoryBytes()))
+                            : ". Set the memory request and limit both to " + QuantityText.bytes(other.memoryBytes())
+                                    + ", so that the pod is evicted late")
                     + ". The QoS class "
                     + change(other.from().apiName(), other.to().apiName())
                     + (other.from() == QosClass.GUARANTEED ? ", which has no exclusive CPUs" : "")
@@ -78,6 +81,8 @@ final class AdviceSentences {
                 "The JVM sizes its heap, its threads and its garbage collector by the limits, unless options set them";
             case NODE -> "Node.js sizes its heap by the memory limit, unless --max-old-space-size sets it";
             case DOTNET -> ".NET sizes its heap by the memory limit, unless GCHeapHardLimit sets it";
+            case DATABASE -> "This database sizes its caches by the memory limit, unless its settings fix them";
+            case ENVIRONMENT -> "An environment variable tells it the memory limit";
             case HIDDEN -> "Its runtime may size its heap by the memory limit";
         };
     }

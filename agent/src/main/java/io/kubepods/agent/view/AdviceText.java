@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public final class AdviceText {
     static final String LOWER_VALUES =
-            "Lower values need days of all replicas: see the dashboard \"Recommended resources\".";
+            "Lower values need days of all replicas: see the Grafana dashboard \"kubepods / Recommended resources\".";
 
     record Group(String heading, Change change, List<Container> containers) {}
 
@@ -140,8 +140,14 @@ public final class AdviceText {
         notes(container, change).forEach(note -> text.append("    " + note + "\n"));
     }
 
-    /** A block to copy into a manifest, with a reason in each line. An optional value is only a comment. */
     static List<String> block(PodReport.Recommended container) {
+        List<String> lines = new ArrayList<>(resources(container));
+        remarks(container).forEach(remark -> lines.addAll(List.of("", "  " + remark)));
+        return lines;
+    }
+
+    /** A block to copy into a manifest, with a reason in each line. An optional value is only a comment. */
+    static List<String> resources(PodReport.Recommended container) {
         List<String> lines = new ArrayList<>();
         Integer minutes = container.observedMinutes();
         lines.add(
@@ -163,9 +169,14 @@ public final class AdviceText {
                     (isOptional ? "# " : "") + name[1] + ": " + (value.matches("\\d+") ? '"' + value + '"' : value),
                     comment(setting)));
         }
-        container.notes().forEach(note -> lines.add("  " + Sentences.of(note)));
+        return lines;
+    }
+
+    static List<String> remarks(PodReport.Recommended container) {
+        List<String> lines = new ArrayList<>();
+        container.notes().forEach(note -> lines.add(Sentences.of(note)));
         if (container.settings().stream().anyMatch(each -> each.change() == Change.LOWER && isKept(each))) {
-            lines.add("  " + LOWER_VALUES);
+            lines.add(LOWER_VALUES);
         }
         return lines;
     }

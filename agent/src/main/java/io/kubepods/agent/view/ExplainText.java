@@ -44,13 +44,6 @@ public final class ExplainText {
         return text.text.toString();
     }
 
-    /** The blocks of {@code resources} to copy; "" if no container was observed long enough. */
-    static String recommendations(PodReport pod) {
-        ExplainText text = new ExplainText();
-        text.recommended(pod);
-        return text.text.toString().strip();
-    }
-
     /** Without what {@link PodPage} shows in another way. */
     static String details(PodReport pod) {
         ExplainText text = new ExplainText();
@@ -160,6 +153,12 @@ public final class ExplainText {
     }
 
     private void recommended(PodReport pod) {
+        if (pod.recommended().isEmpty()
+                && !pod.hasEnded()
+                && !pod.terminations().isEmpty()) {
+            line("");
+            line("No recommended resources yet. They take ten minutes without a restart.");
+        }
         for (PodReport.Recommended container : pod.recommended()) {
             line("");
             line("Container " + container.container());

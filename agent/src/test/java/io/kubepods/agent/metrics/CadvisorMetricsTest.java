@@ -78,6 +78,38 @@ class CadvisorMetricsTest {
         }
     }
 
+    @Test
+    void theOomsOfACrioSandboxHaveItsContainerLabel() throws IOException {
+        PlainNode node = PlainNode.withKubepods(directory);
+        String uid = "11111111-2222-3333-4444-555555555555";
+        String sandbox = "b".repeat(64);
+        node.add(uid, sandbox);
+        node.oomKills(uid, sandbox, 0);
+        node.init(containerPath(uid, sandbox), 70, "pause");
+        node.add(uid, "a".repeat(64));
+        Pod pod = new Pod(
+                uid,
+                "shop",
+                "cart-0",
+                Map.of("a".repeat(64), new Pod.Container("api", true, "", "", "cri-o", null, 0)),
+                Pod.Info.UNKNOWN);
+        PodSource pods = new PodSource() {
+            @Override
+            public Pod find(String asked) {
+                return pod;
+            }
+
+            @Override
+            public long generation() {
+                return 1;
+            }
+        };
+        try (NodeSampler sampler = sampler(node, pods)) {
+            sampler.tick();
+            assertEquals(0, value(sampler, "container_oom_events_total", "container", "POD"));
+        }
+    }
+
     /** Otherwise, {@code increase()} would miss the OOM that ended the first instance. */
     @Test
     void anOomSeriesKeepsItsNameWhenTheContainerOrTheAgentRestarts() throws IOException {

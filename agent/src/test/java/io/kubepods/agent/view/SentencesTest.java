@@ -102,7 +102,8 @@ class SentencesTest {
         says(new Basis(Basis.Kind.THROTTLED_BY_POD), "at least, because it throttles the container now");
         says(
                 new SideEffect.WithoutCpuLimit(1L << 30, QosClass.GUARANTEED, QosClass.BURSTABLE, -997, 875),
-                "Often better: remove limits.cpu and keep requests.cpu, with a memory request and limit of 1Gi. The QoS class changes from"
+                "Often better than these CPU values: remove limits.cpu and leave requests.cpu as it is today. Set the memory request and"
+                        + " limit both to 1Gi, so that the pod is evicted late. The QoS class changes from"
                         + " Guaranteed to Burstable, which has no exclusive CPUs, and oom_score_adj changes from -997 to 875.");
     }
 }

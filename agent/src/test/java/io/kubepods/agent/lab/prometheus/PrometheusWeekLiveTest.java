@@ -150,11 +150,26 @@ class PrometheusWeekLiveTest {
         replica(metrics, "Deployment", "withheld-1", Quantities.ABSENT, hour -> hour == 30);
         replica(metrics, "CronJob", "nightly-0", 200, hour -> hour % 24 == 2);
         replica(metrics, "CronJob", "once-0", 200, hour -> hour == 50);
+        replica(metrics, "CronJob", "frequent-0", 200, hour -> hour >= 50 && hour < 68);
+        replica(metrics, "CronWorkflow", "argo-0", 200, hour -> hour % 24 == 2);
+        replica(metrics, "Deployment", "raised-0", 300, hour -> true);
+        replica(metrics, "Deployment", "killed-0", 640, hour -> hour == 100);
+        replica(metrics, "Deployment", "killed-1", Quantities.ABSENT, hour -> hour == 100);
+        String of = "_bytes{instance=\"n\",namespace=\"shop\",container=\"c\",pod=";
+        for (long hour = 0; hour < WEEK / SCRAPE_SECONDS; hour++) {
+            long time = BEGIN + hour * SCRAPE_SECONDS;
+            sample(metrics, "container_memory_limit" + of + "\"raised-0\"", hour < 160 ? 4_000 : 8_000, time);
+            sample(metrics, "container_memory_limit" + of + "\"killed-0\"", 512, time);
+            sample(metrics, "container_memory_recommended_limit" + of + "\"killed-0\"", 640, time);
+        }
         try (RunningPrometheus prometheus = withRules(metrics)) {
             assertEquals(
-                    Map.of("daily", 900.0, "nightly", 200.0), column(prometheus, MANIFESTS, "requests.memory", "7d"));
-            assertEquals(Map.of(), column(prometheus, MANIFESTS, "requests.memory", "12h"));
-            assertEquals(Map.of("withheld", 1.0), column(prometheus, "Withheld values", "Withheld", "7d"));
+                    Map.of("daily", 900.0, "nightly", 200.0, "argo", 200.0, "hungry", 5_000.0, "killed", 640.0),
+                    column(prometheus, MANIFESTS, "requests.memory", "7d"));
+            assertEquals(Map.of("killed", 640.0), column(prometheus, MANIFESTS, "limits.memory", "7d"));
+            assertEquals(Map.of("hungry", 5_000.0), column(prometheus, MANIFESTS, "requests.memory", "12h"));
+            assertEquals(
+                    Map.of("withheld", 1.0, "killed", 1.0), column(prometheus, "Withheld values", "Withheld", "7d"));
             assertEquals(
                     Map.of("daily", 3_100.0, "withheld", 0.0, "hungry", -1_000.0),
                     column(prometheus, "Possible savings of memory", "To free", "7d"));

@@ -1,0 +1,178 @@
+package io.kubepods.agent.view;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.kubepods.PlainNode;
+import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.kernel.PosixFiles;
+import io.kubepods.sampler.NodeSampler;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What pods that come and go leave in the recommendations. Memory is in MiB. */
+class AdviceOfRunsTest {
+    private static final long MIB = 1 << 20;
+
+    private final AtomicLong now = new AtomicLong();
+    private final PlainNode node;
+    private final Path list;
+    private final PodsFile source;
+    private final NodeSampler sampler;
+
+    AdviceOfRunsTest(@TempDir Path directory) throws IOException {
+        node = PlainNode.withKubepods(directory.resolve("node"));
+        list = Files.writeString(directory.resolve("pods.json"), "{\"kind\": \"List\", \"items\": []}");
+        source = new PodsFile(list, "", Set.of());
+        PosixFiles posix = new PosixFiles();
+        sampler = new NodeSampler(posix, posix, node.cgroupfs, node.procfs, source, now::get);
+    }
+
+    private static String uid(int pod) {
+        return "00000000-0000-4000-8000-00000000000" + pod;
+    }
+
+    private static String id(int pod) {
+        return Integer.toString(pod).repeat(64);
+    }
+
+    private static String pod(int pod, String kind, int memory, String failure) {
+        String state = failure.isEmpty() ? "" : "\"terminated\": {\"exitCode\": 137, \"reason\": \"" + failure + "\"}";
+        return """
+            {"kind": "Pod", "metadata": {"namespace": "s", "name": "p%d", "uid": "%s",
+              "ownerReferences": [{"kind": "%s", "name": "w", "controller": true}]},
+             "spec": {"containers": [{"name": "a", "env": [], "resources": {"requests": {"memory": "%dMi"}, "limits": {"memory": "%dMi"}}}]},
+             "status": {"containerStatuses": [{"name": "a", "containerID": "containerd://%s", "state": {%s}}]}},
+            """.formatted(pod, uid(pod), kind, memory, memory, id(pod), state);
+    }
+
+    private void pods(String pods) throws IOException {
+        Files.writeString(list, """
+            {"kind": "List", "items": [%s
+             {"kind": "Node", "metadata": {"name": "oak"}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi"}}}]}
+            """.formatted(pods));
+        source.refresh();
+    }
+
+    private void start(int pod) throws IOException {
+        sampler.tick();
+        node.add(uid(pod), id(pod));
+    }
+
+    private void use(int pod, int seconds, long anon, long cache, long peak) throws IOException {
+        String path = PlainNode.containerPath(uid(pod), id(pod));
+        node.write(path, "memory.current", (anon + cache) * MIB + "\n");
+        node.write(path, "memory.peak", peak * MIB + "\n");
+        node.write(path, "memory.stat", "active_file 0\ninactive_file " + cache * MIB + "\n");
+        for (int i = 0; i < seconds; i++) {
+            now.addAndGet(1_000_000_000L);
+            sampler.tick();
+        }
+    }
+
+    private void end(int pod) throws IOException {
+        node.remove(PlainNode.podPath(uid(pod)));
+        sampler.tick();
+    }
+
+    private void run(int pod, int seconds, long anon) throws IOException {
+        start(pod);
+        use(pod, seconds, anon, 0, anon);
+        end(pod);
+    }
+
+    private double limit(int pod) throws IOException {
+        return RandomAdvice.gauges(sampler).getOrDefault("p" + pod + "/a/memory_recommended_limit_bytes", Double.NaN)
+                / MIB;
+    }
+
+    @Test
+    void aPeakOfTenSecondsCountsBelowAnOlderPeakOfCache() throws IOException {
+        pods(pod(1, "StatefulSet", 2048, ""));
+        start(1);
+        use(1, 100, 150, 850, 1000);
+        use(1, 325, 150, 0, 1000);
+        use(1, 10, 900, 0, 1000);
+        use(1, 240, 150, 0, 1000);
+        assertEquals(1088, limit(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ScaledJob", "CronWorkflow", "Task", "SparkApplication", "AutoscalingRunnerSet"})
+    void aWholeRunIsEnough(String kind) throws IOException {
+        pods(pod(1, kind, 2048, ""));
+        run(1, 60, 200);
+        assertEquals(232, limit(1));
+        assertEquals(1, sampler.adviceReport().containers().size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2048, 2560", "4096, NaN"})
+    void aKillBeforeTheAgentCountsForTheNextRun(int limit, double expected) throws IOException {
+        pods(pod(1, "Job", 2048, "OOMKilled") + pod(2, "Job", limit, ""));
+        run(2, 60, 200);
+        assertEquals(expected, limit(2));
+    }
+
+    @Test
+    void theKillOfARunThatIsOlderThanTheAgentCountsForTheRetry() throws IOException {
+        pods(pod(1, "Job", 2048, "") + pod(2, "Job", 2048, ""));
+        node.add(uid(1), id(1));
+        node.write(PlainNode.containerPath(uid(1), id(1)), "memory.max", 2048 * MIB + "\n");
+        node.oomKills(uid(1), id(1), 0);
+        use(1, 30, 2000, 0, 2000);
+        node.oomKills(uid(1), id(1), 1);
+        use(1, 5, 2000, 0, 2048);
+        end(1);
+        start(2);
+        use(2, 30, 200, 0, 200);
+        assertEquals(2560, limit(2));
+        end(2);
+        assertEquals(2560, limit(2));
+    }
+
+    @Test
+    void aFailedRunCountsForTheMaximum() throws IOException {
+        pods(pod(1, "Job", 2048, ""));
+        run(1, 120, 1800);
+        pods(pod(1, "Job", 2048, "Error") + pod(2, "Job", 2048, ""));
+        run(2, 60, 200);
+        assertEquals(2048, limit(2));
+        assertEquals(1, sampler.adviceReport().containers().get(0).observedMinutes());
+    }
+
+    @Test
+    void aReplicaThatIsGoneCountsForTheMaximumOnly() throws IOException {
+        pods(pod(1, "StatefulSet", 2048, ""));
+        run(1, 540, 1800);
+        pods("");
+        assertEquals(2048, limit(1));
+        assertEquals(Duration.ZERO, sampler.advisor().recommendations().get(0).observed());
+        assertFalse(RandomAdvice.gauges(sampler).containsKey("p1/a/requests.cpu"), "is withheld");
+    }
+
+    @Test
+    void aRaiseLeavesRoomForDaemonSets() throws IOException {
+        pods(pod(1, "Job", 7168, "OOMKilled") + pod(2, "DaemonSet", 500, ""));
+        start(2);
+        run(1, 5, 100);
+        assertEquals(7680, limit(1));
+    }
+
+    @Test
+    void aLimitInTheEnvironmentIsWithheld() throws IOException {
+        pods(pod(1, "Job", 2048, "")
+                .replace("[]", "[{\"valueFrom\": {\"resourceFieldRef\": {\"resource\": \"limits.memory\"}}}]"));
+        run(1, 60, 200);
+        assertEquals(1.0, RandomAdvice.gauges(sampler).get("p1/a/limits.memory"));
+    }
+}
