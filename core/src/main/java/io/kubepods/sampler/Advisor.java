@@ -376,7 +376,10 @@ public final class Advisor {
     }
 
     private static @Nullable ContainerState named(List<ContainerState> containers, String name) {
-        return containers.stream().filter(each -> each.name().equals(name)).findFirst().orElse(null);
+        return containers.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Adds earlier instances with the same resources. Their page cache may still serve this one, without being charged to it. */
