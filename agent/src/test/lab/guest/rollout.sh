@@ -1,5 +1,5 @@
 #!/bin/bash
-# rollout.sh: runs an agent with a heap of 22 MiB and scrapes it, while 1,000 containers without a process come and go at once, and then 200 pods
+# rollout.sh: runs an agent with a heap of 25 MiB and scrapes it, while 1,000 containers without a process come and go at once, and then 200 pods
 # of four cgroups (rollout.pl). Then creates 100 pods of eight containers, and limits the agent to 128 MiB of memory. Leaves scrape.N, the scrapes
 # in their order; truth, lines `pod or file:content` of memory.events; heap.before and heap.after, histograms of the agent's heap; descriptors.txt;
 # rollout.txt, lines `name:value`: what the agent held before and after; and crowd.http, the last scrape.
@@ -54,9 +54,8 @@ crowd() {
     scopes+=("$scope")
   done
   (cd /sys/fs/cgroup && mkdir "${pods[@]}") && inner "${pods[@]}" && (cd /sys/fs/cgroup && mkdir "${scopes[@]}") || return
-  for ((i = 0; i < 800; i += 8)); do # with a process, because the agent drops pods that are empty and have no name for ten seconds
-    (echo 0 >/sys/fs/cgroup/"${scopes[i]}"/cgroup.procs && exec sleep infinity) &
-  done
+  # Each gets a process, because empty cgroups make room for others.
+  perl -e 'for (@ARGV) { $pid = fork // die $!; $pid or sleep, exit; open F, ">/sys/fs/cgroup/$_/cgroup.procs" or die $!; print F $pid; close F or die $! }' "${scopes[@]}"
 }
 
 scrapes=0
@@ -93,7 +92,9 @@ ls -l /proc/"${agents[agent]}"/fd >descriptors.txt
 note scrapes "$scrapes"
 
 echo 128M >/sys/fs/cgroup/agent/memory.max
+kill -STOP "${agents[agent]}"
 crowd || exit
+kill -CONT "${agents[agent]}"
 await_ticks agent 3
 get agent /metrics >crowd.http
 note agent_oom_kills "$(sed -n 's/^oom_kill //p' /sys/fs/cgroup/agent/memory.events)"

@@ -131,7 +131,7 @@ final class DemoContainer {
                 scope.addCpu(220_000 + host.random.nextInt(20_000));
                 double untilFull = DemoPodSpec.SHORTAGE - (double) periods / PERIODS_PER_SECOND;
                 double filled = untilFull < -20 ? 0 : Math.min(1, Math.max(0, 1 - untilFull / 180));
-                scope.holdAnon((spec.anonMi() + 5_000 * filled) * MEBI);
+                scope.holdAnon((spec.anonMi() + 4_600 * filled) * MEBI);
             }
             case STARVED -> {
                 want(0.1);

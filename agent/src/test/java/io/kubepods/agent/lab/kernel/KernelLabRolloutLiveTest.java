@@ -115,10 +115,11 @@ class KernelLabRolloutLiveTest {
                 held("anonymous_kib_after") <= held("anonymous_kib_before") + ANONYMOUS_KIB, lab.text("rollout.txt"));
     }
 
+    /** OOM counts and recommendations outlive their containers. */
     @Test
     void noContainerIsLeft() {
         List<String> left = SCRAPES.get(SCRAPES.size() - 1).keySet().stream()
-                .filter(name -> name.matches("kubepods_(container|pod)_.*") && !name.contains("_oom_"))
+                .filter(name -> name.matches("kubepods_(container|pod)_.*") && !name.matches(".*_(oom_|recommend).*"))
                 .toList();
         assertEquals(List.of(), left);
     }

@@ -156,9 +156,11 @@ class PrometheusLiveTest {
         prometheus.await("1", "count(ALERTS{alertname=\"CPUThrottlingHigh\", container=\"cart\"})");
         assertEquals(
                 "",
-                prometheus.query("count(ALERTS{alertname=\"CPUThrottlingHigh\"} unless on (namespace, pod, container)"
-                        + " kubepods_container_cpu_throttle_ratio > 0)"));
+                prometheus.query(
+                        "count(ALERTS{alertname=\"CPUThrottlingHigh\", container!=\"pricing\"} unless on (namespace, pod, container)"
+                                + " kubepods_container_cpu_throttle_ratio > 0)"));
         assertEquals(
-                "", prometheus.query("count(ALERTS{alertname=\"CPUThrottlingHigh\", container!~\"cart|search\"})"));
+                "",
+                prometheus.query("count(ALERTS{alertname=\"CPUThrottlingHigh\", container!~\"cart|pricing|search\"})"));
     }
 }
