@@ -41,18 +41,16 @@ enum Needs {
      */
     String requestToWrite() {
         String need = highest(name(CONTAINER, "recommended_request"), "{@}");
-        String raise = need + ABOVE + lastLimit() + " or " + need + " > on (@workload) group_left () "
-                + lastPodRequest() + " and " + lastLimit();
+        String abovePod = need + " > on (@workload) group_left () " + lastPodRequest() + " and " + lastLimit();
         String noLimitToGoWith = withheld("limits") + " unless ignoring (setting, reason) " + lastLimit();
-        return "(" + raise + " or " + need + ifSafe("requests") + ") <= "
+        return "(" + need + ifSafeOrAboveLimit("requests") + " or " + abovePod + ") <= "
                 + higher("1.001 * " + lastLimit(), limitNeed()) + " unless ignoring (setting, reason) ("
                 + noLimitToGoWith + ")";
     }
 
     /** No value for a container that runs without a limit. A withheld request stays as it is, so its limit is not lowered either. */
     String limitToWrite() {
-        return "(" + limitNeed() + ifSafe("(requests|limits)") + " or " + limitNeed() + ABOVE + lastLimit()
-                + ") unless " + lastLimit() + " == Inf";
+        return limitNeed() + ifSafeOrAboveLimit("(requests|limits)") + " unless " + lastLimit() + " == Inf";
     }
 
     String limitNeed() {
@@ -85,10 +83,11 @@ enum Needs {
         return requested() + " - on (@workload) " + recommended();
     }
 
-    private String ifSafe(String settings) {
-        return " and " + observedForADay() + unlessRaised(lastLimit(), lastPodRequest())
-                + " unless ignoring (setting, reason) "
-                + withheld(settings);
+    /** One comparison for both cases, so that the need is read once. */
+    private String ifSafeOrAboveLimit(String settings) {
+        String safe = observedForADay() + unlessRaised(lastLimit(), lastPodRequest())
+                + " unless ignoring (setting, reason) " + withheld(settings);
+        return ABOVE + "(0 * (" + safe + ") or " + lastLimit() + ")";
     }
 
     private String withheld(String settings) {
