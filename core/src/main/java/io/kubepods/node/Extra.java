@@ -6,8 +6,8 @@ import java.util.Set;
 public enum Extra {
     /** The memory of the containers' processes, for the order of OOM kills. */
     PROCESSES,
-    /** io.pressure of containers. */
-    IO_PRESSURE,
+    /** cpu.pressure and io.pressure of containers. Contention has its own reads. */
+    PRESSURE,
     SWAP_EVENTS,
     /** memory.stat of sandboxes, for the memory that belongs to no container. */
     SANDBOX_MEMORY,
@@ -23,5 +23,5 @@ public enum Extra {
     CONNECTIONS;
 
     /** What the node's page and the commands show. */
-    public static final Set<Extra> OF_REPORTS = Set.of(PROCESSES, IO_PRESSURE, SANDBOX_MEMORY);
+    public static final Set<Extra> OF_REPORTS = Set.of(PROCESSES, PRESSURE, SANDBOX_MEMORY);
 }

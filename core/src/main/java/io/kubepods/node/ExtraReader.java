@@ -11,7 +11,7 @@ import java.util.List;
 final class ExtraReader {
     private static final CgroupFile[] ALL = NodeReader.allExcept(CgroupFile.IO_STAT);
     private static final CgroupFile[] DISKS = {CgroupFile.IO_STAT};
-    private static final CgroupFile[] IO_PRESSURE = {CgroupFile.IO_PRESSURE};
+    private static final CgroupFile[] PRESSURE = {CgroupFile.CPU_PRESSURE, CgroupFile.IO_PRESSURE};
     private static final CgroupFile[] SWAP_EVENTS = {CgroupFile.MEMORY_SWAP_EVENTS};
     private static final CgroupFile[] MEMORY = {CgroupFile.MEMORY_STAT};
     private static final CgroupFile[] CPU = {CgroupFile.CPU_STAT};
@@ -41,8 +41,8 @@ final class ExtraReader {
         this.system = system;
     }
 
-    void ioPressure(long now) {
-        readContainers(false, IO_PRESSURE, now);
+    void pressure(long now) {
+        readContainers(false, PRESSURE, now);
     }
 
     /** Parents first: a file is skipped if the parent's counters have not risen. */

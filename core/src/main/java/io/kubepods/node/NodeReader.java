@@ -36,8 +36,8 @@ public final class NodeReader {
     private static final CgroupFile[] POD_FILES = allExcept(
             CgroupFile.IO_STAT, CgroupFile.MEMORY_SWAP_EVENTS, CgroupFile.MEMORY_PEAK, CgroupFile.MEMORY_SWAP_CURRENT);
 
-    private static final CgroupFile[] CONTAINER_FILES =
-            allExcept(CgroupFile.IO_STAT, CgroupFile.MEMORY_SWAP_EVENTS, CgroupFile.IO_PRESSURE);
+    private static final CgroupFile[] CONTAINER_FILES = allExcept(
+            CgroupFile.IO_STAT, CgroupFile.MEMORY_SWAP_EVENTS, CgroupFile.CPU_PRESSURE, CgroupFile.IO_PRESSURE);
     private static final CgroupFile[] SLICE_FILES = {
         CgroupFile.CPU_MAX,
         CgroupFile.CPU_WEIGHT,
@@ -310,7 +310,7 @@ public final class NodeReader {
     public void read(Extra extra, long now) {
         switch (extra) {
             case PROCESSES -> containerProcesses.rank(model.containers(), memory.totalPages(), now);
-            case IO_PRESSURE -> extras.ioPressure(now);
+            case PRESSURE -> extras.pressure(now);
             case SWAP_EVENTS -> extras.swapEvents(now);
             case SANDBOX_MEMORY -> extras.sandboxMemory(now);
             case USAGE_OF_OTHER_CGROUPS -> extras.usageOfOthers(now);

@@ -78,9 +78,12 @@ public final class AgentMetrics implements MetricSource, AutoCloseable {
                         + " yet.");
         all.add("capped_pods", Status::cappedPods)
                 .help("Pods with more than 256 cgroups directly below their own. The oldest 256 are exported.");
-        all.add("capped_containers", Status::cappedContainers)
-                .help("Containers with too many processes or cgroups to read them all. Their OOM rank considers only"
-                        + " the first ones found.");
+        if (profile.has("kubepods_container_oom_rank")) { // otherwise the processes are not read
+            all.add("capped_containers", Status::cappedContainers)
+                    .help(
+                            "Containers with too many processes or cgroups to read them all. Their OOM rank considers only"
+                                    + " the first ones found.");
+        }
         all.add("containers_left_out", Status::containersLeftOut)
                 .help("Containers that do not fit into the heap. Only their pods' values include them. Increase -Xmx"
                         + " and the memory limit.");

@@ -83,7 +83,7 @@ public final class CadvisorMetrics implements MetricSource {
 
     private Set<Extra> extras(Scrape scrape) {
         Set<Extra> extras = table.has(scrape, name -> true)
-                ? EnumSet.of(Extra.ALL_OF_OTHER_CGROUPS, Extra.IO_PRESSURE, Extra.PROCESSES)
+                ? EnumSet.of(Extra.ALL_OF_OTHER_CGROUPS, Extra.PRESSURE, Extra.PROCESSES)
                 : EnumSet.of(Extra.USAGE_OF_OTHER_CGROUPS);
         if (table.has(scrape, MetricGroup.DISK::has)) {
             extras.addAll(List.of(Extra.DISKS, Extra.DISKS_OF_PODS));

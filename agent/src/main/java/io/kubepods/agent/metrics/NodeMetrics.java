@@ -106,7 +106,7 @@ public final class NodeMetrics implements MetricSource {
         if (containers.has(
                 scrape,
                 name -> name.contains("_pressure_") && settings.profile().hasAllOf(name))) {
-            extras.add(Extra.IO_PRESSURE);
+            extras.add(Extra.PRESSURE);
         }
         if (containers.has(scrape, name -> name.contains("_swap_events_"))) {
             extras.add(Extra.SWAP_EVENTS);

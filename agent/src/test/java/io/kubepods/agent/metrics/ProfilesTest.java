@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
@@ -167,8 +168,12 @@ class ProfilesTest {
         NodeSampler alerts = open(Fixtures.node("kubeadm"));
         both(full, settings("full"));
         both(alerts, settings("alerts"));
-        for (CgroupFile file :
-                List.of(CgroupFile.IO_PRESSURE, CgroupFile.IO_STAT, CgroupFile.MEMORY_PEAK, CgroupFile.MEMORY_STAT)) {
+        for (CgroupFile file : List.of(
+                CgroupFile.CPU_PRESSURE,
+                CgroupFile.IO_PRESSURE,
+                CgroupFile.IO_STAT,
+                CgroupFile.MEMORY_PEAK,
+                CgroupFile.MEMORY_STAT)) {
             assertTrue(alerts.reads(file) < full.reads(file), file.fileName());
         }
         assertEquals(0, alerts.reads(CgroupFile.MEMORY_SWAP_EVENTS));
@@ -199,6 +204,18 @@ class ProfilesTest {
             assertTrue(names.containsAll(List.of(
                     "kubepods_agent_build_info", "process_cpu_seconds_total", "jvm_threads_started_threads_total")));
             assertFalse(names.contains("jvm_threads_live_threads"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lean, 1", "alerts, 0"})
+    void cappedContainersAreAbsentIfNoProcessesAreRead(String profile, int series) throws IOException {
+        try (AgentMetrics metrics =
+                new AgentMetrics(open(Fixtures.node("kubeadm")), "1", List.of(), Profile.of(profile, List.of()))) {
+            assertEquals(
+                    series,
+                    Exposition.of(ServedCounters.read(metrics, Format.TEXT), "kubepods_agent_capped_containers")
+                            .size());
         }
     }
 
