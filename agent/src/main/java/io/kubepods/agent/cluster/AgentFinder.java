@@ -26,6 +26,7 @@ public final class AgentFinder {
     record AgentPod(
             String namespace,
             String name,
+            String uid,
             int port,
             boolean hasTls,
             String reader,
@@ -107,6 +108,7 @@ public final class AgentFinder {
         return new AgentPod(
                 text(metadata, "namespace"),
                 text(metadata, "name"),
+                text(metadata, "uid"),
                 container.at("/ports/0/containerPort").asInt(USUAL_PORT),
                 probe.has("tcpSocket") || text(probe.path("httpGet"), "scheme").equals("HTTPS"),
                 metadata.at("/ownerReferences/0/name").asString(USUAL_NAME) + "-plugin",

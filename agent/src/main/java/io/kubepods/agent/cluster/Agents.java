@@ -149,6 +149,10 @@ public final class Agents {
         return new Coverage(nodes.size(), unanswered, List.of());
     }
 
+    public List<String> podUids() throws IOException, InterruptedException {
+        return finder.find(cluster, "").values().stream().map(AgentPod::uid).toList();
+    }
+
     public Connection connect(String node) throws IOException, InterruptedException {
         return connection(finder.find(cluster, node).get(node));
     }

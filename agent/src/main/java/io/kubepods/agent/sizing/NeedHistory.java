@@ -4,7 +4,6 @@ import static io.kubepods.agent.kube.KubernetesJson.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kubepods.advice.Basis;
-import io.kubepods.agent.cluster.ClusterPod;
 import io.kubepods.agent.view.Sentences;
 import io.kubepods.report.Reason;
 import java.io.IOException;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -24,17 +24,15 @@ final class NeedHistory {
 
     private NeedHistory() {}
 
-    /** Returns the label cluster under which the store has these pods. The history of another cluster would give wrong values. */
-    static String clusterOf(List<ClusterPod> pods, Prometheus.Store store, List<String> notes)
+    /**
+     * Returns the label cluster under which the store has these pods, or null if it has none of them. The history of another cluster would give
+     * wrong values.
+     */
+    static @Nullable String clusterOf(List<String> podUids, Prometheus.Store store)
             throws IOException, InterruptedException {
-        String uids = pods.stream()
-                .filter(pod -> pod.status().equals("Running"))
-                .limit(20)
-                .map(ClusterPod::uid)
-                .collect(Collectors.joining("|"));
-        List<String> own = uids.isEmpty()
-                ? List.of()
-                : clusters(store, "group by (cluster) (last_over_time(kubepods_pod_info{uid=~\"" + uids + "\"}[1h]))");
+        String uids = podUids.stream().limit(20).collect(Collectors.joining("|"));
+        List<String> own =
+                clusters(store, "group by (cluster) (last_over_time(kubepods_pod_info{uid=~\"" + uids + "\"}[1h]))");
         if (own.size() == 1) {
             return own.get(0);
         }
@@ -43,11 +41,7 @@ final class NeedHistory {
             throw new IOException("Cannot tell which cluster of Prometheus this is. It has \""
                     + String.join("\", \"", all) + "\". Choose one with --prometheus-cluster.");
         }
-        if (!uids.isEmpty()) {
-            notes.add(
-                    "Warning: Prometheus does not know the running pods. Check that it belongs to this cluster before you lower a value.");
-        }
-        return "";
+        return null;
     }
 
     private static List<String> clusters(Prometheus.Store store, String query)

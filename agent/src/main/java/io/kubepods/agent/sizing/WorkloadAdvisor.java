@@ -87,21 +87,9 @@ public final class WorkloadAdvisor {
             Agents agents, Prometheus prometheus, Duration range, UnaryOperator<String> environment)
             throws IOException, InterruptedException {
         Optional<Prometheus.Store> store = prometheus.connect(cluster, environment, notes);
-        if (store.isPresent() && !workloads.isEmpty()) {
-            String label = prometheus.clusterLabel == null
-                    ? NeedHistory.clusterOf(pods, store.get(), notes)
-                    : prometheus.clusterLabel;
-            try {
-                NeedHistory.read(store.get(), label, range, List.copyOf(workloads.values()));
-            } catch (IOException e) {
-                throw new IOException(
-                        e.getMessage() + " Try one namespace, another --prometheus URL, or --prometheus none.", e);
-            }
-            if (workloads.values().stream().noneMatch(WorkloadNeeds::hasHistory)) {
-                notes.add(
-                        "Prometheus has no history of these workloads yet. It needs ten minutes, the recording rules (prometheusRule.enabled), and the profile lean or full.");
-            }
-        }
+        boolean hasHistory = store.isPresent()
+                && (workloads.isEmpty() || readHistory(store.get(), prometheus.clusterLabel, range, agents));
+
         Map<String, LimitRanges> ranges = new HashMap<>();
         cluster.list(
                 "limitranges",
@@ -119,7 +107,7 @@ public final class WorkloadAdvisor {
         Agents.Coverage coverage = askAgents(agents);
         return new WorkloadAdvice.Report(
                 new Agents.Coverage(coverage.nodes(), coverage.unanswered(), notes),
-                store.isPresent(),
+                hasHistory,
                 workloads.values().stream()
                         .map(needs -> new WorkloadSizer(
                                         needs,
@@ -131,6 +119,38 @@ public final class WorkloadAdvisor {
                                 .thenComparingDouble(WorkloadAdvice::savings)
                                 .reversed())
                         .toList());
+    }
+
+    /** Returns false if the store may belong to another cluster. */
+    private boolean readHistory(Prometheus.Store store, @Nullable String chosenLabel, Duration range, Agents agents)
+            throws IOException, InterruptedException {
+        String label = chosenLabel == null ? NeedHistory.clusterOf(runningPodUids(agents), store) : chosenLabel;
+        if (label == null) {
+            notes.add(
+                    "Prometheus does not know the running pods, so its history is not used. It must scrape the profile lean or full."
+                            + " If you are sure that it belongs to this cluster, add --prometheus-cluster=''.");
+            return false;
+        }
+
+        try {
+            NeedHistory.read(store, label, range, List.copyOf(workloads.values()));
+        } catch (IOException e) {
+            throw new IOException(
+                    e.getMessage() + " Try one namespace, another --prometheus URL, or --prometheus none.", e);
+        }
+        if (workloads.values().stream().noneMatch(WorkloadNeeds::hasHistory)) {
+            notes.add(
+                    "Prometheus has no history of these workloads yet. It needs ten minutes, the recording rules (prometheusRule.enabled), and the profile lean or full.");
+        }
+        return true;
+    }
+
+    private List<String> runningPodUids(Agents agents) throws IOException, InterruptedException {
+        List<String> own = pods.stream()
+                .filter(pod -> pod.status().equals("Running"))
+                .map(ClusterPod::uid)
+                .toList();
+        return own.isEmpty() ? agents.podUids() : own;
     }
 
     private Agents.Coverage askAgents(Agents agents) throws IOException, InterruptedException {

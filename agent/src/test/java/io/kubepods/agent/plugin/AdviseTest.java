@@ -169,8 +169,9 @@ class AdviseTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {"status": "success", "data": {"result": []}}                                                     | 0 | no history of these workloads
-            {"status": "success", "data": {"result": [{"metric": {"cluster": "a"}}]}}                         | 1 | --prometheus-cluster
+            {"status": "success", "data": {"result": []}}                                                     | 0 | does not know the running pods
+            {"status": "success", "data": {"result": [{"metric": {}}]}}                                       | 0 | no history of these workloads
+            {"status": "success", "data": {"result": [{"metric": {"cluster": "a"}}, {"metric": {}}]}}         | 1 | --prometheus-cluster
             {"status": "success", "warnings": ["a store is down"]}                                            | 1 | incomplete: a store is down
             {"status": "success", "isPartial": true}                                                          | 1 | incomplete
             {"status": "error", "error": "too many samples"}                                                  | 1 | too many samples
@@ -178,6 +179,7 @@ class AdviseTest {
             """)
     void answersOfAStore(String body, int code, String message) throws IOException {
         cluster.addDeployment("web", "containers: [{name: c}]");
+        cluster.addAgent("a", Map.of());
         withStore(body).exits(code).has(message);
     }
 

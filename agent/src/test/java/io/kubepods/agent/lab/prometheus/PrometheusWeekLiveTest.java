@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -201,6 +202,52 @@ class PrometheusWeekLiveTest {
         }
     }
 
+    @Test
+    void aPeakCountsEvenIfTheHourlyRulesMissedIt() throws Exception {
+        StringBuilder metrics = new StringBuilder();
+        replica(metrics, "Deployment", "earlier-0", 300, hour -> true);
+        replica(metrics, "Deployment", "earlier-1", 900, hour -> hour == 60);
+        replica(metrics, "Deployment", "recent-0", 300, hour -> true);
+        replica(metrics, "Deployment", "recent-1", 800, hour -> hour == 166);
+        String missed = IntStream.of(60, 61, 62, 63, 64, 166, 167)
+                .mapToObj(hour -> "" + (BEGIN + (long) hour * SCRAPE_SECONDS))
+                .collect(Collectors.joining("|"));
+        String hourlySamples = "(?m)^[\\w:]+\\dh\\{.* (" + missed + ")\n";
+
+        try (RunningPrometheus prometheus = load(allRecorded(metrics).replaceAll(hourlySamples, ""))) {
+            assertEquals(
+                    Map.of("earlier", 900.0, "recent", 800.0), column(prometheus, MANIFESTS, "requests.memory", "7d"));
+        }
+    }
+
+    @Test
+    void theHistoryOfAnotherClusterLowersNothing() throws Exception {
+        StringBuilder metrics = new StringBuilder();
+        replica(metrics, "Deployment", "web-0", 300, hour -> true);
+
+        try (RunningPrometheus prometheus = withRules(metrics);
+                SimulatedCluster cluster = new SimulatedCluster(directory)) {
+            String spec = "containers: [{name: c, resources: {requests: {memory: 4k}}}]";
+            cluster.addDeployment("web", spec);
+            cluster.addAgent("a", Map.of("/api/v1/advice", "containers: []"));
+            String command =
+                    "advise deploy/web -o patch --prometheus " + prometheus.url() + "?time=" + (BEGIN + WEEK - 1);
+            prometheus.await("1", "vector(1)");
+
+            assertEquals(
+                    "{}", cluster.run(command).has("history is not used").json().toString());
+            cluster.addPod("web", "web-0", "a", spec);
+            assertEquals(
+                    "{}", cluster.run(command).has("history is not used").json().toString());
+            assertEquals(
+                    "300",
+                    cluster.run(command + " --prometheus-cluster=")
+                            .json()
+                            .findPath("memory")
+                            .asString());
+        }
+    }
+
     private void assertThatThePluginAgrees(RunningPrometheus prometheus, List<Workload> workloads) throws Exception {
         Map<String, JsonNode> advised =
                 advise(prometheus, workloads.stream().collect(Collectors.toMap(Workload::name, each -> {
@@ -229,8 +276,8 @@ class PrometheusWeekLiveTest {
             resources.forEach(
                     (name, now) -> cluster.addDeployment(name, "containers: [{name: c, resources: {" + now + "}}]"));
             Map<String, JsonNode> patches = new TreeMap<>();
-            for (JsonNode workload : cluster.run(
-                            "advise -o json --prometheus " + prometheus.url() + "?time=" + (BEGIN + WEEK - 1))
+            for (JsonNode workload : cluster.run("advise -o json --prometheus-cluster= --prometheus " + prometheus.url()
+                            + "?time=" + (BEGIN + WEEK - 1))
                     .json()
                     .path("workloads")) {
                 patches.put(
@@ -324,9 +371,13 @@ class PrometheusWeekLiveTest {
         assertEquals(0, process.waitFor(), said);
     }
 
-    /** Evaluates the rules three times, because some use the results of others. */
     private RunningPrometheus withRules(CharSequence metrics) throws IOException, InterruptedException {
-        return load(recorded(metrics + recorded(metrics + recorded(metrics.toString()))));
+        return load(allRecorded(metrics));
+    }
+
+    /** Evaluates the rules three times, because some use the results of others. */
+    private String allRecorded(CharSequence metrics) throws IOException, InterruptedException {
+        return recorded(metrics + recorded(metrics + recorded(metrics.toString())));
     }
 
     private RunningPrometheus load(String metrics) throws IOException, InterruptedException {
