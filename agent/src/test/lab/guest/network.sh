@@ -19,7 +19,8 @@ module=/usr/lib/uml/modules/$(uname -r)/kernel/drivers/net/veth.ko # of Debian's
 
 # Otherwise the interfaces send packets of their own for some seconds.
 without_ipv6() { [[ ! -e /proc/sys/net/ipv6 ]] || echo 1 >/proc/sys/net/ipv6/conf/all/disable_ipv6; }
-export -f without_ipv6
+without_arp_probes() { echo 3600 >"/proc/sys/net/ipv4/neigh/$1/delay_first_probe_time"; }
+export -f without_ipv6 without_arp_probes
 without_ipv6
 
 # network NUMBER PID: connects the network of a process with the node's.
@@ -27,12 +28,14 @@ network() {
   busybox ip link add "pod$1" type veth # the other end is veth0
   busybox ip link set veth0 netns "$2"
   busybox ip addr add "10.0.$1.1/24" dev "pod$1"
+  without_arp_probes "pod$1"
   busybox ip link set "pod$1" up
   nsenter --net="/proc/$2/ns/net" bash -c '
     without_ipv6
     busybox ip link set lo up
     busybox ip link set veth0 name eth0
     busybox ip addr add "10.0.$1.2/24" dev eth0
+    without_arp_probes eth0
     busybox ip link set eth0 up' network "$1"
 }
 

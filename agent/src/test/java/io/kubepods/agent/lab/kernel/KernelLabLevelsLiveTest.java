@@ -132,7 +132,8 @@ class KernelLabLevelsLiveTest {
 
     private static Set<String> own(Level level) throws IOException {
         Set<String> names = new TreeSet<>(exposition(level).values().keySet());
-        names.removeIf(name -> !name.startsWith("kubepods_"));
+        // Contention has a series only if the container was busy while this agent watched it.
+        names.removeIf(name -> !name.startsWith("kubepods_") || name.contains("_cpu_contention_"));
         return names;
     }
 
