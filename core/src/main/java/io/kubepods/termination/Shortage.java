@@ -56,6 +56,11 @@ public record Shortage(@Nullable String signal, @Nullable Use victim, List<Use> 
         }
     }
 
+    boolean hasClearSuspect() {
+        return suspects.size() == 1
+                || suspects.get(0).weight() >= 2 * suspects.get(1).weight();
+    }
+
     static List<Use> suspects(List<Use> all) {
         long least =
                 Math.max(MIN_BYTES, all.stream().mapToLong(Use::weight).max().orElse(0) / 4);

@@ -10,15 +10,17 @@ public enum Suspicion {
     /** Neither the status nor the cgroup shows who sent a signal, or whether there was one. */
     SIGNAL_OR_OWN_EXIT,
     VICTIM_GREW,
+    VICTIM_AND_OTHERS_GREW,
     OTHERS_GREW;
 
     /** Returns null if there is none. */
     public static @Nullable Suspicion of(Termination end) {
         Shortage shortage = end.shortage();
         if (shortage != null && !shortage.suspects().isEmpty()) {
-            return shortage.suspects().get(0).equals(shortage.victim())
-                    ? VICTIM_GREW
-                    : shortage.victim() == null ? null : OTHERS_GREW;
+            if (shortage.suspects().get(0).equals(shortage.victim())) {
+                return shortage.hasClearSuspect() ? VICTIM_GREW : VICTIM_AND_OTHERS_GREW;
+            }
+            return shortage.victim() == null ? null : OTHERS_GREW;
         }
         return switch (end.cause()) {
             case KILLED, EXITED, ERROR, UNKNOWN ->

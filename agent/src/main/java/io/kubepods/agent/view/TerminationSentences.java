@@ -59,6 +59,8 @@ public final class TerminationSentences {
                 "a process sent that signal, or the program exited with this code by itself. Look at its log and the pod's events.";
             case VICTIM_GREW ->
                 "this pod caused the shortage. Raise its requests.memory, or find out what fills the memory.";
+            case VICTIM_AND_OTHERS_GREW ->
+                "those in that list caused the shortage together. Give each a request that covers its use.";
             case OTHERS_GREW -> "others caused the shortage. Limit or reserve the memory of the first in that list.";
         };
     }

@@ -421,6 +421,20 @@ class TerminationsTest {
         assertEquals(0, counted());
     }
 
+    @ParameterizedTest
+    @CsvSource({"450, those in that list caused the shortage together", "200, this pod caused the shortage"})
+    void aVictimIsBlamedAloneOnlyIfItGrewMuchMore(int other, String suspicion) {
+        run(2);
+        ticks(320);
+        use(500, podPath(1));
+        ticks(60);
+        use(other, podPath(2));
+        node.count(PlainNode.KUBEPODS, PlainNode.Event.OOM, 1);
+        node.count(containerPath(1, 1), PlainNode.Event.OOM_KILL, 1);
+        ticks(15);
+        assertHas("Suspicion: " + suspicion, line());
+    }
+
     @Test
     void anOomOfAllPodsNamesOneThatGrewWithinASecond() {
         run(2);
