@@ -353,7 +353,8 @@ groups:
 - name: kubepods-exporter.ooms
   rules:
   # increase() misses an OOM before the first scrape of its series. In the profiles lean and alerts, that is each first OOM. The
-  # timestamps miss all but the last OOM between two scrapes. So the higher of both counts is taken.
+  # timestamps miss all but the last OOM between two scrapes. So the higher of both counts is taken. The factor of changes() is for
+  # VictoriaMetrics, which counts the first sample of a series as a change.
   - alert: KubepodsOom
     expr: |
       sum without (container) (max without (from) (
@@ -361,8 +362,12 @@ groups:
         or round(increase(kubepods_pod_unattributed_oom_incidents_total{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m]) != 0)
         or label_replace(
           changes(kubepods_container_oom_last_timestamp_seconds{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m])
+          * (max_over_time(kubepods_container_oom_last_timestamp_seconds{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m])
+            > bool min_over_time(kubepods_container_oom_last_timestamp_seconds{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m]))
           + (min_over_time(kubepods_container_oom_last_timestamp_seconds{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m]) > bool time() - 900)
           or changes(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m])
+          * (max_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m])
+            > bool min_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m]))
           + (min_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m]) > bool time() - 900),
           "from", "times", "", ""
         )
@@ -413,8 +418,12 @@ groups:
         or round(increase(kubepods_pod_unattributed_oom_incidents_total{cause=~"node|node_allocatable|qos_limit"}[15m]) != 0)
         or label_replace(
           changes(kubepods_container_oom_last_timestamp_seconds{cause=~"node|node_allocatable|qos_limit"}[15m])
+          * (max_over_time(kubepods_container_oom_last_timestamp_seconds{cause=~"node|node_allocatable|qos_limit"}[15m])
+            > bool min_over_time(kubepods_container_oom_last_timestamp_seconds{cause=~"node|node_allocatable|qos_limit"}[15m]))
           + (min_over_time(kubepods_container_oom_last_timestamp_seconds{cause=~"node|node_allocatable|qos_limit"}[15m]) > bool time() - 900)
           or changes(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause=~"node|node_allocatable|qos_limit"}[15m])
+          * (max_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause=~"node|node_allocatable|qos_limit"}[15m])
+            > bool min_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause=~"node|node_allocatable|qos_limit"}[15m]))
           + (min_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause=~"node|node_allocatable|qos_limit"}[15m]) > bool time() - 900),
           "from", "times", "", ""
         )

@@ -61,8 +61,10 @@ enum Ooms {
     }
 
     private static String higher(String counted, String times, String labels, String range) {
-        String newTimes = "changes(" + times + "[" + range + "]) + (" + over("min", times, range) + " > bool "
-                + start(range) + ")";
+        // VictoriaMetrics counts the first sample of a series as a change.
+        String changes = "changes(" + times + "[" + range + "]) * (" + over("max", times, range) + " > bool "
+                + over("min", times, range) + ")";
+        String newTimes = changes + " + (" + over("min", times, range) + " > bool " + start(range) + ")";
         return "max by (" + labels + ", cause) (" + counted + " or label_replace(" + newTimes
                 + ", \"from\", \"times\", \"\", \"\")) > 0";
     }

@@ -13,11 +13,14 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.net.URLConnection;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,10 +57,34 @@ class VictoriaMetricsLiveTest {
                             "success",
                             query(rule.get("expr").asString()).path("status").asString());
                 }
+                assertThatAFirstOomCountsOnce(server);
             } finally {
                 server.destroyForcibly().waitFor();
             }
         }
+    }
+
+    /** Both series are new. One has an OOM that is too old for the alert. */
+    private void assertThatAFirstOomCountsOnce(Process server) throws IOException {
+        long now = System.currentTimeMillis();
+        String sample = "kubepods_container_oom_last_timestamp_seconds{pod=\"%s\",cause=\"container_limit\"} %d %d\n";
+        URLConnection post = URI.create("http://127.0.0.1:" + port + "/api/v1/import/prometheus")
+                .toURL()
+                .openConnection();
+        post.setDoOutput(true);
+        post.getOutputStream()
+                .write((sample.formatted("new", now / 1_000 - 70, now - 60_000)
+                                + sample.formatted("old", now / 1_000 - 7_200, now - 60_000))
+                        .getBytes(UTF_8));
+        post.getInputStream().close();
+        await(server, "count(last_over_time(kubepods_container_oom_last_timestamp_seconds{pod=~'new|old'}[15m]))", 2);
+        String alert = Rules.all().stream()
+                .filter(rule -> rule.path("alert").asString("").equals("KubepodsOom"))
+                .map(rule -> rule.get("expr").asString())
+                .collect(Collectors.joining());
+        JsonNode firing = query(alert).at("/data/result");
+        assertEquals(List.of("new"), firing.findValuesAsString("pod"));
+        assertEquals("1", firing.at("/0/value/1").asString());
     }
 
     private Process start(RunningJar jar, String flag) throws IOException {
