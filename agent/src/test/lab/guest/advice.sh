@@ -84,6 +84,14 @@ dd_prepare() {
 dd_ready() { [[ -e $state/ready ]]; }
 dd_work() { :; }
 
+# Reuses 150 MiB after MADV_FREE (8), as allocators do. The system calls of x86-64 are mmap (9), madvise (28) and read (0).
+lazy_prepare() {
+  command=(perl -e 'open my $zero, "<", "/dev/zero"; my $size = 150 << 20; my $at = syscall 9, 0, $size, 3, 0x22, -1, 0;
+    syscall 0, fileno $zero, $at, $size; syscall 28, $at, $size, 8; syscall 0, fileno $zero, $at, $size; open my $ready, ">", shift; sleep' "$state/ready")
+}
+lazy_ready() { [[ -e $state/ready ]]; }
+lazy_work() { :; }
+
 # key FILE KEY: a number of the container's flat-keyed file.
 key() { awk -v key="$2" '$1 == key { print $2 }' "/sys/fs/cgroup/$container/$1"; }
 has_ended() { says "$container" cgroup.events 'populated 0*'; }

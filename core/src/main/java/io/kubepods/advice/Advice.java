@@ -33,6 +33,7 @@ public final class Advice {
     private double throttledAt;
     private @Nullable AdaptiveRuntime runtime;
     private long nextSearchAge;
+    private long memoryAtSearch;
 
     /**
      * Adds a regular reading.
@@ -64,15 +65,17 @@ public final class Advice {
         return now - begin >= ENOUGH.toNanos();
     }
 
-    /** A script may start the runtime late, so the search is repeated at growing intervals. */
+    /** A script may start the runtime late, so the search is repeated at growing intervals, and if the memory has grown. */
     public boolean needsRuntimeSearch() {
-        return (runtime == null || runtime == AdaptiveRuntime.HIDDEN) && now - begin >= nextSearchAge;
+        boolean hasGrown = memory.peakWithoutCache() > 1.25 * memoryAtSearch + MemoryAdvice.FEW_BYTES;
+        return (runtime == null || runtime == AdaptiveRuntime.HIDDEN) && (now - begin >= nextSearchAge || hasGrown);
     }
 
     public void setRuntime(@Nullable AdaptiveRuntime found) {
         runtime = found;
         long age = now - begin;
-        nextSearchAge = 1 + age + (isEnough() ? age : age / 4);
+        nextSearchAge = 1 + age + Math.min(isEnough() ? age : age / 4, WINDOW.toNanos());
+        memoryAtSearch = memory.peakWithoutCache();
     }
 
     public @Nullable AdaptiveRuntime runtime() {

@@ -41,6 +41,7 @@ public record Basis(Kind kind, long amount) {
         PROCESSES_HIDDEN,
         CACHE_USE_UNKNOWN,
         PEAK_UNKNOWN,
+        TMPFS_LEFT_BEHIND,
         KILLED;
 
         /** True if the container was held back, so that its real need may be higher. */

@@ -21,7 +21,7 @@ public final class MemoryAdvice {
     private static final int REFAULTING_MINUTES = 5;
 
     /** A request is not raised for less. */
-    private static final long FEW_BYTES = 16 << 20;
+    public static final long FEW_BYTES = 16 << 20;
 
     /** The most cache in the request of a container that has none yet. */
     private static final long CACHE_IN_FIRST_REQUEST = 256 << 20;
@@ -50,6 +50,8 @@ public final class MemoryAdvice {
     private long lastPeak = Value.ABSENT;
     private long lastCold;
     private long lastCache;
+    private long lastShmem;
+    private long lastSwapPeak;
     private long lastReclaimed;
     private long lastRefaulted;
     private long lastStalled = Value.ABSENT;
@@ -72,6 +74,8 @@ public final class MemoryAdvice {
     private boolean hasPeakFile;
     /** memory.peak if it was read after the last sample. */
     private long laterPeak;
+    /** The last memory.peak of a job's pod with several containers. */
+    private long podPeak = Value.ABSENT;
 
     MemoryAdvice() {}
 
@@ -79,7 +83,7 @@ public final class MemoryAdvice {
         boolean isFirst = lastPeak == Value.ABSENT;
         long need = Math.max(0, use.usage - use.coldCache) + use.swapped;
         if (isFirst && !isSeenFromBirth) {
-            unseenPeak = use.peak == Value.ABSENT ? Value.ABSENT : use.peak + use.swapped;
+            unseenPeak = use.peak == Value.ABSENT ? Value.ABSENT : use.peak + Math.max(use.swapped, use.swapPeak);
             peakNeed = Math.max(0, use.peak) - use.coldCache - use.reclaimed;
         } else {
             addPeak(use);
@@ -93,6 +97,8 @@ public final class MemoryAdvice {
         hasPeakFile = use.peak != Value.ABSENT;
         possiblePeak = Math.max(possiblePeak, hasPeakFile ? use.peak - use.coldCache : 0);
         lastCache = use.cache;
+        lastShmem = use.shmem;
+        lastSwapPeak = use.swapPeak;
         lastPeak = Math.max(use.peak, use.usage);
         lastCold = use.coldCache;
         lastReclaimed = use.reclaimed;
@@ -112,12 +118,16 @@ public final class MemoryAdvice {
     private void addPeak(MemoryUse use) {
         boolean wasAtLimit = use.limitHits > lastLimitHits;
         long reclaimed = Math.max(0, use.reclaimed - lastReclaimed);
+        if (use.swapPeak - Math.max(lastSwapPeak, use.swapped) > FEW_BYTES) {
+            possiblePeak = Math.max(possiblePeak, use.peak - Math.min(lastCold, use.coldCache) + use.swapPeak);
+        }
         if (use.peak == Value.ABSENT || !(use.peak > lastPeak || (wasAtLimit && reclaimed > 0))) {
             return;
         }
         // If the peak is over, new cache may have come after it.
         boolean isOver = use.peak - use.usage > LITTLE * use.peak;
-        long cold = isOver ? Math.min(lastCold, use.coldCache) : use.coldCache;
+        long coldAtPeak = wasAtLimit ? Math.max(0, lastCold - reclaimed) : lastCold;
+        long cold = isOver ? Math.min(coldAtPeak, use.coldCache) : use.coldCache;
         peakNeed = Math.max(peakNeed, use.peak - cold + (wasAtLimit ? use.swapped : -reclaimed));
         if (use.peak - use.usage > Math.max(FEW_BYTES, LITTLE * (use.usage - use.coldCache))) {
             possiblePeak = Math.max(possiblePeak, use.peak - lastCold);
@@ -155,6 +165,36 @@ public final class MemoryAdvice {
     /** Adds a reading of memory.peak alone. A job may end before its next sample. */
     public void peaked(long bytes) {
         laterPeak = Math.max(laterPeak, bytes);
+    }
+
+    public void podPeaked(long bytes) {
+        podPeak = bytes;
+    }
+
+    /**
+     * Adds what the pod's cgroup shows of the container's last second. At a limit, a peak shows only in the cache that it pushed out.
+     *
+     * @param limitHits as in {@link MemoryUse}
+     * @param coldCache 0 if unknown
+     * @param lastPodPeak any container of the pod may have raised it
+     */
+    public void ended(long limitHits, long coldCache, long lastPodPeak) {
+        if (podPeak != Value.ABSENT && lastPodPeak > podPeak + FEW_BYTES) {
+            possiblePeak = Math.max(possiblePeak, lastPodPeak - lastCold);
+        }
+        if (limitHits > lastLimitHits) {
+            peakNeed = Math.max(peakNeed, lastPeak - coldCache);
+        }
+    }
+
+    /** Files in tmpfs and shared memory at the last sample, in bytes. */
+    public long shmem() {
+        return lastShmem;
+    }
+
+    /** The most memory that the kernel could not have reclaimed, in bytes. */
+    long peakWithoutCache() {
+        return peakWithoutCache;
     }
 
     /** True if the last sample is old. Samples of a new container become rarer with its age. */

@@ -8,6 +8,10 @@ public final class MemoryUse {
     public long usage;
     /** Memory that is only in swap. */
     public long swapped;
+    /** memory.swap.peak; 0 if the kernel has none. */
+    public long swapPeak;
+    /** Files in tmpfs, and shared memory. */
+    public long shmem;
     /** memory.peak; {@link Value#ABSENT} if the kernel has none. */
     public long peak;
     /** Page cache and slab that the kernel can reclaim. */

@@ -108,15 +108,14 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
      */
     public Needs afterKill(long killedAt, long limit) {
         if (killedAt == Quantities.ABSENT || limit > killedAt) {
-            return new Needs(
-                    cpuRequest,
-                    cpuLimit,
-                    memoryRequest.doubted(Kind.KILLED),
-                    memoryLimit.doubted(Kind.KILLED),
-                    observed);
+            return withMemoryDoubted(Kind.KILLED);
         }
         Need more = new Need(Math.max(raisedAfterKill(killedAt), memoryLimit.amount), Kind.OOM_KILL);
         return new Needs(cpuRequest, cpuLimit, more, more, observed);
+    }
+
+    public Needs withMemoryDoubted(Kind reason) {
+        return new Needs(cpuRequest, cpuLimit, memoryRequest.doubted(reason), memoryLimit.doubted(reason), observed);
     }
 
     /** As in Kubernetes' Vertical Pod Autoscaler: a fifth more, but at least 100 MiB. */

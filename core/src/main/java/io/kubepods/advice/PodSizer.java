@@ -147,10 +147,11 @@ public final class PodSizer {
 
     private ResourceSetting setting(Resource resource, boolean isLimit, long now, Need need, Needs needs) {
         long amount = need.amount();
-        if (isWithheld(need, now)) {
+        boolean livesOnPod = now == ABSENT && resource.isSetIn(spec.podLevel());
+        if (isWithheld(need, now) || (livesOnPod && need.doubt() != null)) {
             return withheld(resource, isLimit, now, need);
         }
-        if (now == ABSENT && resource.isSetIn(spec.podLevel())) {
+        if (livesOnPod) {
             return new ResourceSetting(resource, isLimit, now, amount, ABSENT, null, need.basis());
         }
         boolean isOptional = now <= 0 && (qos == QosClass.BESTEFFORT || !spec.isKnown());
@@ -245,6 +246,10 @@ public final class PodSizer {
                         : Needs.raisedAfterKill(limitNow);
                 limit = limit.atLeast(Math.min(most, more), resource == CPU ? Kind.THROTTLED_BY_POD : Kind.OOM_KILL);
             }
+            if (resource == MEMORY && exceedsPodsMemory(each)) {
+                Need need = each.needs.memoryLimit();
+                limit = limit.atLeast(need.withAmount(Math.min(most, need.amount())));
+            }
             ResourceSetting own = each.of(resource).limit;
             limit = own.change() == Change.RAISE ? limit.atLeast(own.need(), Kind.HIGHEST_CONTAINER_LIMIT) : limit;
         }
@@ -263,6 +268,13 @@ public final class PodSizer {
                         raised(resource, true, limitNow, limit))
                 .filter(setting -> setting.now() != ABSENT && setting.need() > setting.now())
                 .toList();
+    }
+
+    private boolean exceedsPodsMemory(Sized container) {
+        long ofPod = MEMORY.limit(spec.podLevel());
+        return container.memory.limit.now() == ABSENT
+                && ofPod != ABSENT
+                && container.needs.memoryLimit().amount() > ofPod;
     }
 
     private static ResourceSetting raised(Resource resource, boolean isLimit, long now, Need need) {
@@ -309,6 +321,7 @@ public final class PodSizer {
             boolean needsMore = ofPod.stream()
                             .anyMatch(one -> each.of(one.resource()).request.now() == ABSENT)
                     || !each.heldByPod.isEmpty()
+                    || exceedsPodsMemory(each)
                     || settings.stream().anyMatch(one -> one.change() == Change.RAISE);
             containers.add(new Recommendation(
                     name,

@@ -35,6 +35,8 @@ public enum CgroupFile {
     MEMORY_EVENTS_LOCAL(
             "memory.events.local", Use.RARELY, RereadWhen.MEMORY_EVENTS_CHANGED, flatKeyed(MemoryEvents.class)),
     MEMORY_SWAP_CURRENT("memory.swap.current", Use.RARELY, RereadWhen.SWAP_EXISTS, SingleValue::new),
+    /** Since 6.5. */
+    MEMORY_SWAP_PEAK("memory.swap.peak", Use.RARELY, RereadWhen.SWAP_EXISTS, SingleValue::new),
     MEMORY_SWAP_MAX("memory.swap.max", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new),
     MEMORY_SWAP_EVENTS("memory.swap.events", Use.RARELY, RereadWhen.PARENT_CHANGED, flatKeyed(SwapEvents.class)),
     /** 1 if the OOM killer kills all processes of the cgroup together. */

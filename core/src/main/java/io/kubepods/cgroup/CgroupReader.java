@@ -94,6 +94,11 @@ public final class CgroupReader {
         hasSwap = has;
     }
 
+    /** False if the machine has no swap space, or the cgroup is known to get none. */
+    public boolean maySwap(Cgroup cgroup) {
+        return hasSwap && cgroup.sample().single(CgroupFile.MEMORY_SWAP_MAX) != 0;
+    }
+
     /** How often a file was read, in all cgroups together. */
     public long reads(CgroupFile file) {
         return reads[file.ordinal()];

@@ -153,6 +153,25 @@ public final class CgroupSample {
         return usage == Value.ABSENT || inactiveFile == Value.ABSENT ? Value.ABSENT : Math.max(0, usage - inactiveFile);
     }
 
+    /** Page cache that is neither mapped nor was used twice, in bytes; 0 if unknown. */
+    public long coldCache() {
+        long active = Math.max(0, memoryStat(MemoryStat.ACTIVE_FILE));
+        long shmem = Math.max(0, memoryStat(MemoryStat.SHMEM));
+        long inactive = Math.max(0, memoryStat(MemoryStat.INACTIVE_FILE));
+        // MADV_FREE puts anonymous pages on the inactive file list (lru_lazyfree_fn of mm/swap.c, 6.12). They stay
+        // there when they are reused.
+        long file = memoryStat(MemoryStat.FILE);
+        long inactiveCache = file == Value.ABSENT ? inactive : Math.min(inactive, file - shmem - active);
+        // Mapped pages stay inactive until reclaim looks at them. file_mapped includes an unknown part of shmem.
+        long mapped = Math.max(0, memoryStat(MemoryStat.FILE_MAPPED));
+        return Math.max(0, inactiveCache - Math.max(0, mapped - Math.min(active, shmem)));
+    }
+
+    /** How often the cgroup or one below it has reached memory.max or memory.high. */
+    public long limitHits() {
+        return Math.max(0, memoryEvents(MemoryEvents.MAX)) + Math.max(0, memoryEvents(MemoryEvents.HIGH));
+    }
+
     @SuppressWarnings("unchecked") // CgroupFile pairs every flat-keyed file with its own key type
     private <K extends Enum<K>> long flatKeyed(CgroupFile file, K key) {
         return ((FlatKeyed<K>) value(file)).get(key);

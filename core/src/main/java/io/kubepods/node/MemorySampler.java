@@ -5,11 +5,9 @@ import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupReader;
 import io.kubepods.cgroup.CgroupSample;
-import io.kubepods.cgroup.MemoryEvents;
 import io.kubepods.cgroup.MemoryStat;
 import io.kubepods.cgroup.Value;
 import io.kubepods.kernel.PosixFiles;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the memory that containers need. Usually scrapes read the files. This class reads them too if a container is new, because many
@@ -23,6 +21,8 @@ final class MemorySampler {
         CgroupFile.MEMORY_PRESSURE,
         CgroupFile.MEMORY_SWAP_CURRENT
     };
+
+    private static final CgroupFile[] SWAP_PEAK = {CgroupFile.MEMORY_SWAP_PEAK};
 
     /** Containers read in a tick, because the kernel adds up many counters for memory.stat. */
     private static final int PER_TICK = 4;
@@ -68,27 +68,24 @@ final class MemorySampler {
         use.usage = usage;
         use.swapped = Math.max(
                 0, Math.max(0, sample.single(CgroupFile.MEMORY_SWAP_CURRENT)) - stat(sample, MemoryStat.SWAPCACHED));
+        boolean hasSwapPeak =
+                reader.maySwap(container.cgroup()) && reader.readInto(own, container.cgroup(), SWAP_PEAK, now);
+        use.swapPeak = hasSwapPeak ? own.single(CgroupFile.MEMORY_SWAP_PEAK) : 0;
+        use.shmem = stat(sample, MemoryStat.SHMEM);
         use.peak = sample.single(CgroupFile.MEMORY_PEAK);
         use.cache = active + inactive + stat(sample, MemoryStat.SLAB_RECLAIMABLE);
-        // Mapped pages stay inactive until reclaim looks at them. file_mapped includes an unknown part of shmem.
-        long mapped = stat(sample, MemoryStat.FILE_MAPPED);
-        use.coldCache = Math.max(0, inactive - Math.max(0, mapped - Math.min(active, stat(sample, MemoryStat.SHMEM))));
+        use.coldCache = sample.coldCache();
         use.refaulted = pageSize
                 * (stat(sample, MemoryStat.WORKINGSET_REFAULT_FILE) + stat(sample, MemoryStat.WORKINGSET_REFAULT));
         use.reclaimed = pageSize * stat(sample, MemoryStat.PGSTEAL);
         use.stalledMicros = sample.pressure(CgroupFile.MEMORY_PRESSURE).someMicros();
-        use.limitHits = limitHits(container.pod().cgroup()) + limitHits(container.cgroup());
+        Cgroup pod = container.pod().cgroup();
+        use.limitHits = (pod == null ? 0 : pod.sample().limitHits())
+                + container.cgroup().sample().limitHits();
         container.advice().memory().sample(now, use, container.cgroup().isSeenFromBirth());
     }
 
     private static long stat(CgroupSample sample, MemoryStat key) {
         return Math.max(0, sample.memoryStat(key));
-    }
-
-    private static long limitHits(@Nullable Cgroup cgroup) {
-        return cgroup == null
-                ? 0
-                : Math.max(0, cgroup.sample().memoryEvents(MemoryEvents.MAX))
-                        + Math.max(0, cgroup.sample().memoryEvents(MemoryEvents.HIGH));
     }
 }

@@ -115,9 +115,11 @@ public final class NodeReader {
         extras = new ExtraReader(model, memory, reader, system);
     }
 
+    /** Also leaves out memory.swap.peak, which only {@link MemorySampler} needs. */
     static CgroupFile[] allExcept(CgroupFile... others) {
         return Arrays.stream(CgroupFile.values())
-                .filter(file -> !List.of(others).contains(file))
+                .filter(file ->
+                        file != CgroupFile.MEMORY_SWAP_PEAK && !List.of(others).contains(file))
                 .toArray(CgroupFile[]::new);
     }
 

@@ -20,7 +20,8 @@ public enum AdaptiveRuntime {
             case "node", "nodejs", "node-MainThread", "V8Worker", "node-V8Worker" -> NODE;
             case "dotnet", ".NET Finalizer" -> DOTNET;
             case "mongod", "clickhouse", "clickhouse-serv", "clckhouse-watch" -> DATABASE;
-            default -> null;
+            default ->
+                name.endsWith(".js") || name.endsWith(".mjs") || name.endsWith(".cjs") ? NODE : null; // #!/usr/bin/node
         };
     }
 }

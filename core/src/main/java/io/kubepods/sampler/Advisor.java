@@ -9,9 +9,7 @@ import io.kubepods.advice.PodRecommendation;
 import io.kubepods.advice.PodSizer;
 import io.kubepods.advice.Resource;
 import io.kubepods.cgroup.Cgroup;
-import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupReader;
-import io.kubepods.cgroup.CgroupSample;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.kubelet.Pod;
@@ -23,7 +21,6 @@ import io.kubepods.node.NodeModel;
 import io.kubepods.node.NodeState;
 import io.kubepods.node.PodState;
 import io.kubepods.oom.OomIncident;
-import io.kubepods.procfs.AdaptiveRuntime;
 import io.kubepods.procfs.RuntimeFinder;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,15 +43,10 @@ public final class Advisor {
     private static final long EXPORT_NANOS = 5 * Advice.MINUTE_NANOS;
 
     private static final int MAX_ENDED = 128;
-    private static final CgroupFile[] PEAK = {CgroupFile.MEMORY_PEAK};
 
     private final NodeModel model;
     private final PodSource source;
-    private final CgroupReader reader;
-    private final RuntimeFinder runtimes;
-    private final CgroupSample sample = new CgroupSample();
-    private AdviceSettings settings = AdviceSettings.DEFAULT;
-    private boolean isCacheUseKnown = true;
+    private final NeedsReader reader;
 
     /** Instances that ended in the last hour, the newest first. */
     private final List<Ended> ended = new ArrayList<>();
@@ -93,15 +85,13 @@ public final class Advisor {
     Advisor(NodeModel model, PodSource source, CgroupReader reader, RuntimeFinder runtimes) {
         this.model = model;
         this.source = source;
-        this.reader = reader;
-        this.runtimes = runtimes;
+        this.reader = new NeedsReader(reader, runtimes);
         kills = new KnownKills(model);
     }
 
     /** @param isCacheUseKnown false if the kernel's list of active pages does not show which files are in use */
     public void configure(AdviceSettings settings, boolean isCacheUseKnown) {
-        this.settings = settings;
-        this.isCacheUseKnown = isCacheUseKnown;
+        reader.configure(settings, isCacheUseKnown);
     }
 
     /** The same list as long as no value changes. */
@@ -109,13 +99,10 @@ public final class Advisor {
         return recommendations;
     }
 
-    /** Reads what cannot be read after the end of a job. */
     void tick(long now) {
         findJobs();
         for (int i = 0; i < jobs.size(); i++) {
-            ContainerState job = jobs.get(i);
-            job.advice().memory().peaked(peak(job.cgroup(), now));
-            findRuntime(job, now);
+            reader.watchJob(jobs.get(i), now);
         }
     }
 
@@ -130,20 +117,6 @@ public final class Advisor {
 
     private static boolean isJob(@Nullable Pod pod) {
         return pod != null && pod.info().workload().runsToCompletion();
-    }
-
-    private long peak(@Nullable Cgroup cgroup, long now) {
-        return cgroup != null && reader.readInto(sample, cgroup, PEAK, now) ? sample.single(CgroupFile.MEMORY_PEAK) : 0;
-    }
-
-    private void findRuntime(ContainerState container, long now) {
-        Advice advice = container.advice();
-        if (advice.needsRuntimeSearch()) {
-            // systemd in a container moves all processes to cgroups of its own.
-            boolean mayBeNested = advice.isEnough() && container.init() != null;
-            advice.setRuntime(
-                    runtimes.find(container.processes(), mayBeNested ? AdaptiveRuntime.HIDDEN : advice.runtime(), now));
-        }
     }
 
     /** Call before the model forgets the cgroup. */
@@ -163,12 +136,9 @@ public final class Advisor {
         if (isInit && !advice.isEnough() && !isJob(pod)) {
             return;
         }
-        if (isJob(pod) && !pod.info().onlyContainer().isEmpty()) {
-            advice.memory()
-                    .peaked(peak(container.pod().cgroup(), now)); // the pod's cgroup has seen the last second too
-        }
+        Needs needs = reader.ofEnded(container, isJob(pod), now);
         boolean isSeenFromBirth = container.cgroup().isSeenFromBirth();
-        ended.add(0, new Ended(pod, container.name(), container.id(), needs(container), now, isSeenFromBirth));
+        ended.add(0, new Ended(pod, container.name(), container.id(), needs, now, isSeenFromBirth));
         if (ended.size() > MAX_ENDED) {
             // Crash loops must not push out what matters.
             ended.remove(ended.stream()
@@ -177,19 +147,6 @@ public final class Advisor {
                             each -> each.needs.memoryLimit().amount()))
                     .orElse(ended.get(MAX_ENDED)));
         }
-    }
-
-    private Needs needs(ContainerState container) {
-        PodSpec spec = container.pod().spec();
-        if (container.advice().runtime() == null
-                && spec.container(container.name()).isMemoryLimitInEnv()) {
-            container.advice().setRuntime(AdaptiveRuntime.ENVIRONMENT);
-        }
-        // Containers that share the pod's resources need no floor each.
-        AdviceSettings own = spec.resources() == null
-                ? settings
-                : new AdviceSettings(settings.cpuMargin(), settings.memoryMargin(), 0, 0);
-        return container.advice().needs(spec.container(container.name()).resources(), own, isCacheUseKnown);
     }
 
     /** Computes the values once a minute, and at once after a kill or a change of pods. */
@@ -330,8 +287,7 @@ public final class Advisor {
             ContainerState container = named(running, name);
             Needs needs = Needs.UNKNOWN;
             if (container != null && container.advice().isEnough()) {
-                findRuntime(container, now);
-                needs = needs(container);
+                needs = reader.ofRunning(container, now);
                 if (container.isHeldByPod()) {
                     heldByPod.add(Resource.CPU);
                 }
@@ -346,7 +302,7 @@ public final class Advisor {
             }
             boolean isNew = container != null && container.cgroup().isSeenFromBirth();
             if (needs.equals(Needs.UNKNOWN) && isNew && pod.restarts(name) >= CRASH_LOOP) {
-                needs = needs(Objects.requireNonNull(container)).inCrashLoop();
+                needs = reader.ofRunning(Objects.requireNonNull(container), now).inCrashLoop();
             }
             for (Ended each : ended) {
                 if (each.isLike(pod, name)
@@ -388,8 +344,7 @@ public final class Advisor {
             }
         }
         if (container != null && !container.advice().isEnough() && !needs.equals(own)) {
-            findRuntime(container, now);
-            return needs.and(needs(container)); // it may need more already
+            return needs.and(reader.ofRunning(container, now)); // it may need more already
         }
         return needs;
     }

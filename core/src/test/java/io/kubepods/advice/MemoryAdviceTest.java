@@ -98,6 +98,28 @@ class MemoryAdviceTest {
         assertNeeds(100, 600);
     }
 
+    @Test
+    void newCacheDoesNotHideThatPeak() {
+        sample(0, 0, 400);
+        use.limitHits++;
+        use.reclaimed = 250 * MIB;
+        sample(400, 0, 250);
+        assertEquals(1.15 * 250 * MIB, (double) limit().amount(), 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aPeakThatWasPartlyInSwapIsNotUnderestimated(boolean isSeen) {
+        isSeenFromBirth = isSeen;
+        if (isSeen) {
+            sample(0, 1, 0);
+        }
+        use.peak = 120 * MIB;
+        use.reclaimed = use.swapPeak = 121 * MIB;
+        sample(400, 110, 0);
+        assertTrue(limit().amount() > 241 * MIB || limit().doubt() != null, limit().toString());
+    }
+
     /** The node was short of memory, and the kernel dropped the cache. */
     @Test
     void aPeakOfReclaimedPageCacheIsNoNeedButMayHideOne() {

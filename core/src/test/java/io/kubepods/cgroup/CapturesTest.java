@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -60,7 +61,7 @@ class CapturesTest {
     @Test
     void onlyTheNewerHasALocalThrottledTime() {
         Set<CgroupFile> missing = new TreeSet<>();
-        for (CgroupFile file : CgroupFile.values()) {
+        for (CgroupFile file : EnumSet.complementOf(EnumSet.of(CgroupFile.MEMORY_SWAP_PEAK))) { // was not captured
             assertTrue(capture("6.12.117", file) != null, file.fileName());
             if (capture("6.1.192", file) == null) {
                 missing.add(file);

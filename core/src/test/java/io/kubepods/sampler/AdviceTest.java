@@ -125,6 +125,36 @@ class AdviceTest {
     }
 
     @Test
+    void reusedPagesAfterMadvFreeAreNoCache() {
+        memory(301, 1);
+        node.files.write(API, "memory.stat", "file %d\nactive_file 0\ninactive_file %d\n".formatted(MIB, 301 * MIB));
+        run(100, 1_000);
+        assertEquals(1.15 * 301 * MIB, (double) needs().memoryLimit().amount(), 1);
+    }
+
+    @Test
+    void theSwapOfAnEarlierPeakIsRead() {
+        node.files.write(API, "memory.peak", 120 * MIB + "\n");
+        node.files.write(API, "memory.swap.peak", 60 * MIB + "\n");
+        run(100, 1_000);
+        assertEquals(1.15 * 170 * MIB, (double) needs().memoryLimit().amount(), 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"java, JVM", "server.js, NODE"})
+    void aRuntimeThatStartsLateIsFoundByItsMemory(String name, AdaptiveRuntime expected) {
+        node.files.init(API, 70, "sh");
+        run(610, 1_000);
+        node.sampler.adviceReport();
+        assertEquals(null, advice.runtime());
+        node.files.init(API, 70, name);
+        memory(300, 10);
+        run(70, 1_000);
+        node.sampler.adviceReport();
+        assertEquals(expected, advice.runtime());
+    }
+
+    @Test
     void theSearchForARuntimeLeavesNoDescriptor() {
         node.files.init(API, 70, "java");
         run(610, 1_000);

@@ -58,6 +58,7 @@ final class DemoCgroup {
         memory.min
         memory.oom.group
         memory.swap.current
+        memory.swap.peak
         io.stat rbytes wbytes rios wios
         """);
 

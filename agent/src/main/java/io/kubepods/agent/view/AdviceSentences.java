@@ -19,7 +19,7 @@ final class AdviceSentences {
             case THROTTLED_BY_POD -> "at least, because it throttles the container now";
             case CPU_CONTENTION -> "at least, because it waited for a free CPU " + amount + " % of the time";
             case USUAL_CPU -> "enough for 95 % of the time";
-            case CPU_BURSTS -> "throttles less than 1 % of periods" + busiest(amount);
+            case CPU_BURSTS -> "enough for 99 % of periods" + busiest(amount);
             case CPU_START -> "less would slow down its start";
             case WORKING_SET -> "the highest working set" + cache(amount);
             case WITHOUT_CACHE -> "the rest of its working set is cache that the kernel can reclaim";
@@ -41,6 +41,7 @@ final class AdviceSentences {
             case CACHE_USE_UNKNOWN ->
                 "no advice, because this kernel does not show how much of its page cache is in use";
             case PEAK_UNKNOWN -> "no advice, because a short peak may have gone unseen";
+            case TMPFS_LEFT_BEHIND -> "no advice, because an earlier container of the pod has left files in memory";
             case KILLED -> "no advice, because an OOM kill hid how much it needs";
         };
     }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -32,10 +33,13 @@ class ReadmeTest {
     private static String row(Family<?> family) {
         String label = family.labels().isEmpty()
                 ? family.texts().stream().map(text -> "`" + text.label() + "`").collect(Collectors.joining(", "))
-                : "`" + family.labels().get(0) + "`="
-                        + family.points().stream()
-                                .map(point -> point.labelValues().get(0))
-                                .collect(Collectors.joining(", "));
+                : IntStream.range(0, family.labels().size())
+                        .mapToObj(i -> "`" + family.labels().get(i) + "`="
+                                + family.points().stream()
+                                        .map(point -> point.labelValues().get(i))
+                                        .distinct()
+                                        .collect(Collectors.joining(", ")))
+                        .collect(Collectors.joining("; "));
         return "| `" + family.name() + "` | " + family.type().name().toLowerCase(Locale.ROOT) + " | " + label + " | "
                 + family.help() + " |\n";
     }

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +77,10 @@ class AdviceOfRunsTest {
         node.write(path, "memory.current", (anon + cache) * MIB + "\n");
         node.write(path, "memory.peak", peak * MIB + "\n");
         node.write(path, "memory.stat", "active_file 0\ninactive_file " + cache * MIB + "\n");
+        pass(seconds);
+    }
+
+    private void pass(int seconds) {
         for (int i = 0; i < seconds; i++) {
             now.addAndGet(1_000_000_000L);
             sampler.tick();
@@ -107,6 +112,58 @@ class AdviceOfRunsTest {
         use(1, 10, 900, 0, 1000);
         use(1, 240, 150, 0, 1000);
         assertEquals(1088, limit(1));
+    }
+
+    @Test
+    void theLastPeakOfAJobCountsIfCacheHadFilledItsLimit() throws IOException {
+        pods(pod(1, "Job", 400, ""));
+        start(1);
+        use(1, 60, 2, 398, 400);
+        node.count(PlainNode.containerPath(uid(1), id(1)), PlainNode.Event.MAX, 9);
+        node.write(PlainNode.podPath(uid(1)), "memory.stat", "active_file 0\ninactive_file " + 150 * MIB + "\n");
+        node.remove(PlainNode.containerPath(uid(1), id(1)));
+        sampler.tick();
+        assertEquals(288, limit(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60, 100", "150, 176", "250, NaN"})
+    void aJobWithAnInitContainerMayPeakInItsLastSecond(long podPeak, double expected) throws IOException {
+        pods(pod(1, "Job", 400, "").replace("\"spec\": {", "\"spec\": {\"initContainers\": [{\"name\": \"i\"}], "));
+        start(1);
+        node.write(PlainNode.podPath(uid(1)), "memory.peak", 60 * MIB + "\n");
+        use(1, 60, 2, 0, 2);
+        node.write(PlainNode.podPath(uid(1)), "memory.peak", podPeak * MIB + "\n");
+        node.remove(PlainNode.containerPath(uid(1), id(1)));
+        sampler.tick();
+        assertEquals(expected, limit(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 176", "200, NaN"})
+    void filesOfAnEarlierContainerWithholdLowerValues(long tmpfs, double expected) throws IOException {
+        pods(pod(1, "StatefulSet", 1024, ""));
+        start(1);
+        node.write(PlainNode.podPath(uid(1)), "memory.stat", "shmem " + tmpfs * MIB + "\n");
+        use(1, 610, 150, 0, 150);
+        assertEquals(expected, limit(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"124, 0, spec.resources.limits.memory 144Mi", "20, 107, ''"})
+    void aPodsOwnLimitRisesBeforeAKillButNotForCache(long anon, long hot, String expected) throws IOException {
+        pods(pod(1, "StatefulSet", 128, "")
+                .replaceFirst(", \"resources\".*\\]", "}], \"resources\": {\"limits\": {\"memory\": \"128Mi\"}}"));
+        start(1);
+        use(1, 1, anon, hot, anon + hot);
+        String container = PlainNode.containerPath(uid(1), id(1));
+        node.write(container, "memory.stat", "inactive_file 0\nactive_file " + hot * MIB + "\n");
+        pass(610);
+        assertEquals(
+                expected,
+                sampler.adviceReport().containers().get(0).podSettings().stream()
+                        .map(each -> each.setting() + " " + each.recommended())
+                        .collect(Collectors.joining()));
     }
 
     @ParameterizedTest

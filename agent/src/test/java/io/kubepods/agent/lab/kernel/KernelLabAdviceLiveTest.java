@@ -79,12 +79,13 @@ class KernelLabAdviceLiveTest {
 
     @Test
     void hotFilesStayColdOnesDoNotAndAHeapGetsNoLimit() throws Exception {
-        Map<String, List<Run>> all = run("", "4 1 0 nginx dd jvm");
-        assertEquals(3, all.size());
+        Map<String, List<Run>> all = run("", "4 1 0 nginx dd lazy jvm");
+        assertEquals(4, all.size());
         all.forEach((program, runs) -> runs.forEach(run -> {
             long limit = run.get(Column.MEMORY_LIMIT);
             boolean isRight = switch (program) {
                 case "nginx" -> limit > 120 && limit <= 180;
+                case "lazy" -> limit > 150 && limit <= 200;
                 case "dd" -> limit == 100;
                 default -> limit == 0 && run.get(Column.WITHHELD_FOR_HEAP) == 1;
             };
