@@ -164,6 +164,7 @@ plugin:
   # Who gets these roles, as in a RoleBinding: [{kind: Group, name: on-call}]
   subjects: []
   # Lets them query this Service, for advise: monitoring/prometheus-operated:9090
+  # It allows every GET request. VictoriaMetrics needs -deleteAuthKey, or they can delete series.
   prometheus: ""
 
 # For the Prometheus Operator.

@@ -3,6 +3,7 @@ package io.kubepods.agent.cluster;
 import io.kubepods.agent.cluster.AgentFinder.AgentPod;
 import io.kubepods.agent.cluster.HttpExchange.Reply;
 import io.kubepods.agent.view.ReportJson;
+import io.kubepods.agent.view.Routes;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.time.Duration;
@@ -31,7 +32,7 @@ public final class Agents {
      * Says how complete an answer is.
      *
      * @param nodes the number of nodes that matter
-     * @param unanswered the reason for each of them that gave no answer
+     * @param unanswered the reason for each of them that gave no answer, or an incomplete one
      * @param notes what else may be missing
      */
     public record Coverage(int nodes, Map<String, String> unanswered, List<String> notes) {
@@ -129,7 +130,12 @@ public final class Agents {
             for (String node : ordered) {
                 var unused = done.submit(() -> {
                     try {
-                        question.ask(node, connection(agents.get(node)));
+                        Connection agent = connection(agents.get(node));
+                        question.ask(node, path -> {
+                            Reply reply = agent.get(path);
+                            reply.headers().getAll(Routes.INCOMPLETE).forEach(gap -> unanswered.put(node, gap));
+                            return reply;
+                        });
                     } catch (IOException e) {
                         unanswered.put(node, String.valueOf(e.getMessage()));
                     }

@@ -2,6 +2,7 @@ package io.kubepods.agent.cluster;
 
 import io.kubepods.agent.view.Sentences;
 import io.kubepods.agent.view.TerminationSentences;
+import io.kubepods.oom.OomCause;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodName;
 import io.kubepods.report.TerminationReport;
@@ -26,7 +27,10 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
             "Older incidents may be missing. An agent keeps 100 OOM kills and five ends of each container,"
                     + " forgets other ends an hour after the pod, and needs its state file to survive a restart.";
 
-    /** @param sentence the facts, and what they suggest */
+    /**
+     * @param oomCause the limit that was hit; null for other causes
+     * @param sentence the facts, and what they suggest
+     */
     public record Incident(
             Instant time,
             String node,
@@ -34,6 +38,7 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
             @Nullable String pod,
             List<String> containers,
             TerminationCause cause,
+            @Nullable OomCause oomCause,
             String sentence)
             implements PodName {
         static Incident of(String node, TerminationReport.Entry end) {
@@ -44,6 +49,7 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
                     end.pod(),
                     end.containers().stream().map(EndedContainer::container).toList(),
                     end.cause(),
+                    end.oomCause(),
                     TerminationSentences.line(end));
         }
 
@@ -55,6 +61,7 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
                     oom.pod(),
                     Stream.ofNullable(oom.container()).toList(),
                     TerminationCause.OOM,
+                    oom.cause(),
                     Sentences.of(oom.sentence()));
         }
     }

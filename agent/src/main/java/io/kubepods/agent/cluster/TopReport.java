@@ -30,6 +30,9 @@ public record TopReport(
         NodeReport.@Nullable Memory nodeMemory,
         Map<String, String> podsWithoutData,
         List<Row> containers) {
+    private static final String EVICTION_ORDER =
+            "If memory gets short, the kubelet evicts in this order: pods above their memory request first, then by priority and by the distance to it.";
+
     public record Row(String node, @JsonUnwrapped ContainerReport container) {}
 
     public static TopReport ask(Cluster cluster, Agents agents, Selection selection, ContainerOrder order, int limit)
@@ -46,6 +49,9 @@ public record TopReport(
         pods.forEach(pod -> ranking.unseen.put(pod.podPath(), pod.status()));
         Agents.Question question = (node, agent) -> {
             NodeReport report = agent.report("/api/v1/node", NodeReport.class);
+            if (report.containers().isEmpty()) { // older agents do not say that they are blind
+                throw new IOException("the agent sees no container, not even its own");
+            }
             ranking.add(node, report.containers().stream().filter(isSelected).toList());
             if (node.equals(selection.node())) {
                 ranking.nodeMemory = report.memory();
@@ -55,7 +61,7 @@ public record TopReport(
                 isEveryPod ? selection.askNodes(agents, question) : agents.ask(ClusterPod.nodes(pods), question);
         return new TopReport(
                 Instant.now(),
-                coverage,
+                order == ContainerOrder.EVICTION ? coverage.with(EVICTION_ORDER) : coverage,
                 ranking.total,
                 ranking.inTrouble,
                 ranking.nodeMemory,

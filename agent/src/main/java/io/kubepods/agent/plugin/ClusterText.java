@@ -33,7 +33,7 @@ record ClusterText(Terminal terminal, boolean isWide) {
     List<String> gaps(Coverage coverage) {
         List<String> lines = new ArrayList<>();
         if (!coverage.unanswered().isEmpty()) {
-            lines.add("INCOMPLETE: no answer from " + coverage.unanswered().size() + " of "
+            lines.add("INCOMPLETE: no full answer from " + coverage.unanswered().size() + " of "
                     + count(coverage.nodes(), "node") + ".");
             groups(coverage.unanswered().entrySet(), Map.Entry::getValue)
                     .forEach(same -> lines.add(
@@ -95,7 +95,7 @@ record ClusterText(Terminal terminal, boolean isWide) {
         }
         List<List<Incident>> groups = groups(
                 report.incidents(),
-                each -> isWide ? each : List.of(each.podPath(), each.containers(), each.cause(), each.node()));
+                each -> isWide ? each : List.of(each.podPath(), each.containers(), cause(each), each.node()));
         List<List<String>> rows =
                 new ArrayList<>(List.of(List.of("LAST SEEN", "CAUSE", "COUNT", "POD", "CONTAINER", "NODE")));
         for (List<Incident> same : groups) {
@@ -105,7 +105,7 @@ record ClusterText(Terminal terminal, boolean isWide) {
                     : HumanUnits.duration(Duration.between(last.time(), Instant.now())) + " ago";
             rows.add(List.of(
                     time,
-                    last.cause().label(),
+                    cause(last),
                     Integer.toString(same.size()),
                     last.podPath(),
                     String.join(",", last.containers()),
@@ -120,6 +120,11 @@ record ClusterText(Terminal terminal, boolean isWide) {
             terminal.line("  " + groups.get(i).get(0).sentence());
         }
         coverage(coverage);
+    }
+
+    private static String cause(Incident incident) {
+        return incident.cause().label()
+                + (incident.oomCause() == null ? "" : ":" + incident.oomCause().label());
     }
 
     void explanation(Explanation explanation) {

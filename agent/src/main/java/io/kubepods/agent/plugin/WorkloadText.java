@@ -37,7 +37,7 @@ record WorkloadText(Terminal terminal, boolean showsAll) {
                 + (unobserved == 0 ? "" : ", " + unobserved + " not observed yet") + "."
                 + (showsAll ? "" : " -o wide shows all values."));
         if (!report.hasHistory()) {
-            terminal.line("Values only rise, because lower ones need days of history. Name a store with --prometheus.");
+            terminal.line("Values only rise, because lower ones need days of history from a store (--prometheus).");
         }
         all.stream()
                 .filter(each -> each.patch() != null && !each.patch().isEmpty())

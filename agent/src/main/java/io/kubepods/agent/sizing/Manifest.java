@@ -9,6 +9,7 @@ import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.kubelet.CrioAnnotations;
 import io.kubepods.kubelet.PodPriority;
 import io.kubepods.kubelet.PodSpec;
+import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.Resize;
 import io.kubepods.kubelet.ResourceAmounts;
 import io.kubepods.kubelet.Resources;
@@ -101,7 +102,10 @@ record Manifest(String path, PodSpec template, String owner) {
                 List.of());
     }
 
-    /** A strategic merge patch. It has the unchanged values of a changed container too, because a missing request would follow its limit. */
+    /**
+     * A strategic merge patch. It has the unchanged values of a changed container too, because a missing request would follow its limit. An
+     * unchanged limit that the template lacks is left out.
+     */
     JsonNode patch(List<WorkloadAdvice.Container> containers) {
         ObjectNode patch = JsonMapper.shared().createObjectNode();
         for (WorkloadAdvice.Container container : containers) {
@@ -110,13 +114,20 @@ record Manifest(String path, PodSpec template, String owner) {
                         entry(patch.withObject(path), container.container()).putObject("resources");
                 for (WorkloadAdvice.Setting setting : container.settings()) {
                     String[] name = setting.setting().split("\\.", -1);
-                    if (setting.recommended() != null) {
+                    if (setting.recommended() != null
+                            && (setting.isChanged() || !lacksLimit(container.container(), setting.setting()))) {
                         resources.withObjectProperty(name[0]).put(name[1], setting.recommended());
                     }
                 }
             }
         }
         return patch;
+    }
+
+    private boolean lacksLimit(String container, String setting) {
+        return Stream.of(Resource.values())
+                .anyMatch(each -> each.limitName.equals(setting)
+                        && each.limit(WorkloadNeeds.resources(template, container)) == Quantities.ABSENT);
     }
 
     private ObjectNode entry(ObjectNode spec, String name) {

@@ -98,11 +98,7 @@ public final class WorkloadAdvisor {
                 "",
                 object -> ranges.computeIfAbsent(namespaceOf(object), key -> new LimitRanges())
                         .add(object));
-        cluster.list("autoscaling/v2/horizontalpodautoscalers", namespace, "", "", autoscaler -> {
-            JsonNode scaled = autoscaler.at("/spec/scaleTargetRef");
-            find(new Key(namespaceOf(autoscaler), new Workload(text(scaled, "kind"), text(scaled, "name"))))
-                    .ifPresent(needs -> needs.autoscalers.add(autoscaler));
-        });
+        readAutoscalers();
         Map<String, Cluster.Node> nodes = nodes();
         Agents.Coverage coverage = askAgents(agents);
         return new WorkloadAdvice.Report(
@@ -119,6 +115,22 @@ public final class WorkloadAdvisor {
                                 .thenComparingDouble(WorkloadAdvice::savings)
                                 .reversed())
                         .toList());
+    }
+
+    /** An operator's object may be scaled instead of the workload that it owns. */
+    private void readAutoscalers() throws IOException, InterruptedException {
+        Map<String, List<JsonNode>> byTarget = new HashMap<>();
+        cluster.list("autoscaling/v2/horizontalpodautoscalers", namespace, "", "", autoscaler -> {
+            JsonNode scaled = autoscaler.at("/spec/scaleTargetRef");
+            String path = namespaceOf(autoscaler) + "/" + text(scaled, "kind") + "/" + text(scaled, "name");
+            byTarget.computeIfAbsent(path, key -> new ArrayList<>()).add(autoscaler);
+        });
+        for (WorkloadNeeds needs : workloads.values()) {
+            String owner = needs.manifest == null ? "" : needs.manifest.owner();
+            for (String target : List.of(needs.workload.kind() + "/" + needs.workload.name(), owner)) {
+                needs.autoscalers.addAll(byTarget.getOrDefault(needs.namespace + "/" + target, List.of()));
+            }
+        }
     }
 
     /** Returns false if the store may belong to another cluster. */
@@ -140,7 +152,7 @@ public final class WorkloadAdvisor {
         }
         if (workloads.values().stream().noneMatch(WorkloadNeeds::hasHistory)) {
             notes.add(
-                    "Prometheus has no history of these workloads yet. It needs ten minutes, the recording rules (prometheusRule.enabled), and the profile lean or full.");
+                    "Prometheus has no history of these workloads yet. It needs about twelve minutes, the recording rules (prometheusRule.enabled), and the profile lean or full.");
         }
         return true;
     }

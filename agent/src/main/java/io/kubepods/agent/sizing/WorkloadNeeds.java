@@ -10,7 +10,9 @@ import io.kubepods.agent.cluster.Cluster;
 import io.kubepods.agent.cluster.ClusterPod;
 import io.kubepods.agent.pods.QuantityReader;
 import io.kubepods.agent.view.Sentences;
+import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.Quantities;
+import io.kubepods.kubelet.Resources;
 import io.kubepods.kubelet.Workload;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.Reason;
@@ -48,6 +50,9 @@ final class WorkloadNeeds {
         final Map<String, Need> recent = new HashMap<>();
 
         final Map<String, Long> history = new HashMap<>();
+        /** The last values that the history has: a container's limits, and the requests of {@link #POD}. */
+        final Map<String, Long> lastRecorded = new HashMap<>();
+
         final Map<String, String> withheld = new HashMap<>();
         /** Withheld values that earlier days cannot vouch for, such as after a kill. */
         final Map<String, String> recentDoubts = new HashMap<>();
@@ -57,12 +62,11 @@ final class WorkloadNeeds {
         Duration observedByAgents = Duration.ZERO;
         Duration observedInHistory = Duration.ZERO;
 
-        private void add(AdviceReport.Setting setting) {
+        private void add(AdviceReport.Setting setting, boolean isFromOlderAgent) {
             String name = setting.setting().replace("spec.resources.", "");
             String reason = Sentences.of(setting.reason());
             boolean isRaise = setting.change() == ResourceSetting.Change.RAISE;
-            String need =
-                    isRaise ? setting.recommended() : setting.need(); // older agents have no need, and lower too early
+            String need = isRaise ? setting.recommended() : isFromOlderAgent ? null : setting.need();
             if (need != null) {
                 Resource resource = name.endsWith("cpu") ? Resource.CPU : Resource.MEMORY;
                 long amount = resource.in(QuantityReader.quantities(
@@ -78,14 +82,14 @@ final class WorkloadNeeds {
                     recentDoubts.put(name, reason);
                 }
             }
-            hasOlderAgent |= setting.need() == null && setting.change() != null;
+            hasOlderAgent |= isFromOlderAgent;
         }
     }
 
     final String namespace;
     final Workload workload;
     final List<ClusterPod> pods = new ArrayList<>();
-    /** HorizontalPodAutoscalers that scale it. */
+    /** HorizontalPodAutoscalers that scale it or its owner. */
     final List<JsonNode> autoscalers = new ArrayList<>();
 
     @Nullable
@@ -98,14 +102,22 @@ final class WorkloadNeeds {
         this.workload = workload;
     }
 
+    /** @param name a container's, or {@link #POD} */
+    static Resources resources(PodSpec pod, String name) {
+        return name.equals(POD) ? pod.podLevel() : pod.container(name).resources();
+    }
+
     Container container(String name) {
         return containers.computeIfAbsent(name, key -> new Container());
     }
 
     synchronized void add(AdviceReport.Container replica) {
         Container container = container(replica.container());
-        replica.settings().forEach(container::add);
-        replica.podSettings().forEach(container(POD)::add);
+        // Commit 64de99bd reports no observed time, and gives the current value as the need if it knows none.
+        boolean isFromOlderAgent =
+                replica.observedMinutes() == null && replica.settings().stream().allMatch(each -> each.need() != null);
+        replica.settings().forEach(each -> container.add(each, isFromOlderAgent));
+        replica.podSettings().forEach(each -> container(POD).add(each, isFromOlderAgent));
         if (container.notes.size()
                 < replica.notes().size()) { // those of one replica, because they differ only in numbers
             container.notes.clear();
@@ -149,7 +161,23 @@ final class WorkloadNeeds {
         return pods.stream().filter(pod -> !pod.spec().terminating()).toList();
     }
 
+    Optional<ClusterPod> newestPod() {
+        return pods.stream().max(Comparator.comparing(ClusterPod::created));
+    }
+
+    /** Pods whose needs are in the history: the active ones, or else the last run. */
+    List<ClusterPod> latestPods() {
+        return activePods().isEmpty() ? newestPod().stream().toList() : activePods();
+    }
+
+    /** True if the history has seen only a lower value. The kernel rounds limits to whole pages and microseconds. */
+    boolean isAboveRecorded(String container, String setting, long amount) {
+        Long recorded = container(container).lastRecorded.get(setting);
+        return recorded != null && amount > 1.001 * recorded + 1;
+    }
+
     boolean hasHistory() {
-        return containers.values().stream().anyMatch(each -> !each.observedInHistory.isZero());
+        return containers.values().stream()
+                .anyMatch(each -> !each.observedInHistory.isZero() || !each.history.isEmpty());
     }
 }

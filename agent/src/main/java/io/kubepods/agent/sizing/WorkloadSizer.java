@@ -1,6 +1,7 @@
 package io.kubepods.agent.sizing;
 
 import static io.kubepods.agent.sizing.WorkloadNeeds.POD;
+import static io.kubepods.agent.sizing.WorkloadNeeds.resources;
 import static io.kubepods.kubelet.Quantities.ABSENT;
 
 import io.kubepods.advice.Resource;
@@ -13,7 +14,6 @@ import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.ResourceAmounts;
 import io.kubepods.kubelet.Resources;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,10 +49,7 @@ final class WorkloadSizer {
         this.needs = needs;
         this.ranges = ranges;
         this.nodeSize = nodeSize;
-        PodSpec existing = needs.pods.stream()
-                .max(Comparator.comparing(ClusterPod::created))
-                .map(ClusterPod::spec)
-                .orElse(PodSpec.NONE);
+        PodSpec existing = needs.newestPod().map(ClusterPod::spec).orElse(PodSpec.NONE);
         spec = needs.manifest == null ? existing : needs.manifest.nextPod(existing, ranges);
         qos = QosClass.computed(spec);
         for (Resource resource : Resource.values()) {
@@ -69,10 +66,6 @@ final class WorkloadSizer {
                 spec.allContainers().map(ContainerSpec::name), Stream.of(POD).filter(pod -> spec.resources() != null));
     }
 
-    private static Resources resources(PodSpec pod, String name) {
-        return name.equals(POD) ? pod.podLevel() : pod.container(name).resources();
-    }
-
     private static boolean hasMore(PodSpec pod, PodSpec other, String name, Resource resource) {
         Resources own = resources(pod, name);
         return resource.request(own) > resource.request(resources(other, name))
@@ -81,10 +74,7 @@ final class WorkloadSizer {
 
     private Pair size(String name, Resource resource) {
         Resources now = resources(spec, name);
-        boolean isRollingOut = needs.activePods().stream().anyMatch(pod -> hasMore(spec, pod.spec(), name, resource));
-        String doubt = isRollingOut
-                ? "not lowered, because a raise is not rolled out yet"
-                : hasSilentNode ? "not lowered, because the agent of a replica did not answer" : "";
+        String doubt = againstLowering(name, resource);
         Proposal request = new Proposal(resource, false, now, needs.container(name), doubt);
         Proposal limit = new Proposal(resource, true, now, needs.container(name), doubt);
         Pair pair = new Pair(name, resource, request, limit);
@@ -95,10 +85,35 @@ final class WorkloadSizer {
             pair.undo("the template does not have this container; change it where it is injected");
         } else if (qos == QosClass.BESTEFFORT) {
             pair.undo("the pod would become Burstable; add it by hand if you want that");
+        } else if (resource.in(now.limits().rounded()) == 0) {
+            pair.undo(resource.limitName + " is 0, which allows no request; remove that limit first");
         } else {
             constrain(pair);
         }
+        // The limit is a webhook's, or was just removed from the template. A request above it would be rejected.
+        if (isOnlyInPods(pair) && request.value <= limit.now) {
+            limit.force(limit.now, "the template does not have this limit; change it where it is added");
+        }
         return pair;
+    }
+
+    /** Returns a reason that the history does not know, or "". */
+    private String againstLowering(String name, Resource resource) {
+        if (needs.latestPods().stream().anyMatch(pod -> hasMore(spec, pod.spec(), name, resource))) {
+            return "not lowered, because a raise is not rolled out yet";
+        }
+        long podRequest = resource.in(PodResources.of(spec).requests());
+        if (needs.isAboveRecorded(name, resource.limitName, resource.limit(resources(spec, name)))
+                || needs.isAboveRecorded(POD, resource.requestName, podRequest)) {
+            return "not lowered, because the history is from before a raise";
+        }
+        return hasSilentNode ? "not lowered, because the agent of a replica did not answer" : "";
+    }
+
+    private boolean isOnlyInPods(Pair pair) {
+        return needs.manifest != null
+                && pair.resource.limit(ranges.withDefaults(resources(needs.manifest.template(), pair.container)))
+                        == ABSENT;
     }
 
     private void constrain(Pair pair) {
@@ -260,6 +275,10 @@ final class WorkloadSizer {
         if (needs.manifest != null && !needs.manifest.owner().isEmpty()) {
             notes.add(needs.manifest.owner() + " controls it and may undo a patch. Change the values there.");
         }
+        pairs.stream()
+                .filter(pair -> isOnlyInPods(pair) && pair.limit.value != pair.limit.now)
+                .forEach(pair -> notes.add("Only the pods have " + pair.resource.limitName + " for " + pair.container
+                        + ". The patch adds it to the template. Leave it out if you have just removed it."));
         needs.activePods().stream()
                 .filter(pod -> spec.allContainers()
                         .anyMatch(each -> Stream.of(Resource.values())

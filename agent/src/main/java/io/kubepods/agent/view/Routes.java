@@ -7,6 +7,7 @@ import io.kubepods.report.IncidentReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.TerminationReport;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Status;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -18,6 +19,9 @@ import java.util.Set;
 public final class Routes {
     /** The paths outside {@code /api/}. */
     public static final Set<String> PAGES = Set.of("/", "/pod", "/node.css", "/node.js", "/icon.svg");
+
+    /** A header of the JSON API that says why the agent does not see all containers. Absent if it does. */
+    public static final String INCOMPLETE = "Kubepods-Incomplete";
 
     private final NodeSampler sampler;
     private final String nodeName;
@@ -45,8 +49,18 @@ public final class Routes {
                 Map.entry("/icon.svg", asset("icon.svg", "image/svg+xml")));
     }
 
-    private static Response json(int status, Record body) {
-        return new Response(status, "application/json", Map.of(), out -> ReportJson.write(body, out));
+    private Response json(int status, Record body) {
+        return new Response(status, "application/json", gapHeader(), out -> ReportJson.write(body, out));
+    }
+
+    private Map<String, String> gapHeader() {
+        Status status = sampler.status();
+        if (status.kubepodsTrees() == 0) {
+            return Map.of(INCOMPLETE, "the agent does not see the cgroups of any pod");
+        }
+        return status.containersLeftOut() > 0
+                ? Map.of(INCOMPLETE, "the agent leaves out containers, because its heap is too small")
+                : Map.of();
     }
 
     private TerminationReport terminations() {

@@ -37,6 +37,10 @@ class AdviseTest {
     private static final List<String> SETTINGS =
             List.of("requests.cpu", "requests.memory", "limits.cpu", "limits.memory");
 
+    private static final String NEEDS_100M = """
+        {"status": "success", "data": {"result": [
+          {"metric": {"namespace": "shop", "workload_kind": "Deployment", "workload": "web", "container": "c"}, "value": [0, "1e8"]}]}}""";
+
     @TempDir
     private Path directory;
 
@@ -71,6 +75,7 @@ class AdviseTest {
             1 1Gi 2 2Gi    | - - 5 -        | type: Container, maxLimitRequestRatio: {cpu: 3}     | resource averageUtilization | 1 1Gi 3 2Gi  | caps the ratio
             1 1Gi - -      | - 3Gi - -      | type: Container, default: {memory: 2Gi}             | ''                        | 1 3Gi - 3Gi    | ''
             1 1Gi 2 2Gi    | - - 3 4Gi      | type: Pod, max: {memory: 3Gi}                       | ''                        | 1 1Gi 3 2Gi    | LimitRange for pods
+            - 1Gi 0 2Gi    | 1 - - -        | ''                                                  | ''                        | - - - -        | limits.cpu is 0
             """)
     void patches(String template, String raises, String range, String autoscaler, String expected, String remark)
             throws IOException {
@@ -92,7 +97,7 @@ class AdviseTest {
         cluster.addDeployment("web", spec);
         addReplica("a", spec, "c", "- - 4 -", "raise");
         addReplica("b", spec, "c", "- - 3 3Gi", "raise");
-        addReplica("old", spec, "c", "10m 10Mi - -", "lower");
+        addOlderReplica(spec);
         assertEquals("1 1Gi 4 3Gi", values(patch().json().at("/spec/template/spec/containers/0")));
         cluster.addDeployment("idle", spec);
         assertEquals("""
@@ -103,7 +108,7 @@ class AdviseTest {
                   A replica has an older agent. Only its raises are used, and they may be too small.
 
                 2 workloads in the namespace shop: 1 too small, 1 not observed yet. -o wide shows all values.
-                Values only rise, because lower ones need days of history. Name a store with --prometheus.
+                Values only rise, because lower ones need days of history from a store (--prometheus).
                 For kubectl patch, add -o patch to: kubectl kubepods advise Deployment/web -n shop
                 """, cluster.run("advise").out());
     }
@@ -126,6 +131,52 @@ class AdviseTest {
         cluster.addDeployment("web", "containers: [" + container("c", "1 1Gi - -") + "]");
         addReplica("a", "containers: [" + container("c", "1 1Gi - 2Gi") + "]", "c", "- 3Gi - 4Gi", "raise");
         assertEquals("1 3Gi - 4Gi", values(patch().json().at("/spec/template/spec/containers/0")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "- 2Gi - -, 1 2Gi - -, ''",
+        "- 2Gi 3 -, 1 2Gi - -, does not have this limit",
+        "3 - 4 -, 3 1Gi 4 -, Leave it out"
+    })
+    void aRemovedLimitReturnsOnlyIfTheRequestWouldExceedIt(String raises, String expected, String remark)
+            throws IOException {
+        cluster.addDeployment("web", "containers: [" + container("c", "1 1Gi - -") + "]");
+        addReplica("a", "containers: [" + container("c", "1 1Gi 2 -") + "]", "c", raises, "raise");
+        assertEquals(expected, values(patch().has(remark).json().at("/spec/template/spec/containers/0")));
+    }
+
+    @Test
+    void anAutoscalerOfTheOwnerCounts() throws IOException {
+        String spec = "containers: [" + container("c", "1 1Gi - -") + "]";
+        cluster.add("""
+                {kind: Deployment, spec: {template: {spec: {%s}}},
+                  metadata: {namespace: shop, name: web, ownerReferences: [{kind: Collector, name: o, controller: true}]}}""".formatted(spec));
+        cluster.add("""
+                {kind: HorizontalPodAutoscaler, metadata: {namespace: shop, name: h},
+                  spec: {scaleTargetRef: {kind: Collector, name: o}, metrics: [{resource: {name: cpu, target: {averageUtilization: 80}}}]}}""");
+        addReplica("a", spec, "c", "2 - - -", "raise");
+        assertEquals("{}", patch().has("HorizontalPodAutoscaler h").json().toString());
+    }
+
+    @Test
+    void anOlderAgentDoesNotKnowWhatIsEnough() throws IOException {
+        String spec = "containers: [" + container("c", "1 1Gi 2 2Gi") + "]";
+        cluster.addDeployment("web", spec);
+        addOlderReplica(spec);
+        cluster.run("advise deploy/web")
+                .has("requests.memory +1Gi +no advice yet")
+                .has("older agent");
+    }
+
+    @Test
+    void aRaiseSinceTheLastRunIsNotUndone() throws IOException {
+        cluster.addDeployment("web", "containers: [" + container("c", "- 3Gi - -") + "]");
+        cluster.addPod("web", "web-0", "a", "containers: [" + container("c", "- 1Gi - -") + "]")
+                .putObject("status")
+                .put("phase", "Failed");
+        cluster.addAgent("a", Map.of("/api/v1/advice", "containers: []"));
+        withStore(NEEDS_100M).has("requests.memory +3Gi +not lowered.*not rolled out");
     }
 
     @Test
@@ -154,9 +205,7 @@ class AdviseTest {
                         "/api/v1/advice",
                         "containers: [{namespace: shop, pod: web-0, container: c, settings: [{setting: requests.memory, reason: 'no advice, because "
                                 + withheld + "'}]}]"));
-        withStore("""
-        {"status": "success", "data": {"result": [
-          {"metric": {"namespace": "shop", "workload_kind": "Deployment", "workload": "web", "container": "c"}, "value": [0, "1e8"]}]}}""").has("requests.memory +" + expected);
+        withStore(NEEDS_100M).has("requests.memory +" + expected);
     }
 
     @Test
@@ -242,6 +291,15 @@ class AdviseTest {
                         "/api/v1/advice",
                         "containers: [{namespace: shop, pod: web-%s, container: %s, observedMinutes: 40, settings: %s}]"
                                 .formatted(node, container, settings)));
+    }
+
+    /** As in commit 64de99bd: no observed time, a need for every setting, and lower values at once. */
+    private void addOlderReplica(String spec) throws IOException {
+        cluster.addPod("web", "web-old", "old", spec);
+        cluster.addAgent("old", Map.of("/api/v1/advice", """
+                containers: [{namespace: shop, pod: web-old, container: c, savings: 1, podSettings: [], settings: [
+                  {setting: requests.cpu, now: '1', recommended: 10m, need: 10m, change: lower, reason: why},
+                  {setting: requests.memory, now: 1Gi, recommended: 1Gi, need: 1Gi, reason: why}]}]"""));
     }
 
     private static JsonNode container(String name, String values) {

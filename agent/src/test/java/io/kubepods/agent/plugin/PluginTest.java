@@ -194,7 +194,7 @@ class PluginTest {
                   No limit holds it back, and the agent knows of no abnormal end.
 
                 Details: kubectl kubepods explain web-1 -n shop
-                INCOMPLETE: no answer from 1 of 4 nodes.
+                INCOMPLETE: no full answer from 1 of 4 nodes.
                   bare: no agent runs there
                 """, cluster.run("explain deploy/web").exits(2).out());
     }
@@ -241,10 +241,23 @@ class PluginTest {
     }
 
     @Test
+    void aBlindAgentDoesNotLookLikeNoTrouble() throws IOException {
+        try (Agent blind = Agent.start(Fixtures.config(Fixtures.node("empty")))) {
+            cluster.addAgent("blind", blind.address().getPort(), "HTTP");
+            cluster.addPod("web", "web-0", "blind", "");
+            for (String command : List.of("incidents --node blind", "explain web-0", "advise web")) {
+                cluster.run(command).exits(2).has("blind: the agent does not see the cgroups of any pod");
+            }
+        }
+        cluster.addAgent("old", Map.of("/api/v1/node", "{time: '2026-01-01T00:00:00Z', memory: {}, containers: []}"));
+        cluster.run("top --node old").exits(2).has("old: the agent sees no container");
+    }
+
+    @Test
     void incidentsHaveEachOomOnce() {
         cluster.run("incidents")
                 .exits(0)
-                .has("oom +1 +shop/checkout-.* oak\n  .*working set")
+                .has("oom:container_limit +1 +shop/checkout-.* oak\n  .*working set")
                 .has("evicted +1 +shop/sessions")
                 .has("(?s)^(?!.*ml/trainer)");
         cluster.run("incidents -A -o yaml").has("cause: \"preempted\"");

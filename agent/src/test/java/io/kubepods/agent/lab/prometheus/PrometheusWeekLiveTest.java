@@ -199,6 +199,16 @@ class PrometheusWeekLiveTest {
             assertEquals(
                     "{daily={\"requests\":{\"memory\":\"900\"}}, hungry={\"requests\":{\"memory\":\"5k\"}}}",
                     advised.toString());
+
+            // Prometheus has not seen these raises yet.
+            advised = advise(
+                    prometheus,
+                    Map.of(
+                            "daily",
+                            "requests: {memory: 8k}",
+                            "killed",
+                            "requests: {memory: 1k}, limits: {memory: 2k}"));
+            assertTrue(advised.values().stream().allMatch(JsonNode::isMissingNode), advised::toString);
         }
     }
 
