@@ -158,8 +158,8 @@ public final class CgroupSample {
         long active = Math.max(0, memoryStat(MemoryStat.ACTIVE_FILE));
         long shmem = Math.max(0, memoryStat(MemoryStat.SHMEM));
         long inactive = Math.max(0, memoryStat(MemoryStat.INACTIVE_FILE));
-        // MADV_FREE puts anonymous pages on the inactive file list (lru_lazyfree_fn of mm/swap.c, 6.12). They stay
-        // there when they are reused.
+        // MADV_FREE puts anonymous pages on the inactive file list (folio_mark_lazyfree of mm/swap.c, 6.12).
+        // They stay there when they are reused.
         long file = memoryStat(MemoryStat.FILE);
         long inactiveCache = file == Value.ABSENT ? inactive : Math.min(inactive, file - shmem - active);
         // Mapped pages stay inactive until reclaim looks at them. file_mapped includes an unknown part of shmem.

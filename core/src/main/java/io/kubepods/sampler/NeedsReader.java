@@ -21,7 +21,8 @@ import io.kubepods.procfs.RuntimeFinder;
 /** Finds the {@link Needs} of one instance of a container, with what only its processes and its pod's cgroup show. */
 final class NeedsReader {
     private static final CgroupFile[] PEAK = {CgroupFile.MEMORY_PEAK};
-    private static final CgroupFile[] AT_END = {CgroupFile.MEMORY_PEAK, CgroupFile.MEMORY_STAT, CgroupFile.MEMORY_EVENTS
+    private static final CgroupFile[] AT_END = {
+        CgroupFile.MEMORY_PEAK, CgroupFile.MEMORY_STAT, CgroupFile.MEMORY_EVENTS,
     };
 
     private final CgroupReader reader;
@@ -116,7 +117,8 @@ final class NeedsReader {
                 Resource.MEMORY.amounts(Resource.MEMORY.limit(spec.podLevel())).replacedBy(own.limits()));
     }
 
-    /** Files in tmpfs stay charged to the pod after their writer has ended. In the next pod, any of its containers may write them. */
+    /** Files in tmpfs stay charged to the pod after their writer has ended. In the next pod, any of its containers may write them. Unlike
+     * {@code UnattributedMemory}, this needs no file that only some profiles read. */
     private static boolean hasLeftovers(ContainerState container, CgroupSample ofPod) {
         long own = container.pod().containers().stream()
                 .filter(each -> !each.isSandbox())

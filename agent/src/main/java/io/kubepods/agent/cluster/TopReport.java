@@ -31,7 +31,7 @@ public record TopReport(
         Map<String, String> podsWithoutData,
         List<Row> containers) {
     private static final String EVICTION_ORDER =
-            "If memory gets short, the kubelet evicts in this order: pods above their memory request first, then by priority and by the distance to it.";
+            "This is the order of evictions if memory gets short. Running pods within their memory request go only after all others.";
 
     public record Row(String node, @JsonUnwrapped ContainerReport container) {}
 

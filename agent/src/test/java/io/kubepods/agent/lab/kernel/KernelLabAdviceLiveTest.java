@@ -93,11 +93,11 @@ class KernelLabAdviceLiveTest {
         }));
     }
 
-    /** Prints the figures for BENCHMARKS.md. */
+    /** Prints the figures for BENCHMARKS.md. {@code -Dkernel.lab.seconds} sets another length of each run. */
     @ParameterizedTest
     @CsvSource({
         "postgres, 20, 3",
-        "prometheus, 20, 2",
+        "prometheus, 20, 4",
         "nginx, 10, 2",
         "memcached, 10, 2",
         "sqlite, 10, 2",
@@ -108,7 +108,7 @@ class KernelLabAdviceLiveTest {
     void threeRoundsAreSafeAndSettle(String program, int seconds, int searches) throws Exception {
         List<Run> runs = Objects.requireNonNull(run(
                         "postgresql-15 redis-server prometheus memcached sqlite3",
-                        seconds + " 3 " + searches + " " + program)
+                        Integer.getInteger("kernel.lab.seconds", seconds) + " 3 " + searches + " " + program)
                 .get(program));
         List<Run> rounds = runs.subList(0, 4);
         long limit = rounds.get(3).get(Column.MEMORY_LIMIT);
