@@ -38,6 +38,13 @@ public record Dashboard(
                 AgentDashboard.DASHBOARD);
     }
 
+    /** Expanded queries for the values that recommendations are compared with: each container's limits, and the requests of a whole pod. */
+    public static Stream<Query> lastValues() {
+        return Stream.of(Needs.values())
+                .flatMap(Needs::lastValues)
+                .map(query -> Query.line(query.name(), WorkloadsDashboard.DASHBOARD.expand(query.expression())));
+    }
+
     /** The file name. */
     public String file() {
         return uid + ".json";

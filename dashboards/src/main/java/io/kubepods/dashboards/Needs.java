@@ -1,5 +1,7 @@
 package io.kubepods.dashboards;
 
+import java.util.stream.Stream;
+
 /**
  * Queries for what workloads need of one resource, and for when a lower value is safe. They read the time range from hourly series, and the
  * last hours from the series behind those, because a restart of Prometheus may skip an evaluation.
@@ -110,6 +112,12 @@ enum Needs {
         return " unless on (@workload) " + limit + " > last_over_time(" + name(CONTAINER, "limit") + before
                 + " unless on (@workload) " + podRequest + ABOVE + "last_over_time(" + name(POD, "request") + "_per_pod"
                 + before;
+    }
+
+    Stream<Query> lastValues() {
+        return Stream.of(
+                Query.line("last:limits." + resource, lastLimit()),
+                Query.line("last:requests." + resource, lastPodRequest()));
     }
 
     /** +Inf for no limit. No value if the container was never scraped while it ran. */

@@ -4,7 +4,6 @@ import static io.kubepods.agent.kube.KubernetesJson.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kubepods.advice.Basis;
-import io.kubepods.advice.Resource;
 import io.kubepods.agent.view.Sentences;
 import io.kubepods.report.Reason;
 import java.io.IOException;
@@ -22,11 +21,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** Reads days of needs with the queries of the dashboard "Recommended resources". They give a lower value only if it is safe. */
 final class NeedHistory {
     static final String CLUSTERS = "group by (cluster) (last_over_time(workload:kubepods_pods:count[1h]))";
-
-    /** The last value of a series or of its hourly summary, with the placeholders of queries.txt. */
-    private static final String LAST = "last_over_time(%1$s%3$s[1h])%4$s or last_over_time(%2$s:last2h%3$s[$__range])";
-
-    private static final String MATCHERS = "{cluster=~\"$cluster\", namespace=~\"$namespace\"}";
 
     private NeedHistory() {}
 
@@ -69,7 +63,7 @@ final class NeedHistory {
         String scope = (isOneNamespace ? matcher("namespace", first.namespace) : "namespace!=\"\"")
                 + (workloads.size() == 1 ? ", " + matcher("workload", first.workload.name()) : "");
 
-        for (String line : Stream.concat(queries().stream(), lastValueQueries()).toList()) {
+        for (String line : queries()) {
             String[] column = line.split(" ", 2);
             String query = column[1]
                     .replace("$__range", range.toSeconds() + "s")
@@ -96,20 +90,6 @@ final class NeedHistory {
                 (column.startsWith("last:") ? container.lastRecorded : container.history)
                         .put(column.replace("last:", ""), Math.round(column.endsWith("cpu") ? 1e3 * value : value));
         }
-    }
-
-    /** The limits of each container and the requests of a whole pod, as Prometheus last saw them. */
-    private static Stream<String> lastValueQueries() {
-        return Stream.of(Resource.values()).flatMap(resource -> {
-            String amount = Manifest.key(resource) + (resource == Resource.CPU ? "_%s_cores" : "_%s_bytes");
-            String limit = "workload_container:kubepods_" + amount.formatted("limit");
-            String request = "workload:kubepods_" + amount.formatted("request");
-            String perPod = " / last_over_time(workload:kubepods_pods:count" + MATCHERS + "[1h])";
-            return Stream.of(
-                    "last:" + resource.limitName + " " + LAST.formatted(limit + ":min", limit, MATCHERS, ""),
-                    "last:" + resource.requestName + " "
-                            + LAST.formatted(request + ":sum", request + "_per_pod", MATCHERS, perPod));
-        });
     }
 
     private static String reason(String label) {

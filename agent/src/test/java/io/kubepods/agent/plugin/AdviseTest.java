@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -260,17 +261,18 @@ class AdviseTest {
     @Test
     void theQueriesAreThoseOfTheDashboard() throws IOException {
         Set<String> tables = Set.of("Requests to write into the manifests", "Withheld values");
+        Stream<String> columns = Dashboard.all().stream()
+                .flatMap(dashboard -> dashboard.panels().stream()
+                        .filter(panel -> tables.contains(panel.title()))
+                        .flatMap(panel -> panel.queries().stream())
+                        .map(query -> query.name() + " " + dashboard.expand(query.expression())));
         GoldenFile.check(
                 Path.of("src/main/resources/io/kubepods/agent/sizing/queries.txt"),
-                Dashboard.all().stream()
-                        .flatMap(dashboard -> dashboard.panels().stream()
-                                .filter(panel -> tables.contains(panel.title()))
-                                .flatMap(panel -> panel.queries().stream())
-                                .map(query -> query.name() + " " + dashboard.expand(query.expression()) + "\n"))
+                Stream.concat(columns, Dashboard.lastValues().map(query -> query.name() + " " + query.expression()))
                         .collect(Collectors.joining(
-                                "",
-                                "# Columns of the dashboard \"Recommended resources\". AdviseTest writes them with -Dgolden.update.\n",
-                                "")));
+                                "\n",
+                                "# Queries of the dashboard \"Recommended resources\". AdviseTest writes them with -Dgolden.update.\n",
+                                "\n")));
     }
 
     private Result patch() {
