@@ -2,6 +2,7 @@ package io.kubepods.kubelet;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The known pods, from a file or the API server. Never blocks. */
@@ -30,6 +31,16 @@ public interface PodSource {
 
     /** A number that changes whenever a pod may have changed, so that names are looked up again only then. */
     long generation();
+
+    /**
+     * Returns the uids of the pods that were added, changed or removed since a {@link #generation}; null if any pod may have changed. Read the
+     * new generation first, so that no change is missed.
+     *
+     * @param generation negative before the first call
+     */
+    default @Nullable Set<String> changedSince(long generation) {
+        return generation == generation() ? Set.of() : null;
+    }
 
     /** All known pods: those of this node, or of the whole cluster if the node's name is not configured. */
     default Collection<Pod> all() {

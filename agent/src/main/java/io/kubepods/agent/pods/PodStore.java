@@ -5,14 +5,18 @@ import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSource;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BinaryOperator;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +36,8 @@ class PodStore implements PodSource {
     /** The API keeps the pods of finished Jobs until they are deleted, by default up to 12,500 (--terminated-pod-gc-threshold). */
     static final int MAX_ENDED = 500;
 
+    private static final int REMEMBERED_CHANGES = 256;
+
     /** First the pod whose own uid it is, then a mirror pod owned by a node, then any other. */
     static final Comparator<Pod> BY_OWNER = Comparator.comparingInt(pod -> {
         Pod.Mirror mirror = pod.info().mirror();
@@ -50,8 +56,19 @@ class PodStore implements PodSource {
     final LongSupplier nanos;
     private final Map<String, Claim> byApiUid = new HashMap<>();
 
+    /** The same claims by the uid of the cgroup. */
+    private final Map<String, List<Claim>> claims = new HashMap<>();
+
+    /** Those of pods that were deleted, the oldest first. */
+    private final List<Claim> deleted = new ArrayList<>();
+
     /** The pod to use for each cgroup's uid. */
-    volatile Map<String, Pod> byUid = Map.of();
+    final Map<String, Pod> byUid = new ConcurrentHashMap<>();
+
+    /** The uids of the last changes, each at the index of its generation. Null stands for the node. */
+    private final @Nullable String[] changes = new String[REMEMBERED_CHANGES];
+
+    private int ended;
 
     private volatile NodeStatus node = NodeStatus.UNKNOWN;
     private final AtomicLong generation = new AtomicLong();
@@ -61,6 +78,14 @@ class PodStore implements PodSource {
             Pod pod, @Nullable Long deletedAt, @Nullable Pod beforeDeletion) {
         boolean isDeleted() {
             return deletedAt != null;
+        }
+
+        boolean isOver() {
+            return isDeleted() || pod.info().hasEnded();
+        }
+
+        boolean isExpired(long now) {
+            return deletedAt != null && now - deletedAt >= GRACE.toNanos();
         }
     }
 
@@ -85,6 +110,26 @@ class PodStore implements PodSource {
     }
 
     @Override
+    public synchronized @Nullable Set<String> changedSince(long seen) {
+        long latest = generation.get();
+        if (seen < 0 || latest - seen > REMEMBERED_CHANGES) {
+            return null;
+        }
+        Set<String> uids = new HashSet<>();
+        for (long each = seen; each < latest; each++) {
+            String uid = changes[(int) (each % REMEMBERED_CHANGES)];
+            if (uid != null) {
+                uids.add(uid);
+            }
+        }
+        return uids;
+    }
+
+    private void changed(@Nullable String uid) {
+        changes[(int) (generation.getAndIncrement() % REMEMBERED_CHANGES)] = uid;
+    }
+
+    @Override
     public Collection<Pod> all() {
         synchronized (this) {
             return byApiUid.values().stream().map(Claim::pod).toList();
@@ -96,22 +141,22 @@ class PodStore implements PodSource {
         return node;
     }
 
-    void setNode(NodeStatus status) {
+    synchronized void setNode(NodeStatus status) {
         if (!status.equals(node)) {
             node = status;
-            generation.incrementAndGet();
+            changed(null);
         }
     }
 
     synchronized void put(Pod pod) {
-        byApiUid.put(pod.apiUid(), claim(pod, null));
-        update();
+        add(claim(pod, null));
+        limitEnded();
     }
 
     /** Marks a pod as deleted. The argument is its last state. */
     synchronized void remove(Pod pod) {
-        byApiUid.put(pod.apiUid(), deleted(pod));
-        update();
+        add(deleted(pod));
+        limitEnded();
     }
 
     private Claim deleted(Pod pod) {
@@ -136,55 +181,93 @@ class PodStore implements PodSource {
 
     /** Removes the pods that ended first, if there are too many. */
     private void limitEnded() {
+        if (ended <= MAX_ENDED) {
+            return;
+        }
         byApiUid.values().stream()
-                .map(Claim::pod)
-                .filter(pod -> pod.info().hasEnded())
-                .map(pod -> Map.entry(pod.apiUid(), pod.lastExit().orElse(Instant.MIN)))
+                .filter(Claim::isOver)
+                .map(claim -> Map.entry(claim, claim.pod().lastExit().orElse(Instant.MIN)))
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                 .skip(MAX_ENDED)
                 .toList()
-                .forEach(old -> byApiUid.remove(old.getKey()));
+                .forEach(old -> drop(old.getKey()));
     }
+
     /** Replaces all pods. Known pods that are not in the list are marked as deleted. */
     synchronized void replaceAll(Collection<Pod> pods) {
         Set<String> listed = new HashSet<>();
         for (Pod pod : pods) {
-            byApiUid.put(pod.apiUid(), claim(pod, null));
+            add(claim(pod, null));
             listed.add(pod.apiUid());
         }
-        byApiUid.replaceAll(
-                (apiUid, claim) -> listed.contains(apiUid) || claim.isDeleted() ? claim : deleted(claim.pod()));
-        update();
+        for (Claim claim : List.copyOf(byApiUid.values())) {
+            if (!claim.isDeleted() && !listed.contains(claim.pod().apiUid())) {
+                add(deleted(claim.pod()));
+            }
+        }
+        limitEnded();
     }
 
     /** Removes pods that were deleted long enough ago. */
     synchronized void expire() {
         long now = nanos.getAsLong();
-        if (byApiUid.values().removeIf(claim -> {
-            Long deletedAt = claim.deletedAt();
-            return deletedAt != null && now - deletedAt >= GRACE.toNanos();
-        })) {
-            update();
+        while (!deleted.isEmpty() && deleted.get(0).isExpired(now)) {
+            drop(deleted.get(0));
         }
     }
 
-    /** Chooses the pods again. A node has too few to be worth a search for what changed. */
-    private void update() {
-        if (byApiUid.size() > MAX_ENDED) {
-            limitEnded();
+    private void add(Claim claim) {
+        Claim last = byApiUid.put(claim.pod().apiUid(), claim);
+        claims.computeIfAbsent(claim.pod().uid(), uid -> new ArrayList<>(1)).add(claim);
+        ended += claim.isOver() ? 1 : 0;
+        if (claim.isDeleted()) {
+            deleted.add(claim);
         }
-        Map<String, Claim> first = new HashMap<>();
-        byApiUid.values().forEach(claim -> first.merge(claim.pod().uid(), claim, BinaryOperator.minBy(PRECEDENCE)));
-        Map<String, Pod> chosen = new HashMap<>();
-        first.forEach((uid, claim) -> chosen.put(uid, claim.pod()));
-        setPods(chosen);
+        if (last != null) {
+            release(last);
+        }
+        choose(claim.pod().uid());
+    }
+
+    private void drop(Claim claim) {
+        byApiUid.remove(claim.pod().apiUid());
+        release(claim);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the claim that replaces it may be equal
+    private void release(Claim claim) {
+        String uid = claim.pod().uid();
+        List<Claim> ofUid = Objects.requireNonNull(claims.get(uid));
+        ofUid.removeIf(each -> each == claim);
+        if (ofUid.isEmpty()) {
+            claims.remove(uid);
+        }
+        if (claim.isDeleted()) {
+            deleted.removeIf(each -> each == claim);
+        }
+        ended -= claim.isOver() ? 1 : 0;
+        choose(uid);
+    }
+
+    private void choose(String uid) {
+        List<Claim> ofUid = claims.get(uid);
+        set(uid, ofUid == null ? null : Collections.min(ofUid, PRECEDENCE).pod());
+    }
+
+    private void set(String uid, @Nullable Pod pod) {
+        Pod before = pod == null ? byUid.remove(uid) : byUid.put(uid, pod);
+        if (!Objects.equals(before, pod)) {
+            changed(uid);
+        }
     }
 
     /** @param chosen by the uid in the name of their cgroup */
-    void setPods(Map<String, Pod> chosen) {
-        if (!chosen.equals(byUid)) {
-            byUid = chosen;
-            generation.incrementAndGet();
+    synchronized void setPods(Map<String, Pod> chosen) {
+        for (String uid : byUid.keySet()) {
+            if (!chosen.containsKey(uid)) {
+                set(uid, null);
+            }
         }
+        chosen.forEach(this::set);
     }
 }

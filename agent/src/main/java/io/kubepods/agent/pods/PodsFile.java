@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -79,8 +80,8 @@ public final class PodsFile extends PodStore {
     }
 
     @Override
-    public Collection<Pod> all() {
-        return byUid.values();
+    public synchronized Collection<Pod> all() {
+        return List.copyOf(byUid.values());
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -86,6 +87,28 @@ class PodStoreTest {
         advanceTime(PodStore.GRACE);
         assertNull(store.find(HASH));
         assertEquals(0, store.all().size());
+    }
+
+    @Test
+    void saysWhichPodsHaveChanged() {
+        store.put(new Pod("calm", "shop", "api-0", Map.of(), Pod.Info.UNKNOWN));
+        long seen = store.generation();
+        assertNull(store.changedSince(-1));
+        assertEquals(Set.of(), store.changedSince(seen));
+
+        store.put(STATIC);
+        store.put(new Pod("calm", "shop", "api-0", Map.of(), Pod.Info.UNKNOWN));
+        assertEquals(Set.of(HASH), store.changedSince(seen));
+
+        store.remove(STATIC);
+        seen = store.generation();
+        advanceTime(PodStore.GRACE);
+        assertEquals(Set.of(HASH), store.changedSince(seen));
+
+        for (int i = 0; i < 300; i++) {
+            store.put(new Pod("uid-" + i, "ci", "run-" + i, Map.of(), Pod.Info.UNKNOWN));
+        }
+        assertNull(store.changedSince(seen), "too many to remember");
     }
 
     @Test
