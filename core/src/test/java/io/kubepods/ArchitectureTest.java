@@ -38,7 +38,8 @@ class ArchitectureTest {
             delimiter = '>',
             value = {
                 "kernel     > ''",
-                "cgroup     > kernel kubelet",
+                "fairness   > ''",
+                "cgroup     > fairness kernel kubelet",
                 "procfs     > kernel cgroup",
                 "kubelet    > ''",
                 "history    > cgroup",
@@ -47,10 +48,10 @@ class ArchitectureTest {
                 "audit      > cgroup procfs kubelet",
                 "node       > history kernel cgroup procfs kubelet throttling advice audit",
                 "oom.log    > kernel cgroup",
-                "oom        > kernel cgroup procfs kubelet node",
-                "termination > cgroup kubelet history throttling node oom",
-                "report     > history termination cgroup procfs kubelet throttling advice audit node oom",
-                "sampler    > termination kernel cgroup procfs kubelet advice node oom report",
+                "oom        > fairness kernel cgroup procfs kubelet node",
+                "termination > fairness cgroup kubelet history throttling node oom",
+                "report     > fairness history termination cgroup procfs kubelet throttling advice audit node oom",
+                "sampler    > fairness termination kernel cgroup procfs kubelet advice node oom report",
             })
     void arrows(String from, String to) {
         String[] allowed = Arrays.stream((from + " " + to).trim().split(" +", -1))
@@ -71,6 +72,7 @@ class ArchitectureTest {
                 .should()
                 .resideInAnyPackage(Stream.of(
                                 "kernel",
+                                "fairness",
                                 "cgroup",
                                 "procfs",
                                 "kubelet",
