@@ -37,9 +37,19 @@ public record CrioAnnotations(Map<String, String> values) {
     /** @param all all annotations of the pod; null if it has none */
     public static CrioAnnotations of(@Nullable Map<String, String> all) {
         Map<String, String> values = new HashMap<>(all == null ? Map.of() : all);
-        values.keySet().removeIf(key -> PREFIXES.stream().noneMatch(key::startsWith));
+        values.keySet().removeIf(key -> !isRelevant(key));
         values.values().removeIf(Objects::isNull);
         return values.isEmpty() ? NONE : new CrioAnnotations(values);
+    }
+
+    /** True for the key of one of these annotations. */
+    public static boolean isRelevant(String key) {
+        for (String prefix : PREFIXES) {
+            if (key.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** True if the container, and then its pod too, may have no CPU quota. Only containers with exclusive CPUs lose it. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param terminating true if the pod is being deleted or has ended
  * @param saidQos {@code status.qosClass}, which never changes; null if unknown
  * @param annotations those that replace parts of the spec
- * @param refused one message for each quantity that the API server would reject; such quantities are ignored
+ * @param refused messages about what is ignored: a quantity that the API server would reject, or a spec that is too large
  */
 public record PodSpec(
         List<ContainerSpec> initContainers,
@@ -50,6 +50,21 @@ public record PodSpec(
                 null,
                 CrioAnnotations.NONE,
                 List.of());
+    }
+
+    /** A spec that is too large to keep. It has no containers, and the message is in {@link #refused}. */
+    public static PodSpec unknown(PodPriority priority, boolean terminating, @Nullable QosClass saidQos, String why) {
+        return new PodSpec(
+                List.of(),
+                List.of(),
+                null,
+                ResourceAmounts.NONE,
+                priority,
+                Resize.NONE,
+                terminating,
+                saidQos,
+                CrioAnnotations.NONE,
+                List.of(why));
     }
 
     /** Returns a copy for a pod that the API no longer has: it is terminating. */

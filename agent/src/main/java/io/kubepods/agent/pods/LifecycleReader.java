@@ -1,27 +1,25 @@
 package io.kubepods.agent.pods;
 
+import static io.kubepods.agent.kube.KubernetesJson.elements;
 import static io.kubepods.agent.kube.KubernetesJson.find;
-import static io.kubepods.agent.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
 import io.kubepods.agent.kube.ErrorMessages;
 import io.kubepods.kubelet.Lifecycle;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
 /** Reads the probes of a pod, and why Kubernetes stops it. */
 final class LifecycleReader {
-    private static final int MAX_REASON = 60;
-    private static final int MAX_MESSAGE = 400;
-
     /** Only the message has these values (evictionMessage of pkg/kubelet/eviction/helpers.go, 1.36). */
     private static final Pattern SHORTAGE = Pattern.compile(
             "The node was low on resource: (memory|ephemeral-storage|inodes|pids)\\.(?: Threshold quantity: (\\S+), available: (\\S+)\\.)?");
@@ -30,25 +28,29 @@ final class LifecycleReader {
 
     private LifecycleReader() {}
 
-    static Lifecycle read(JsonNode pod) {
+    /** @param hasContainers false if the spec has too many to keep */
+    static Lifecycle read(JsonNode pod, boolean hasContainers) {
         JsonNode spec = pod.path("spec");
         boolean isDeleted = pod.path("metadata").hasNonNull("deletionTimestamp");
-        List<JsonNode> containers = Stream.concat(objects(spec, "initContainers"), objects(spec, "containers"))
-                .toList();
+        List<JsonNode> containers = hasContainers ? elements(spec, "initContainers", "containers") : List.of();
+        List<Lifecycle.Probe> probes = new ArrayList<>();
+        Map<String, Integer> versions = new HashMap<>();
+        for (JsonNode container : containers) {
+            String name = text(container, "name");
+            if (container.has("livenessProbe")) {
+                probes.add(probe(name, "liveness", container.path("livenessProbe")));
+            }
+            if (container.has("startupProbe")) {
+                probes.add(probe(name, "startup", container.path("startupProbe")));
+            }
+            versions.merge(name, version(container), Math::max);
+        }
         return new Lifecycle(
                 text(spec, "restartPolicy").equals("Always"),
                 isDeleted,
-                containers.stream().flatMap(LifecycleReader::probes).toList(),
-                containers.stream()
-                        .collect(Collectors.toUnmodifiableMap(
-                                each -> text(each, "name"), LifecycleReader::version, Math::max)),
-                disruption(pod.path("status"), isDeleted));
-    }
-
-    private static Stream<Lifecycle.Probe> probes(JsonNode container) {
-        return Stream.of("liveness", "startup")
-                .filter(type -> container.hasNonNull(type + "Probe"))
-                .map(type -> probe(text(container, "name"), type, container.path(type + "Probe")));
+                List.copyOf(probes),
+                Map.copyOf(versions),
+                disruption(pod, isDeleted));
     }
 
     private static Lifecycle.Probe probe(String container, String type, JsonNode probe) {
@@ -60,25 +62,27 @@ final class LifecycleReader {
     }
 
     private static int version(JsonNode container) {
-        List<JsonNode> restarting = objects(container, "resizePolicy")
-                .filter(policy -> text(policy, "restartPolicy").equals("RestartContainer"))
-                .flatMap(policy -> container.path("resources").findValues(text(policy, "resourceName")).stream())
-                .toList();
+        List<JsonNode> restarting = new ArrayList<>();
+        for (JsonNode policy : container.path("resizePolicy")) {
+            if (text(policy, "restartPolicy").equals("RestartContainer")) {
+                restarting.addAll(container.path("resources").findValues(text(policy, "resourceName")));
+            }
+        }
         return Objects.hash(text(container, "image"), restarting);
     }
 
     /** The control plane sets the condition before it deletes the pod, and the deletion may never follow. */
-    private static Lifecycle.@Nullable Disruption disruption(JsonNode status, boolean isDeleted) {
+    private static Lifecycle.@Nullable Disruption disruption(JsonNode pod, boolean isDeleted) {
+        JsonNode status = pod.path("status");
         JsonNode condition = find(status, "conditions", "type", "DisruptionTarget");
         boolean isTarget = text(condition, "status").equals("True");
-        boolean isByKubelet = text(status, "phase").matches("Failed|Succeeded")
-                && !text(status, "reason").isEmpty();
+        boolean isByKubelet = PodReader.hasEnded(pod) && !text(status, "reason").isEmpty();
         if (!isByKubelet && !(isTarget && isDeleted)) {
             return null;
         }
         JsonNode source = isByKubelet ? status : condition;
-        String reason = ErrorMessages.oneLine(text(source, "reason"), MAX_REASON);
-        String message = ErrorMessages.oneLine(text(source, "message"), MAX_MESSAGE);
+        String reason = ErrorMessages.oneLine(text(source, "reason"), PodLimits.WORD);
+        String message = ErrorMessages.oneLine(text(source, "message"), PodLimits.MESSAGE);
         // A pod that the kubelet did not admit has no conditions. Its reason can be Evicted too.
         boolean isRejected = message.startsWith("Pod was rejected");
         Instant time = isTarget

@@ -6,14 +6,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.kubepods.agent.kube.ApiClient.ApiRequest;
 import io.kubepods.agent.kube.ApiException;
 import io.kubepods.agent.kube.ApiException.Reason;
+import io.kubepods.agent.kube.JsonFilter;
 import io.kubepods.agent.kube.KubernetesJson;
 import io.kubepods.agent.kube.RequestSender;
 import io.kubepods.agent.kube.ResponseBody;
 import io.kubepods.kubelet.Pod;
-import java.io.BufferedReader;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,6 +56,7 @@ final class ListWatch {
     private final RequestSender client;
     private final String selector;
     private final Set<String> labels;
+    private final JsonFilter fields;
     private final PodStore store;
     private final WatchErrors errors;
 
@@ -76,6 +75,7 @@ final class ListWatch {
     ListWatch(RequestSender client, String nodeName, Set<String> labels, PodStore store, WatchErrors errors) {
         this.client = client;
         this.labels = labels;
+        fields = PodFields.of(labels);
         selector = "fieldSelector=spec.nodeName%3D" + nodeName;
         this.store = store;
         this.errors = errors;
@@ -105,9 +105,7 @@ final class ListWatch {
         JsonNode list;
         try (ResponseBody body =
                 client.get(new ApiRequest("/api/v1/pods?" + selector + query, RULE, TIMEOUT, LIST_TIMEOUT))) {
-            list = KubernetesJson.read(
-                    body,
-                    (pod, kind) -> PodReader.read(pod, labels).ifPresentOrElse(pods::add, this::countNamelessPod));
+            list = KubernetesJson.read(body, fields, (pod, kind) -> read(pod, each -> pods.add(known(each))));
         } catch (ApiException e) {
             if (e.status() != 0) {
                 minListVersion = ANY_VERSION; // a server restored from a backup never reaches the last known version
@@ -131,8 +129,17 @@ final class ListWatch {
         minListVersion = version;
     }
 
-    private void countNamelessPod() {
-        errors.add(Reason.NAMELESS_POD, "Ignoring a pod without uid, namespace or name.");
+    private void read(JsonNode pod, Consumer<Pod> action) {
+        PodReader.readFiltered(pod, labels)
+                .ifPresentOrElse(
+                        action,
+                        () -> errors.add(Reason.NAMELESS_POD, "Ignoring a pod without uid, namespace or name."));
+    }
+
+    /** Returns the stored pod if it is unchanged, so that a list does not double the memory of all pods. */
+    private Pod known(Pod pod) {
+        Pod stored = store.find(pod.uid());
+        return stored != null && stored.equals(pod) ? stored : pod;
     }
 
     /** Watches from the last resource version until the watch ends. {@code onEvent} gets its age after each event or bookmark. */
@@ -147,32 +154,28 @@ final class ListWatch {
                 MAX_SILENCE,
                 MAX_WATCH.plus(MAX_SILENCE)));
         long startedAt = store.nanos.getAsLong();
-        try (BufferedReader lines = new BufferedReader(new InputStreamReader(body, UTF_8))) {
+        try (body) {
             isUp = true;
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            KubernetesJson.readEvents(body, PodFields.ofEvent(fields), event -> {
                 body.extendDeadline();
-                if (!line.isBlank()) {
-                    lastEventMillis = System.currentTimeMillis();
-                    apply(line);
-                    onEvent.accept(Duration.ofNanos(store.nanos.getAsLong() - startedAt));
-                }
-            }
+                lastEventMillis = System.currentTimeMillis();
+                apply(event);
+                onEvent.accept(Duration.ofNanos(store.nanos.getAsLong() - startedAt));
+            });
         } finally {
             isUp = false;
             lastWatchDuration = Duration.ofNanos(store.nanos.getAsLong() - startedAt);
         }
     }
 
-    private void apply(String line) throws IOException {
-        JsonNode event = KubernetesJson.read(new ByteArrayInputStream(line.getBytes(UTF_8)));
+    private void apply(JsonNode event) throws ApiException {
         String type = text(event, "type");
         JsonNode object = event.path("object");
         if (type.equals("ERROR")) {
             throw new ApiException(object.path("code").asInt(0), text(object, "message"), Duration.ZERO);
         }
         if (!type.equals("BOOKMARK")) {
-            PodReader.read(object, labels)
-                    .ifPresentOrElse(type.equals("DELETED") ? store::remove : store::put, this::countNamelessPod);
+            read(object, type.equals("DELETED") ? store::remove : store::put);
         }
         String version = text(object.path("metadata"), "resourceVersion");
         if (!version.isEmpty()) {

@@ -1,33 +1,41 @@
 package io.kubepods.agent.pods;
 
+import static io.kubepods.agent.kube.KubernetesJson.elements;
 import static io.kubepods.agent.kube.KubernetesJson.find;
-import static io.kubepods.agent.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodResources;
 import io.kubepods.kubelet.PodSpec;
+import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
+import java.time.ZoneOffset;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
 import tools.jackson.databind.JsonNode;
 
 /** Reads a pod of the Kubernetes API (core/v1 Pod). Any field may be missing. */
 public final class PodReader {
     /** Annotation of a static pod's mirror: the hash that the kubelet uses as the pod's uid, also in cgroup names. */
-    private static final String CONFIG_MIRROR = "kubernetes.io/config.mirror";
+    static final String CONFIG_MIRROR = "kubernetes.io/config.mirror";
 
     /** Annotation of the kubelet: "api", or for static pods "file" or "http". */
-    private static final String CONFIG_SOURCE = "kubernetes.io/config.source";
+    static final String CONFIG_SOURCE = "kubernetes.io/config.source";
+
+    /** How the API server writes a time. Each 0 stands for a digit. */
+    private static final String TIME = "0000-00-00T00:00:00Z";
 
     private PodReader() {}
 
@@ -36,6 +44,18 @@ public final class PodReader {
      * @return empty if the pod has no uid, namespace or name
      */
     public static Optional<Pod> read(JsonNode pod, Set<String> labels) {
+        return readFiltered(filter(pod, labels), labels);
+    }
+
+    static JsonNode filter(JsonNode pod, Set<String> labels) {
+        try (JsonParser parser = pod.traverse(ObjectReadContext.empty())) {
+            parser.nextToken();
+            return PodFields.of(labels).read(parser);
+        }
+    }
+
+    /** @param pod was parsed with {@link PodFields} */
+    static Optional<Pod> readFiltered(JsonNode pod, Set<String> labels) {
         JsonNode metadata = pod.path("metadata");
         String uid = text(metadata, "uid");
         String namespace = text(metadata, "namespace");
@@ -48,28 +68,36 @@ public final class PodReader {
         // The kubelet's own list has static pods instead of their mirrors.
         boolean isStatic = !hash.isEmpty()
                 || !annotations.path(CONFIG_SOURCE).asString("api").equals("api");
-        PodSpec spec = PodSpecReader.read(pod, isStatic);
+        PodSpec spec = PodSpecReader.readFiltered(pod, isStatic);
         JsonNode status = pod.path("status");
+        List<JsonNode> statuses =
+                elements(status, "containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses");
         return Optional.of(new Pod(
                 hash.isEmpty() ? uid : hash,
                 namespace,
                 name,
-                containers(status),
+                containers(statuses),
                 new Pod.Info(
                         text(status, "qosClass"),
                         onlyContainer(pod.path("spec")),
-                        nothingRuns(status),
+                        nothingRuns(status, statuses),
                         hash.isEmpty() ? null : mirror(metadata),
                         PodResources.of(spec),
                         spec,
                         hasEnded(pod),
                         WorkloadReader.read(metadata, isStatic, text(pod.path("spec"), "nodeName")),
                         labels(metadata.path("labels"), labels)),
-                LifecycleReader.read(pod)));
+                LifecycleReader.read(pod, !spec.containers().isEmpty())));
     }
 
     private static Map<String, String> labels(JsonNode all, Set<String> keys) {
-        return keys.stream().filter(all::has).collect(Collectors.toUnmodifiableMap(key -> key, key -> text(all, key)));
+        Map<String, String> labels = new HashMap<>();
+        for (String key : keys) {
+            if (all.has(key)) {
+                labels.put(key, text(all, key));
+            }
+        }
+        return Map.copyOf(labels);
     }
 
     static boolean hasEnded(JsonNode pod) {
@@ -84,44 +112,52 @@ public final class PodReader {
     }
 
     private static String onlyContainer(JsonNode spec) {
-        List<JsonNode> all = Stream.of("initContainers", "containers", "ephemeralContainers")
-                .flatMap(list -> objects(spec, list))
-                .toList();
+        List<JsonNode> all = elements(spec, "initContainers", "containers", "ephemeralContainers");
         return all.size() == 1 ? text(all.get(0), "name") : "";
     }
 
-    private static Stream<JsonNode> statuses(JsonNode status) {
-        return Stream.of("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses")
-                .flatMap(list -> objects(status, list));
-    }
-
-    /** A container without a state does not count as waiting. */
-    private static boolean nothingRuns(JsonNode status) {
-        List<JsonNode> states =
-                statuses(status).map(container -> container.path("state")).toList();
-        return states.isEmpty()
-                ? text(status, "phase").equals("Pending")
-                : states.stream().allMatch(state -> state.hasNonNull("waiting") || state.hasNonNull("terminated"));
-    }
-
-    private static Map<String, Pod.Container> containers(JsonNode status) {
-        Map<String, Pod.Container> byId = new HashMap<>();
-        statuses(status).filter(container -> container.hasNonNull("name")).forEach(container -> {
+    /** A container without a state does not count as waiting. Neither does one that was not read. */
+    private static boolean nothingRuns(JsonNode status, List<JsonNode> statuses) {
+        for (JsonNode container : statuses) {
             JsonNode state = container.path("state");
-            JsonNode ended = state.path("terminated");
-            // Adds ended instances first, so that the current one wins if an id appears twice.
-            put(container.path("lastState").path("terminated"), false, container, byId);
-            put(ended, false, container, byId);
-            put(state.hasNonNull("running") ? state.path("running") : ended, true, container, byId);
-        });
-        return byId;
+            if (!state.has("waiting") && !state.has("terminated")) {
+                return false;
+            }
+        }
+        return statuses.isEmpty() ? text(status, "phase").equals("Pending") : statuses.size() <= PodLimits.INSTANCES;
+    }
+
+    private static Map<String, Pod.Container> containers(List<JsonNode> statuses) {
+        Map<String, Pod.Container> byId = new LinkedHashMap<>();
+        int images = 0;
+        for (JsonNode container : statuses) {
+            if (container.hasNonNull("name")) {
+                JsonNode state = container.path("state");
+                JsonNode ended = state.path("terminated");
+                images += image(container).length() + text(container, "imageID").length();
+                boolean withImage = images <= PodLimits.ALL_IMAGES;
+                // Adds ended instances first, so that the current one wins if an id appears twice.
+                put(container.path("lastState").path("terminated"), false, false, container, byId);
+                put(ended, false, false, container, byId);
+                put(state.has("running") ? state.path("running") : ended, true, withImage, container, byId);
+            }
+        }
+        return byId.size() <= PodLimits.INSTANCES ? byId : limited(byId);
+    }
+
+    private static Map<String, Pod.Container> limited(Map<String, Pod.Container> byId) {
+        return byId.entrySet().stream()
+                .sorted(Comparator.comparing(each -> !each.getValue().current()))
+                .limit(PodLimits.INSTANCES)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /**
      * @param state of one instance of the container
      * @param current false for an ended instance, which may have had another image
      */
-    private static void put(JsonNode state, boolean current, JsonNode status, Map<String, Pod.Container> byId) {
+    private static void put(
+            JsonNode state, boolean current, boolean withImage, JsonNode status, Map<String, Pod.Container> byId) {
         String id = text(current ? status : state, "containerID");
         if (id.isEmpty()) {
             return; // not created yet
@@ -134,8 +170,8 @@ public final class PodReader {
                 new Pod.Container(
                         text(status, "name"),
                         current,
-                        current ? image(status) : "",
-                        current ? text(status, "imageID") : "",
+                        withImage ? image(status) : "",
+                        withImage ? text(status, "imageID") : "",
                         id.substring(0, Math.max(0, id.indexOf("://"))),
                         // While a container waits for its restart, the status still has the old id.
                         startedAt == null && known != null ? known.startedAt() : startedAt,
@@ -148,6 +184,7 @@ public final class PodReader {
                 ? new ContainerExit(state.path("exitCode").asInt(), text(state, "reason"), instant(state, "finishedAt"))
                 : null;
     }
+
     /** Some runtimes report the image's id here if the image is pinned by digest. Then imageID has its name. */
     private static String image(JsonNode status) {
         String image = text(status, "image");
@@ -163,11 +200,31 @@ public final class PodReader {
     static @Nullable Instant instant(JsonNode object, String field) {
         String text = text(object, field);
         try {
-            Instant instant = text.isEmpty() ? null : OffsetDateTime.parse(text).toInstant();
+            Instant instant = text.isEmpty() ? null : parse(text);
             // For a container that never started, the kubelet writes 1970-01-01 or null.
             return instant == null || instant.getEpochSecond() <= 0 ? null : instant;
-        } catch (DateTimeParseException e) {
+        } catch (DateTimeException e) {
             return null; // only in a pods file
         }
+    }
+
+    /** Reads the usual format itself, because the JDK's parser allocates over 1 kB for each time. */
+    private static Instant parse(String time) {
+        boolean isUsual = time.length() == TIME.length();
+        for (int i = 0; isUsual && i < TIME.length(); i++) {
+            char c = time.charAt(i);
+            isUsual = TIME.charAt(i) == (c >= '0' && c <= '9' ? '0' : c);
+        }
+        if (!isUsual) {
+            return OffsetDateTime.parse(time).toInstant();
+        }
+        return LocalDateTime.of(
+                        Integer.parseInt(time, 0, 4, 10),
+                        Integer.parseInt(time, 5, 7, 10),
+                        Integer.parseInt(time, 8, 10, 10),
+                        Integer.parseInt(time, 11, 13, 10),
+                        Integer.parseInt(time, 14, 16, 10),
+                        Integer.parseInt(time, 17, 19, 10))
+                .toInstant(ZoneOffset.UTC);
     }
 }

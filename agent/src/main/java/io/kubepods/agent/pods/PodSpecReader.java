@@ -1,7 +1,7 @@
 package io.kubepods.agent.pods;
 
+import static io.kubepods.agent.kube.KubernetesJson.elements;
 import static io.kubepods.agent.kube.KubernetesJson.find;
-import static io.kubepods.agent.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 import static io.kubepods.agent.pods.QuantityReader.amounts;
 
@@ -17,11 +17,13 @@ import io.kubepods.kubelet.ResourceAmounts;
 import io.kubepods.kubelet.Resources;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Reads the requests, limits and related settings of a pod of the Kubernetes API (core/v1 Pod). Any field may be missing. */
 public final class PodSpecReader {
@@ -36,30 +38,79 @@ public final class PodSpecReader {
      * @param isStatic true for the mirror of a pod from a file
      */
     public static PodSpec read(JsonNode pod, boolean isStatic) {
+        return readFiltered(PodReader.filter(pod, Set.of()), isStatic);
+    }
+
+    /** @param pod was parsed with {@link PodFields} */
+    static PodSpec readFiltered(JsonNode pod, boolean isStatic) {
         JsonNode spec = pod.path("spec");
         JsonNode status = pod.path("status");
-        Map<String, String> annotations = new HashMap<>();
-        pod.path("metadata").path("annotations").forEachEntry((key, value) -> annotations.put(key, value.asString("")));
+        List<JsonNode> all = elements(spec, "initContainers", "containers");
+        CrioAnnotations annotations = annotations(pod.path("metadata").path("annotations"));
+        PodPriority priority = priority(spec, isStatic);
+        boolean isTerminating = pod.path("metadata").hasNonNull("deletionTimestamp") || PodReader.hasEnded(pod);
+        String excess = excess(all, annotations);
+        if (excess != null) {
+            return PodSpec.unknown(
+                    priority,
+                    isTerminating,
+                    saidQos(status),
+                    "The pod has " + excess + ", so its requests and limits are not read.");
+        }
+        Set<String> inEnv = memoryLimitsInEnv(all);
         return new PodSpec(
-                containers(spec, "initContainers", status, "initContainerStatuses"),
-                containers(spec, "containers", status, "containerStatuses"),
+                containers(spec.path("initContainers"), byName(status.path("initContainerStatuses")), inEnv),
+                containers(spec.path("containers"), byName(status.path("containerStatuses")), inEnv),
                 podLevel(spec, status),
                 amounts(spec.path("overhead")),
-                priority(spec, isStatic),
+                priority,
                 resize(pod),
-                pod.path("metadata").hasNonNull("deletionTimestamp") || PodReader.hasEnded(pod),
+                isTerminating,
                 saidQos(status),
-                CrioAnnotations.of(annotations),
-                refused(spec));
+                annotations,
+                refused(spec, all));
+    }
+
+    private static CrioAnnotations annotations(JsonNode all) {
+        Map<String, String> annotations = new HashMap<>();
+        all.forEachEntry((key, value) -> annotations.put(key, value.asString("")));
+        return CrioAnnotations.of(annotations);
+    }
+
+    /** Describes the limit that the spec exceeds; null if there is none. */
+    private static @Nullable String excess(List<JsonNode> containers, CrioAnnotations annotations) {
+        if (containers.size() > PodLimits.CONTAINERS) {
+            return "more than " + PodLimits.CONTAINERS + " containers";
+        }
+        for (JsonNode container : containers) {
+            if (container.path("env").size() > PodLimits.VARIABLES) {
+                return "a container with more than " + PodLimits.VARIABLES + " variables for memory limits";
+            }
+        }
+        int length = 0;
+        for (Map.Entry<String, String> each : annotations.values().entrySet()) {
+            length += each.getKey().length() + each.getValue().length();
+        }
+        boolean fits = annotations.values().size() <= PodLimits.ANNOTATIONS && length <= PodLimits.ALL_ANNOTATIONS;
+        return fits ? null : "too many or too long annotations for CRI-O";
+    }
+
+    private static Map<String, JsonNode> byName(JsonNode statuses) {
+        Map<String, JsonNode> byName = new HashMap<>();
+        for (JsonNode status : statuses) {
+            byName.putIfAbsent(text(status, "name"), status);
+        }
+        return byName;
     }
 
     /** One message for each invalid quantity. The API server rejects them, so only static pods and pods files have them. */
-    private static List<String> refused(JsonNode spec) {
+    private static List<String> refused(JsonNode spec, List<JsonNode> containers) {
         List<String> refused = new ArrayList<>();
         refuse("The pod's ", spec, refused);
-        Stream.concat(objects(spec, "initContainers"), objects(spec, "containers"))
-                .forEach(container -> refuse("Container " + text(container, "name") + "'s ", container, refused));
-        return refused;
+        for (JsonNode container : containers) {
+            refuse("Container " + text(container, "name") + "'s ", container, refused);
+        }
+        return refused.subList(0, Math.min(refused.size(), PodLimits.REFUSED));
     }
 
     private static void refuse(String whose, JsonNode object, List<String> refused) {
@@ -121,63 +172,77 @@ public final class PodSpecReader {
             return Resize.IN_PROGRESS;
         }
         // For pods from before the API server counted a pod's generations.
-        boolean wasResized = objects(pod.path("metadata"), "managedFields")
-                .anyMatch(entry -> text(entry, "subresource").equals("resize"));
+        boolean wasResized = !find(pod.path("metadata"), "managedFields", "subresource", "resize")
+                .isMissingNode();
         return generation > 1 || wasResized ? Resize.DONE : Resize.NONE;
     }
 
     private static @Nullable QosClass saidQos(JsonNode status) {
         String said = text(status, "qosClass");
-        return Stream.of(QosClass.values())
-                .filter(qos -> qos.apiName().equals(said))
-                .findFirst()
-                .orElse(null);
+        for (QosClass qos : QosClass.values()) {
+            if (qos.apiName().equals(said)) {
+                return qos;
+            }
+        }
+        return null;
     }
 
     /** True if the runtime's limits differ from the spec's. A resize shows here before its condition is set. */
     private static boolean isActuating(JsonNode pod) {
-        return objects(pod.path("spec"), "containers").anyMatch(container -> {
-            Quantities asked = limits(container);
-            Quantities actual = limits(find(pod.path("status"), "containerStatuses", "name", text(container, "name")));
-            return differ(asked.cpuMillis(), actual.cpuMillis()) || differ(asked.memoryBytes(), actual.memoryBytes());
-        });
+        Map<String, JsonNode> statuses = byName(pod.path("status").path("containerStatuses"));
+        for (JsonNode container : pod.path("spec").path("containers")) {
+            JsonNode status = statuses.get(text(container, "name"));
+            if (status != null && differ(limits(container), limits(status))) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    /** Rounded, because the runtime only knows whole units. */
-    private static Quantities limits(JsonNode container) {
-        return QuantityReader.quantities(container.path("resources").path("limits"));
+    private static JsonNode limits(JsonNode container) {
+        return container.path("resources").path("limits");
+    }
+
+    /** Compares rounded amounts, because the runtime only knows whole units. */
+    private static boolean differ(JsonNode askedLimits, JsonNode actualLimits) {
+        if (askedLimits.equals(actualLimits)) {
+            return false;
+        }
+        Quantities asked = QuantityReader.quantities(askedLimits);
+        Quantities actual = QuantityReader.quantities(actualLimits);
+        return differ(asked.cpuMillis(), actual.cpuMillis()) || differ(asked.memoryBytes(), actual.memoryBytes());
     }
 
     private static boolean differ(long a, long b) {
         return a != Quantities.ABSENT && b != Quantities.ABSENT && a != b;
     }
 
-    /** An init container may read the limit of another container, to write its configuration. */
-    private static boolean isMemoryLimitInEnv(JsonNode spec, String name) {
-        return Stream.concat(objects(spec, "initContainers"), objects(spec, "containers"))
-                .anyMatch(reader -> objects(reader, "env").anyMatch(variable -> {
-                    JsonNode field = variable.path("valueFrom").path("resourceFieldRef");
-                    String of = text(field, "containerName");
-                    return text(field, "resource").equals("limits.memory")
-                            && name.equals(of.isEmpty() ? text(reader, "name") : of);
-                }));
+    /** The containers whose limit is in a variable. An init container may read the limit of another, to write its configuration. */
+    private static Set<String> memoryLimitsInEnv(List<JsonNode> containers) {
+        Set<String> names = new HashSet<>();
+        for (JsonNode reader : containers) {
+            for (JsonNode variable : reader.path("env")) { // PodFields keeps only those with a memory limit
+                String of = text(variable.path("valueFrom").path("resourceFieldRef"), "containerName");
+                names.add(of.isEmpty() ? text(reader, "name") : of);
+            }
+        }
+        return names;
     }
 
-    private static List<ContainerSpec> containers(JsonNode spec, String list, JsonNode status, String statuses) {
-        return objects(spec, list)
-                .map(container -> {
-                    // The granted requests. A resource without an entry is not granted.
-                    String name = text(container, "name");
-                    JsonNode granted = find(status, statuses, "name", name).path("allocatedResources");
-                    JsonNode resources = container.path("resources");
-                    return new ContainerSpec(
-                            name,
-                            new Resources(
-                                    amounts(granted.isEmpty() ? resources.path("requests") : granted),
-                                    amounts(resources.path("limits"))),
-                            text(container, "restartPolicy").equals("Always"),
-                            isMemoryLimitInEnv(spec, name));
-                })
-                .toList();
+    private static List<ContainerSpec> containers(JsonNode list, Map<String, JsonNode> statuses, Set<String> inEnv) {
+        List<ContainerSpec> containers = new ArrayList<>();
+        for (JsonNode container : list) {
+            String name = text(container, "name");
+            // The granted requests. A resource without an entry is not granted.
+            JsonNode granted =
+                    statuses.getOrDefault(name, MissingNode.getInstance()).path("allocatedResources");
+            JsonNode requests = granted.isEmpty() ? container.path("resources").path("requests") : granted;
+            containers.add(new ContainerSpec(
+                    name,
+                    new Resources(amounts(requests), amounts(limits(container))),
+                    text(container, "restartPolicy").equals("Always"),
+                    inEnv.contains(name)));
+        }
+        return containers;
     }
 }

@@ -121,7 +121,7 @@ public final class PodsFile extends PodStore {
         }
         Content content = new Content();
         try (InputStream in = Files.newInputStream(path)) {
-            PodsFileParser.parse(in, content::add);
+            PodsFileParser.parse(in, PodFields.of(labels), content::add);
         } catch (IOException e) {
             throw invalid(ErrorMessages.of(e), e);
         }
@@ -160,7 +160,7 @@ public final class PodsFile extends PodStore {
             } else if (kind.equals("Pod") && !isHere) {
                 elsewhere++;
             } else if (kind.equals("Pod")) {
-                PodReader.read(object, labels).ifPresent(pod -> add(pod, node));
+                PodReader.readFiltered(object, labels).ifPresent(pod -> add(pod, node));
             }
         }
 

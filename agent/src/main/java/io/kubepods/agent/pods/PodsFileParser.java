@@ -3,6 +3,7 @@ package io.kubepods.agent.pods;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
 import io.kubepods.agent.kube.ErrorMessages;
+import io.kubepods.agent.kube.JsonFilter;
 import io.kubepods.agent.kube.KubernetesJson;
 import io.kubepods.agent.kube.TextFile;
 import java.io.BufferedInputStream;
@@ -28,7 +29,6 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.util.JsonParserDelegate;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.dataformat.yaml.YAMLFactory;
 import tools.jackson.dataformat.yaml.YAMLParser;
 
@@ -46,10 +46,11 @@ final class PodsFileParser {
 
     private static final Pattern JSON = Pattern.compile("\\s*+(?:\\{\\s*+[\"}]|\\[\\s*+[{\\]])");
 
-    /** Reading an object takes many times its size. The API server accepts up to 3 MiB. */
-    private static final int MAX_OBJECT =
-            (int) Math.min(8 << 20, Runtime.getRuntime().maxMemory() / 64);
+    /** Reading one value of YAML takes many times its size. A pod in etcd has up to 1.5 MiB; a heap of 80 MiB allows 1.9. */
+    private static final int MAX_VALUE =
+            (int) Math.min(8 << 20, Runtime.getRuntime().maxMemory() / 40);
 
+    private final JsonFilter fields;
     private final BiConsumer<JsonNode, String> objects;
     private int linesBefore;
     private boolean hasList;
@@ -58,13 +59,14 @@ final class PodsFileParser {
     private boolean hasPods;
     private boolean hasUids;
 
-    private PodsFileParser(BiConsumer<JsonNode, String> objects) {
+    private PodsFileParser(JsonFilter fields, BiConsumer<JsonNode, String> objects) {
+        this.fields = fields;
         this.objects = objects;
     }
 
     /** @param objects gets each object of the file, and its kind */
-    static void parse(InputStream file, BiConsumer<JsonNode, String> objects) throws IOException {
-        PodsFileParser parser = new PodsFileParser(objects);
+    static void parse(InputStream file, JsonFilter fields, BiConsumer<JsonNode, String> objects) throws IOException {
+        PodsFileParser parser = new PodsFileParser(fields, objects);
         try {
             parser.read(new BufferedReader(decode(file), MAX_START));
         } catch (IOException | UncheckedIOException e) {
@@ -110,22 +112,16 @@ final class PodsFileParser {
                 (int) text.substring(0, begin).chars().filter(c -> c == '\n').count();
         boolean isJson = JSON.matcher(text.substring(begin)).lookingAt();
         LimitedReader limited = new LimitedReader(in);
-        try (JsonParser parser = isJson ? JsonMapper.shared().createParser(limited) : yaml(limited)) {
+        try (JsonParser parser = new CheckedParser(isJson ? KubernetesJson.parser(limited) : yaml(limited), limited)) {
             String defaultKind = "";
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                limited.startObject();
                 switch (token) {
                     case START_ARRAY -> {
                         hasList = true;
                         defaultKind = "Pod";
                     }
                     case START_OBJECT ->
-                        addListOrObject(
-                                KubernetesJson.readObject(parser, (item, listKind) -> {
-                                    addItem(item, listKind);
-                                    limited.startObject();
-                                }),
-                                defaultKind);
+                        addListOrObject(KubernetesJson.readObject(parser, fields, this::addItem), defaultKind);
                     case VALUE_NULL, END_ARRAY -> {}
                     default -> throw new IOException(NO_PODS);
                 }
@@ -140,8 +136,11 @@ final class PodsFileParser {
                 .setBufferSize(64 << 10)
                 .setCodePointLimit(Integer.MAX_VALUE)
                 .build();
-        return new WithoutAliases(
-                YAMLFactory.builder().loadSettings(settings).build().createParser(ObjectReadContext.empty(), in));
+        return YAMLFactory.builder()
+                .loadSettings(settings)
+                .streamReadConstraints(KubernetesJson.CONSTRAINTS)
+                .build()
+                .createParser(ObjectReadContext.empty(), in);
     }
 
     private void addListOrObject(JsonNode object, String defaultKind) throws IOException {
@@ -185,16 +184,16 @@ final class PodsFileParser {
         }
     }
 
-    /** Ends the parser before an object fills the heap. */
+    /** Ends the parser before a value fills the heap. */
     private static final class LimitedReader extends FilterReader {
-        private int left = MAX_OBJECT;
+        private int left = MAX_VALUE;
 
         LimitedReader(Reader in) {
             super(in);
         }
 
-        void startObject() {
-            left = MAX_OBJECT;
+        void startValue() {
+            left = MAX_VALUE;
         }
 
         @Override
@@ -203,7 +202,7 @@ final class PodsFileParser {
                 int count = super.read(buffer, offset, length);
                 left -= count;
                 if (left < 0) {
-                    throw new IOException("one object has more than " + (MAX_OBJECT >> 10)
+                    throw new IOException("one value has more than " + (MAX_VALUE >> 10)
                             + " KiB, which is too large for the heap. Increase -Xmx");
                 }
                 return count;
@@ -213,16 +212,29 @@ final class PodsFileParser {
         }
     }
 
-    /** Rejects YAML aliases, which Jackson reads as text. */
-    private static final class WithoutAliases extends JsonParserDelegate {
-        WithoutAliases(JsonParser parser) {
+    /** Limits each value. Rejects YAML aliases, which Jackson reads as text. */
+    private static final class CheckedParser extends JsonParserDelegate {
+        private final LimitedReader in;
+
+        CheckedParser(JsonParser parser, LimitedReader in) {
             super(parser);
+            this.in = in;
+        }
+
+        @Override
+        public JsonParser skipChildren() {
+            for (int depth = currentToken().isStructStart() ? 1 : 0; depth > 0; ) {
+                JsonToken token = nextToken();
+                depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
+            }
+            return this;
         }
 
         @Override
         public JsonToken nextToken() {
+            in.startValue();
             JsonToken token = super.nextToken();
-            if (((YAMLParser) delegate).isCurrentAlias()) {
+            if (delegate instanceof YAMLParser yaml && yaml.isCurrentAlias()) {
                 throw new UncheckedIOException(new IOException(
                         "it has the YAML alias *" + getString() + ", which is not supported. Use JSON"));
             }

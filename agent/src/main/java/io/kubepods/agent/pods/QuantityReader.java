@@ -54,9 +54,13 @@ public final class QuantityReader {
         return Math.max(0, new ResourceAmounts(null, amount(quantity)).rounded().memoryBytes());
     }
 
-    /** Null if it is missing or invalid, or less than zero. */
+    /** Null if it is missing, invalid, too long, or less than zero. */
     static @Nullable BigDecimal amount(JsonNode quantity) {
-        Matcher matcher = QUANTITY.matcher(quantity.asString(""));
+        String text = quantity.asString("");
+        if (text.isEmpty() || text.length() > PodLimits.WORD) {
+            return null; // BigDecimal takes quadratic time
+        }
+        Matcher matcher = QUANTITY.matcher(text);
         if (!matcher.matches()) {
             return null;
         }

@@ -6,12 +6,12 @@ import static io.kubepods.agent.kube.KubernetesJson.text;
 import io.kubepods.kubelet.Workload;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -41,9 +41,6 @@ final class WorkloadReader {
             new Owner("Pod", "sparkoperator.k8s.io/app-name", "SparkApplication"),
             new Owner("EphemeralRunner", "actions.github.com/scale-set-name", "AutoscalingRunnerSet"));
 
-    /** An annotation can have 256 KiB. */
-    private static final int LONGEST_NAME = 253;
-
     private static final Pattern NUMBERED = Pattern.compile("(.+)-([1-9]\\d{7,9})");
 
     /** A pod may be created long after the scheduled time: as a retry, or for a monthly run that was suspended. */
@@ -52,9 +49,15 @@ final class WorkloadReader {
     private static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
     /** Eight digits that are a date, such as 20261222, are earlier if they are read as minutes. */
-    private static final Instant FIRST_SCHEDULE = Instant.parse("2018-01-01T00:00:00Z");
+    private static final Instant FIRST_SCHEDULE = Instant.ofEpochSecond(1_514_764_800); // 2018
 
     private WorkloadReader() {}
+
+    /** The keys of the labels and annotations that are read. */
+    static String[] keys() {
+        return Stream.concat(OWNERS.stream().map(Owner::key), REPLICA_SET_HASHES.keySet().stream())
+                .toArray(String[]::new);
+    }
 
     /** @param nodeName the pod's node; "" if it has none */
     static Workload read(JsonNode metadata, boolean isStatic, String nodeName) {
@@ -70,7 +73,7 @@ final class WorkloadReader {
         for (Owner owner : OWNERS) {
             String value =
                     metadata.path("annotations").path(owner.key).asString(text(metadata.path("labels"), owner.key));
-            if (owner.controller.equals(kind) && !value.isEmpty() && value.length() <= LONGEST_NAME) {
+            if (owner.controller.equals(kind) && !value.isEmpty() && value.length() <= PodLimits.NAME) {
                 return new Workload(owner.kind, value);
             }
         }
@@ -107,13 +110,12 @@ final class WorkloadReader {
     }
 
     private static boolean isShortlyBefore(Instant scheduled, JsonNode metadata) {
-        try {
-            Instant created = Instant.parse(text(metadata, "creationTimestamp"));
-            return scheduled.plus(LONGEST_DELAY).isAfter(created)
-                    && scheduled.minus(CLOCK_SKEW).isBefore(created);
-        } catch (DateTimeParseException e) { // only in a pods file
+        Instant created = PodReader.instant(metadata, "creationTimestamp");
+        if (created == null) { // only in a pods file
             return scheduled.isAfter(FIRST_SCHEDULE)
                     && scheduled.minus(CLOCK_SKEW).isBefore(Instant.now());
         }
+        return scheduled.plus(LONGEST_DELAY).isAfter(created)
+                && scheduled.minus(CLOCK_SKEW).isBefore(created);
     }
 }

@@ -259,8 +259,9 @@ class ApiServerFaultsTest {
     @Test
     void losesNoEventThatFollowsAnotherInOneLine() throws Exception {
         start();
-        server.sendLine(BOOKMARK.strip() + BOOKMARK.strip());
-        Wait.until("an error", () -> watcher.errors(Reason.MALFORMED) == 1);
+        server.sendLine(BOOKMARK.strip() + """
+            {"type":"ADDED","object":{"metadata":{"uid":"a","namespace":"shop","name":"a"}}}""");
+        awaitName("a");
     }
 
     @Test

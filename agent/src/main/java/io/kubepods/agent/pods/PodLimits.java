@@ -1,0 +1,47 @@
+package io.kubepods.agent.pods;
+
+/**
+ * The largest sizes of everything that is taken from a pod. The API server accepts pods of 1.5 MB, and hundreds can be Pending on one
+ * node. {@link PodFields} applies the limits while a pod is parsed, so later work does not depend on the size of the input.
+ *
+ * <p>A longer text is cut and ends with "…". If the spec exceeds a limit, all of it is unknown, because a part would lead to wrong
+ * verdicts. The pod keeps its names and measured values.
+ */
+final class PodLimits {
+    /** Characters of a pod's name, namespace and uid, of its owner's name, and of a label's value. */
+    static final int NAME = 253;
+
+    /** Characters of a container's name, an owner's kind, a reason, a quantity, a time, and other single words. */
+    static final int WORD = 63;
+
+    /** Characters of a container's id, with the runtime's prefix. */
+    static final int ID = 128;
+
+    /** Characters of an image's name or id. */
+    static final int IMAGE = 512;
+
+    /** Characters of all images of a pod. Further containers have no image. */
+    static final int ALL_IMAGES = 16 << 10;
+
+    /** Characters of a message in the status. */
+    static final int MESSAGE = 400;
+
+    /** Containers and init containers of a spec that is known. */
+    static final int CONTAINERS = 64;
+
+    /** Environment variables with a memory limit, in one container of a spec that is known. */
+    static final int VARIABLES = 16;
+
+    /** Container ids of a pod, current instances first. Further containers have no name. */
+    static final int INSTANCES = 128;
+
+    /** Annotations for CRI-O in a spec that is known, and the characters of all their keys and values. */
+    static final int ANNOTATIONS = 64;
+
+    static final int ALL_ANNOTATIONS = 4 << 10;
+
+    /** Messages about invalid quantities. */
+    static final int REFUSED = 8;
+
+    private PodLimits() {}
+}
