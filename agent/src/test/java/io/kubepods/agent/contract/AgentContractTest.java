@@ -11,6 +11,11 @@ import io.kubepods.agent.metrics.AllFamilies;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Fixtures;
+import io.kubepods.report.AdviceReport;
+import io.kubepods.report.IncidentReport;
+import io.kubepods.report.NodeReport;
+import io.kubepods.report.PodReport;
+import io.kubepods.report.TerminationReport;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -95,6 +100,7 @@ class AgentContractTest {
         for (Path node : Fixtures.nodes()) {
             try (Agent agent = Agent.start(Fixtures.config(node))) {
                 read(agent);
+                readGapHeader(agent);
             }
         }
         try (Agent demo = Agent.start(demo());
@@ -122,7 +128,7 @@ class AgentContractTest {
         }
     }
 
-    private static Config demo() {
+    static Config demo() {
         return new Config(
                 Path.of("/sys/fs/cgroup"),
                 Path.of("/proc"),
@@ -152,6 +158,13 @@ class AgentContractTest {
             new JsonFields(EXPLAIN, Set.of(), JSON_CHOICES)
                     .read(JSON.readTree(explained.replace("\"differs\"", "\"drift\"")));
         }
+    }
+
+    private static void readGapHeader(Agent agent) throws IOException, InterruptedException {
+        get(agent, "/api/v1/node")
+                .headers()
+                .firstValue("Kubepods-Incomplete")
+                .ifPresent(reason -> ROUTES.offer("GET /api/v1/node with the header Kubepods-Incomplete"));
     }
 
     private static void readMetrics(String text, Contract to) {
@@ -193,6 +206,7 @@ class AgentContractTest {
                 "/metrics/cadvisor?name[]=container_cpu_usage_seconds_total",
                 "/api/v1/node",
                 "/api/v1/oom",
+                "/api/v1/terminations",
                 "/api/v1/advice",
                 "/?view=advice",
                 "/api/v1/explain",
@@ -239,7 +253,7 @@ class AgentContractTest {
         return response.headers().firstValue("Content-Type").orElse("").startsWith(type) ? response.body() : "";
     }
 
-    private static HttpResponse<String> get(Agent agent, String path) throws IOException, InterruptedException {
+    static HttpResponse<String> get(Agent agent, String path) throws IOException, InterruptedException {
         return send(agent, "GET", path, "*/*");
     }
 
@@ -294,6 +308,18 @@ class AgentContractTest {
     @Test
     void oomsAsJson() throws IOException {
         OOM.check();
+    }
+
+    /** Includes the fields that no agent of this test serves. Released plugins read them too. */
+    @Test
+    void declaredJson() throws Exception {
+        Contract declared = new Contract("api-declared.txt", "The JSON API no longer has the field %s.", READERS);
+        DeclaredJson.offer(declared, "node", NodeReport.class);
+        DeclaredJson.offer(declared, "oom", IncidentReport.class);
+        DeclaredJson.offer(declared, "terminations", TerminationReport.class);
+        DeclaredJson.offer(declared, "explain", PodReport.class);
+        DeclaredJson.offer(declared, "advice", AdviceReport.class);
+        declared.check();
     }
 
     @Test

@@ -27,7 +27,7 @@ class CommandLineContractTest {
 
     /** A flag of --help: its short name, its long name, its value, and the text up to the next flag. */
     private static final Pattern FLAG =
-            Pattern.compile("(?ms)^(?: {6}|  (-\\w), )(--[\\w.-]+)(=\\w+)?\\s(.*?)(?=^(?: {6}|  -\\w, )--|^$|\\z)");
+            Pattern.compile("(?ms)^(?: {6}|  (-\\w), )(--[\\w.-]+)(=[\\w:]+)?\\s(.*?)(?=^(?: {6}|  -\\w, )--|^$|\\z)");
 
     private static final Pattern DEFAULT = Pattern.compile("(?i)\\bdefault:? +(\\S+)\\s*$");
 
@@ -63,19 +63,23 @@ class CommandLineContractTest {
                 "Manifests and scripts of released versions use it.");
         for (String command : List.of("", "serve", "snapshot", "explain", "top", "advise")) {
             run(Map.of(), command.isEmpty() ? List.of("--help") : List.of(command, "--help"));
-            String prefix = command.isEmpty() ? "" : command + " ";
-            Matcher flag = FLAG.matcher(out.toString(UTF_8));
-            while (flag.find()) {
-                String value = flag.group(3) == null ? "" : "=VALUE";
-                Matcher byDefault = DEFAULT.matcher(flag.group(4));
-                flags.offer(
-                        prefix + flag.group(2) + value + (byDefault.find() ? ", default " + byDefault.group(1) : ""));
-                if (flag.group(1) != null) {
-                    flags.offer(prefix + flag.group(1) + value.replace('=', ' '));
-                }
-            }
+            offerFlags(flags, command, out.toString(UTF_8));
         }
         flags.check();
+    }
+
+    /** @param command "" for none */
+    static void offerFlags(Contract to, String command, String help) {
+        String prefix = command.isEmpty() ? "" : command + " ";
+        Matcher flag = FLAG.matcher(help);
+        while (flag.find()) {
+            String value = flag.group(3) == null ? "" : "=VALUE";
+            Matcher byDefault = DEFAULT.matcher(flag.group(4));
+            to.offer(prefix + flag.group(2) + value + (byDefault.find() ? ", default " + byDefault.group(1) : ""));
+            if (flag.group(1) != null) {
+                to.offer(prefix + flag.group(1) + value.replace('=', ' '));
+            }
+        }
     }
 
     /** A variable works if a value that makes no sense does the same as with the flag. */
@@ -85,17 +89,8 @@ class CommandLineContractTest {
                 "environment.txt",
                 "The environment variable %s no longer works.",
                 "Manifests of released versions set it.");
-        run(Map.of(), List.of("--help"));
-        List<String> flags = FLAG.matcher(out.toString(UTF_8))
-                .results()
-                .map(flag -> flag.group(2))
-                .toList();
-        for (String flag : flags) {
-            String variable = "KUBEPODS_"
-                    + flag.substring(2)
-                            .toUpperCase(Locale.ROOT)
-                            .replace('.', '_')
-                            .replace('-', '_');
+        for (String flag : flagsOf("serve")) {
+            String variable = variable(flag);
             List<String> arguments = new ArrayList<>(onTheNode("snapshot"));
             arguments.removeIf(argument -> argument.startsWith(flag + "="));
             run(Map.of(variable, "No/sense"), arguments);
@@ -106,10 +101,27 @@ class CommandLineContractTest {
                 variables.offer(variable);
             }
         }
+        for (String flag : flagsOf("top")) { // snapshot does not use credentials, but refuses unknown variables
+            if (flag.startsWith("--agent-") && run(Map.of(variable(flag), "x"), onTheNode("snapshot")) == 0) {
+                variables.offer(variable(flag));
+            }
+        }
         if (run(Map.of("NODE_NAME", "No/sense"), onTheNode("snapshot")) == 1) {
             variables.offer("NODE_NAME");
         }
         variables.check();
+    }
+
+    private List<String> flagsOf(String command) {
+        run(Map.of(), List.of(command, "--help"));
+        return FLAG.matcher(out.toString(UTF_8))
+                .results()
+                .map(flag -> flag.group(2))
+                .toList();
+    }
+
+    private static String variable(String flag) {
+        return "KUBEPODS_" + flag.substring(2).toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
     }
 
     /** Each line of the file is a command line as a shell takes it, and has to succeed. New ones are added by hand. */

@@ -3,26 +3,37 @@ package io.kubepods.agent.contract;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import tools.jackson.databind.JsonNode;
 
 /** Offers the fields of a JSON document with their types, such as {@code containers[].memory.limitBytes (number)}. */
 public final class JsonFields {
     private final Contract to;
     private final Set<String> maps;
-    private final Set<String> choices;
+    private final BiPredicate<String, String> isChoice;
 
     /**
      * @param maps names of objects whose keys are data, such as the names of containers; a key is written as {@code *}
      * @param choices names of fields with a fixed set of values; each value is an entry too
      */
     public JsonFields(Contract to, Set<String> maps, Set<String> choices) {
+        this(to, maps, (name, text) -> choices.contains(name));
+    }
+
+    /** @param isChoice takes the name and the text of a field */
+    JsonFields(Contract to, Set<String> maps, BiPredicate<String, String> isChoice) {
         this.to = to;
         this.maps = maps;
-        this.choices = choices;
+        this.isChoice = isChoice;
     }
 
     public void read(JsonNode document) {
-        read("", "", document);
+        read("", document);
+    }
+
+    /** @param prefix begins each entry */
+    void read(String prefix, JsonNode document) {
+        read(prefix, "", document);
     }
 
     private void read(String path, String name, JsonNode node) {
@@ -36,7 +47,7 @@ public final class JsonFields {
                 String key = maps.contains(name) && !path.endsWith("]") ? "*" : field.getKey();
                 read(path.isEmpty() ? key : path + "." + key, field.getKey(), field.getValue());
             }
-        } else if (choices.contains(name) && node.isString()) {
+        } else if (node.isString() && isChoice.test(name, node.asString())) {
             to.offer(path + " = " + node.asString());
         }
     }

@@ -1,0 +1,80 @@
+package io.kubepods.agent.contract;
+
+import io.kubepods.agent.view.ReportJson;
+import io.kubepods.report.Reason;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Offers every field that a report can have, however rare, by writing reports in which all components are set. */
+final class DeclaredJson {
+    private static final Map<Class<?>, Object> VALUES = Map.ofEntries(
+            Map.entry(String.class, "*"),
+            Map.entry(int.class, 1),
+            Map.entry(Integer.class, 1),
+            Map.entry(long.class, 1L),
+            Map.entry(Long.class, 1L),
+            Map.entry(double.class, 1.0),
+            Map.entry(Double.class, 1.0),
+            Map.entry(Number.class, 1),
+            Map.entry(boolean.class, true),
+            Map.entry(Boolean.class, true),
+            Map.entry(int[].class, new int[] {1}),
+            Map.entry(long[].class, new long[] {1}),
+            Map.entry(Instant.class, Instant.EPOCH),
+            Map.entry(Reason.class, new Reason.Quoted<>("*")),
+            Map.entry(JsonNode.class, JsonMapper.shared().createObjectNode()));
+
+    /** The value that each enum has in the current report. */
+    private int choice;
+
+    private int choices = 1;
+
+    private DeclaredJson() {}
+
+    /** @param name begins each entry */
+    static void offer(Contract to, String name, Class<? extends Record> report) throws ReflectiveOperationException {
+        for (DeclaredJson all = new DeclaredJson(); all.choice < all.choices; all.choice++) {
+            JsonNode json = JsonMapper.shared().readTree(ReportJson.indented((Record) all.sample(report)));
+            // Only the values of enums begin with a letter.
+            new JsonFields(to, Set.of(), (field, text) -> text.matches("[a-zA-Z].*")).read(name, json);
+        }
+    }
+
+    private Object sample(Type type) throws ReflectiveOperationException {
+        Type[] arguments = type instanceof ParameterizedType generic ? generic.getActualTypeArguments() : new Type[0];
+        Class<?> raw = (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
+        if (VALUES.containsKey(raw)) {
+            return VALUES.get(raw);
+        } else if (raw == List.class) {
+            return List.of(sample(arguments[0]));
+        } else if (raw == Set.class) {
+            return Set.of(sample(arguments[0]));
+        } else if (raw == Map.class) {
+            return Map.of(sample(arguments[0]), sample(arguments[1]));
+        } else if (raw.isEnum()) {
+            Object[] values = raw.getEnumConstants();
+            choices = Math.max(choices, values.length);
+            return values[choice % values.length];
+        } else if (!raw.isRecord()) {
+            throw new IllegalArgumentException("Add a value for " + raw + " to DeclaredJson.VALUES.");
+        }
+        RecordComponent[] components = raw.getRecordComponents();
+        Object[] values = new Object[components.length];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = sample(components[i].getGenericType());
+        }
+        Constructor<?> constructor = raw.getDeclaredConstructor(
+                Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
+        constructor.setAccessible(true);
+        return constructor.newInstance(values);
+    }
+}

@@ -1,0 +1,103 @@
+package io.kubepods.agent.contract;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kubepods.PlainNode;
+import io.kubepods.agent.Agent;
+import io.kubepods.agent.StateFile;
+import io.kubepods.agent.cli.Config;
+import io.kubepods.agent.http.ListenAddress;
+import io.kubepods.agent.metrics.MetricSettings;
+import io.kubepods.agent.support.Exposition;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The jar of 493012cb wrote this state file, with two OOMs and a termination of each cause. It must not be regenerated. */
+class ReleasedStateTest {
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    private final PlainNode node;
+    private final Path file;
+    private final JsonNode written;
+
+    ReleasedStateTest(@TempDir Path directory) throws IOException {
+        node = PlainNode.withKubepods(directory);
+        Path random = Files.createDirectories(node.procfs.resolve("sys/kernel/random"));
+        Files.writeString(random.resolve("boot_id"), "the-boot");
+        file = Files.copy(Path.of("src/test/resources/state/493012cb.json"), directory.resolve("state.json"));
+        written = JSON.readTree(Files.readString(file));
+    }
+
+    @Test
+    void everyValueIsRead() throws IOException {
+        StateFile.State state = StateFile.open(file, node.procfs).read().orElseThrow();
+
+        JsonNode read = JSON.readTree(JSON.writeValueAsString(state));
+        for (String part : List.of("ooms", "terminations")) {
+            assertKept(part, written.path(part), read.path(part));
+        }
+    }
+
+    /** Later versions may add fields. */
+    private static void assertKept(String where, JsonNode before, JsonNode after) {
+        if (before.isObject()) {
+            before.propertyNames().forEach(name -> assertKept(where + "." + name, before.path(name), after.path(name)));
+        } else if (before.isArray()) {
+            assertEquals(before.size(), after.size(), where);
+            for (int i = 0; i < before.size(); i++) {
+                assertKept(where + "[" + i + "]", before.path(i), after.path(i));
+            }
+        } else {
+            assertEquals(before, after, where);
+        }
+    }
+
+    @Test
+    void anAgentServesEveryRecordAndCount() throws Exception {
+        Config.Web web = new Config.Web(ListenAddress.parse("127.0.0.1:0"), "/metrics", null, false);
+        Path noLog = file.resolveSibling("kmsg");
+        try (Agent agent = Agent.start(new Config(
+                node.cgroupfs,
+                node.procfs,
+                noLog,
+                null,
+                null,
+                web,
+                Duration.ofSeconds(10),
+                file,
+                false,
+                MetricSettings.DEFAULT))) {
+            assertEquals(
+                    pods(written.at("/ooms/incidents")), pods(get(agent, "oom").path("incidents")));
+            assertEquals(
+                    pods(written.at("/terminations/records")),
+                    pods(get(agent, "terminations").path("terminations")));
+            long counts = Exposition.parse(
+                            AgentContractTest.get(agent, "/metrics").body())
+                    .stream()
+                    .filter(sample -> sample.name().matches("kubepods_(container_terminations|pod_evictions)_total"))
+                    .filter(sample -> sample.value() == 1)
+                    .count();
+            assertEquals(written.at("/terminations/counts").size(), counts);
+        }
+    }
+
+    private static JsonNode get(Agent agent, String report) throws IOException, InterruptedException {
+        return JSON.readTree(AgentContractTest.get(agent, "/api/v1/" + report).body());
+    }
+
+    private static List<String> pods(JsonNode records) {
+        return records.valueStream()
+                .map(each -> each.path("pod").asString() + " at "
+                        + each.path("time").asString().substring(0, 19))
+                .sorted()
+                .toList();
+    }
+}
