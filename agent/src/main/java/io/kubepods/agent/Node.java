@@ -6,6 +6,7 @@ import io.kubepods.agent.kube.ApiClient;
 import io.kubepods.agent.pods.PodEvents;
 import io.kubepods.agent.pods.PodWatcher;
 import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.agent.text.SafeText;
 import io.kubepods.agent.view.OomSentences;
 import io.kubepods.agent.view.TerminationSentences;
 import io.kubepods.kernel.Errno;
@@ -230,7 +231,7 @@ public final class Node implements LocalNode {
                     incident.podUid(),
                     incident.container() + "/" + incident.cause().label(),
                     "OOMKill",
-                    OomSentences.of(incident)));
+                    SafeText.of(OomSentences.of(incident))));
         }
     }
 

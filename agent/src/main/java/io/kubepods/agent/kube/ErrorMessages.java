@@ -1,5 +1,6 @@
 package io.kubepods.agent.kube;
 
+import io.kubepods.agent.text.SafeText;
 import java.io.EOFException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
@@ -10,7 +11,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ErrorMessages {
     private static final int MAX_LENGTH = 300;
-    private static final Pattern SPACE = Pattern.compile("[\\s\\p{Cntrl}]+");
 
     /** Exceptions whose own messages are missing or unclear. */
     private static final Map<Class<? extends Throwable>, String> KNOWN = Map.of(
@@ -41,10 +40,9 @@ public final class ErrorMessages {
         return known == null ? firstMessage(e) : known;
     }
 
-    /** Replaces line ends and control characters by spaces, and shortens a long text. */
+    /** Quotes a text in a message. */
     public static String oneLine(String text, int maxLength) {
-        String line = SPACE.matcher(text).replaceAll(" ").strip();
-        return line.length() <= maxLength ? line : line.substring(0, maxLength) + "…";
+        return SafeText.joined(text, maxLength);
     }
 
     /** Prefers the innermost exception, because it is the most precise. */

@@ -3,6 +3,7 @@ package io.kubepods.agent.logging;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
+import io.kubepods.agent.text.SafeText;
 import java.util.Locale;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -27,8 +28,10 @@ final class LogLayout extends LayoutBase<ILoggingEvent> {
         String time = event.getInstant().toString();
         String level = event.getLevel().toString().toLowerCase(Locale.ROOT);
         String source = logger.substring(logger.lastIndexOf('.') + 1);
-        String message = event.getFormattedMessage();
-        String error = event.getThrowableProxy() == null ? "" : ThrowableProxyUtil.asString(event.getThrowableProxy());
+        String message = SafeText.of(String.valueOf(event.getFormattedMessage()));
+        String error = event.getThrowableProxy() == null
+                ? ""
+                : SafeText.ofLines(ThrowableProxyUtil.asString(event.getThrowableProxy()));
         if (format == Logging.Format.LOGFMT) {
             return "time=" + time + " level=" + level + " source=" + source + " msg=" + quoted(message)
                     + (error.isEmpty() ? "" : " err=" + quoted(error)) + "\n";
@@ -42,15 +45,7 @@ final class LogLayout extends LayoutBase<ILoggingEvent> {
     }
 
     private static String quoted(String text) {
-        StringBuilder quoted = new StringBuilder("\"");
-        text.chars().forEach(c -> {
-            switch (c) {
-                case '"', '\\' -> quoted.append('\\').append((char) c);
-                case '\n' -> quoted.append("\\n");
-                case '\t' -> quoted.append("\\t");
-                default -> quoted.append(c < ' ' || c == 0x7f ? "\\u%04x".formatted(c) : Character.toString(c));
-            }
-        });
-        return quoted.append('"').toString();
+        String escaped = text.replace("\\", "\\\\").replace("\"", "\\\"");
+        return '"' + escaped.replace("\n", "\\n").replace("\t", "\\t") + '"';
     }
 }

@@ -2,6 +2,7 @@ package io.kubepods.agent.plugin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kubepods.agent.text.SafeText;
 import io.kubepods.agent.view.TopText;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -30,7 +31,7 @@ final class Terminal {
     }
 
     void line(String text) {
-        out.println(TopText.plain(text));
+        out.println(SafeText.of(text));
     }
 
     void heading(String text) {
@@ -42,11 +43,11 @@ final class Terminal {
     }
 
     private void styled(String style, String text) {
-        out.println(hasColour ? "\033[" + style + "m" + TopText.plain(text) + "\033[0m" : TopText.plain(text));
+        out.println(hasColour ? "\033[" + style + "m" + SafeText.of(text) + "\033[0m" : SafeText.of(text));
     }
 
     void error(String text) {
-        errors.println(TopText.plain(text));
+        errors.println(SafeText.of(text));
     }
 
     void progress(int done, int all) {

@@ -2,6 +2,7 @@ package io.kubepods.agent.view;
 
 import io.kubepods.advice.Basis;
 import io.kubepods.advice.ResourceSetting.Change;
+import io.kubepods.agent.text.SafeText;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.AdviceReport.Container;
 import io.kubepods.report.AdviceReport.Setting;
@@ -134,10 +135,11 @@ public final class AdviceText {
     }
 
     private static void container(Container container, Change change, StringBuilder text) {
-        text.append(
-                "  " + TopText.plain(container.podPath() + "/" + container.container()) + observed(container) + "\n");
-        listed(container, change).forEach(each -> text.append("    " + change(each) + ": " + reason(each) + "\n"));
-        notes(container, change).forEach(note -> text.append("    " + note + "\n"));
+        List<String> lines = new ArrayList<>();
+        lines.add("  " + container.podPath() + "/" + container.container() + observed(container));
+        listed(container, change).forEach(each -> lines.add("    " + change(each) + ": " + reason(each)));
+        notes(container, change).forEach(note -> lines.add("    " + note));
+        lines.forEach(line -> text.append(SafeText.of(line)).append('\n'));
     }
 
     static List<String> block(PodReport.Recommended container) {

@@ -5,6 +5,7 @@ import gg.jte.html.HtmlTemplateOutput;
 import gg.jte.html.OwaspHtmlTemplateOutput;
 import gg.jte.output.WriterOutput;
 import io.kubepods.agent.http.Response;
+import io.kubepods.agent.text.SafeText;
 import io.kubepods.report.PodName;
 import java.io.BufferedWriter;
 import java.io.OutputStreamWriter;
@@ -12,6 +13,7 @@ import java.io.Writer;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Renders the templates of {@code src/main/jte}, with a Content-Security-Policy that allows only own resources. */
 final class Html {
@@ -23,13 +25,27 @@ final class Html {
         void render(HtmlTemplateOutput out, HtmlInterceptor interceptor, T model);
     }
 
+    /** Escaping for HTML leaves control characters, and those that reverse the text. */
+    private static final class SafeOutput extends OwaspHtmlTemplateOutput {
+        SafeOutput(Writer html) {
+            super(new WriterOutput(html));
+        }
+
+        @Override
+        public void writeUserContent(@Nullable String value) {
+            if (value != null) {
+                super.writeUserContent(SafeText.ofLines(value));
+            }
+        }
+    }
+
     private Html() {}
 
     @SuppressWarnings("NullAway") // jte's interceptor is optional
     static <T> Response render(int status, Template<T> template, T model) {
         Response.Body page = out -> {
             Writer html = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
-            template.render(new OwaspHtmlTemplateOutput(new WriterOutput(html)), null, model);
+            template.render(new SafeOutput(html), null, model);
             html.flush();
         };
         return new Response(status, "text/html; charset=utf-8", Map.of(), page)

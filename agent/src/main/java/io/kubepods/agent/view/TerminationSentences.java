@@ -3,6 +3,7 @@ package io.kubepods.agent.view;
 import static io.kubepods.agent.view.HumanUnits.percent;
 import static io.kubepods.kubelet.QuantityText.measured;
 
+import io.kubepods.agent.text.SafeText;
 import io.kubepods.history.Growth;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Lifecycle;
@@ -44,7 +45,7 @@ public final class TerminationSentences {
 
     /** Facts and suspicion in one line. */
     public static String line(TerminationReport.Entry end) {
-        return TopText.plain(Sentences.of(end.sentence())
+        return SafeText.of(Sentences.of(end.sentence())
                 + (end.suspicion() == null ? "" : " Suspicion: " + Sentences.of(end.suspicion())));
     }
 

@@ -1,5 +1,6 @@
 package io.kubepods.agent.view;
 
+import io.kubepods.agent.text.SafeText;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.NodeReport;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ public final class TopText {
     private static final int LEAST_NAME = 20;
     private static final int LEAST_REASONS = 40;
 
-    static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
+    static final Pattern CONTROL = SafeText.UNSAFE;
 
     private TopText() {}
 
@@ -57,7 +58,7 @@ public final class TopText {
                 .mapToInt(node -> 2 + Math.max(4, node.length()))
                 .max()
                 .orElse(0);
-        UnaryOperator<String> nodeColumn = node -> (plain(node) + " ".repeat(nodeWidth)).substring(0, nodeWidth);
+        UnaryOperator<String> nodeColumn = node -> (SafeText.of(node) + " ".repeat(nodeWidth)).substring(0, nodeWidth);
         int fixed = NUMBERS + nodeWidth;
         int longest = containers.stream()
                 .mapToInt(container -> container.path().length())
@@ -74,7 +75,7 @@ public final class TopText {
         for (ContainerReport container : containers) {
             boolean needsName = container.trouble() > 0 && container.path().length() > name; // for explain
             String reasons = wrapped(
-                    (needsName ? plain(container.podPath()) + ": " : "") + reasons(container),
+                    (needsName ? SafeText.of(container.podPath()) + ": " : "") + reasons(container),
                     columns - margin.length() + 1);
             String text = (nodes.isEmpty() ? "" : nodeColumn.apply(nodes.get(shown)))
                     + row(name, container)
@@ -124,7 +125,7 @@ public final class TopText {
         ContainerReport.Memory memory = container.memory();
         return line(
                 name,
-                shortened(plain(container.path()), name),
+                shortened(SafeText.of(container.path()), name),
                 HumanUnits.percent(container.throttled()),
                 HumanUnits.percent(container.throttledWorst()),
                 of(HumanUnits.cores(cpu.cores()), HumanUnits.cores(cpu.limitCores())),
@@ -134,7 +135,7 @@ public final class TopText {
 
     private static String reasons(ContainerReport container) {
         return container.reasons().stream()
-                .map(reason -> plain(Sentences.of(reason)))
+                .map(reason -> SafeText.of(Sentences.of(reason)))
                 .collect(Collectors.joining("; "));
     }
 
@@ -155,8 +156,7 @@ public final class TopText {
         return text.substring(0, most - end - 1) + "…" + text.substring(text.length() - end);
     }
 
-    /** Replaces control characters, which could move the reader's cursor or reverse the text. */
     public static String plain(String text) {
-        return CONTROL.matcher(text).replaceAll("?");
+        return SafeText.of(text);
     }
 }

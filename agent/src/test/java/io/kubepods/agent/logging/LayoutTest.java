@@ -10,6 +10,8 @@ import ch.qos.logback.classic.spi.LoggingEvent;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class LayoutTest {
     private static String line(String message, @Nullable Throwable thrown) {
@@ -27,7 +29,7 @@ class LayoutTest {
     void inJsonItHasTheSameKeys() {
         String line = new LogLayout(Logging.Format.JSON).doLayout(event("a \"b\"\n", null));
         assertEquals(
-                "{\"time\":\"2026-11-30T21:00:00Z\",\"level\":\"warn\",\"source\":\"ErrorCounts\",\"msg\":\"a \\\"b\\\"\\n\"}\n",
+                "{\"time\":\"2026-11-30T21:00:00Z\",\"level\":\"warn\",\"source\":\"ErrorCounts\",\"msg\":\"a \\\"b\\\"?\"}\n",
                 line);
         assertTrue(new LogLayout(Logging.Format.JSON)
                 .doLayout(event("failed", new IllegalStateException("on purpose")))
@@ -37,8 +39,16 @@ class LayoutTest {
     @Test
     void isOneLineHoweverTheMessageLooks() {
         assertEquals(
-                "time=2026-11-30T21:00:00Z level=warn source=ErrorCounts msg=\"a \\\"b\\\"\\n\\\\ \\u001b[0m ä\"\n",
+                "time=2026-11-30T21:00:00Z level=warn source=ErrorCounts msg=\"a \\\"b\\\"?\\\\ ?[0m ä\"\n",
                 line("a \"b\"\n\\ \u001b[0m ä", null));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Logging.Format.class)
+    void replacesUnsafeCharacters(Logging.Format format) {
+        String name = "a\033\r\233" + (char) 0x202e + "z";
+        String line = new LogLayout(format).doLayout(event("killed " + name, new IllegalStateException(name)));
+        assertTrue(line.contains("killed a????z") && line.contains("Exception: a????z\\n"), line);
     }
 
     @Test
