@@ -18,6 +18,8 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The running agent: creates and connects files, model, tick loop, metrics and HTTP server.
@@ -25,6 +27,8 @@ import java.util.Set;
  * <p>The tick loop reads only the cheap files. A scrape reads all of them.
  */
 public final class Agent implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Agent.class);
+
     private final Node node;
     private final TickLoop loop;
     private final AgentMetrics agentMetrics;
@@ -59,6 +63,9 @@ public final class Agent implements AutoCloseable {
 
         Map<String, Route> routes =
                 new HashMap<>(new Routes(node.sampler, config.nodeName(), Version.NUMBER, metricsPath).byPath());
+        if (config.web().privateReports()) {
+            routes.replaceAll((path, report) -> Route.loopbackOnly(report));
+        }
         routes.put(metricsPath, route(scrape -> {
             nodeMetrics.collect(scrape);
             agentMetrics.collect(scrape); // last, so that errors while reading the node are already counted
@@ -71,7 +78,7 @@ public final class Agent implements AutoCloseable {
     }
 
     private static Route route(MetricSource metrics) {
-        return request -> Format.answer(request, metrics);
+        return Route.scrape(request -> Format.answer(request, metrics));
     }
 
     private void tick() {
@@ -81,6 +88,12 @@ public final class Agent implements AutoCloseable {
     public static Agent start(Config config) throws IOException {
         Agent agent = new Agent(config);
         agent.loop.start();
+        if (config.web().privateReports() && !agent.server.listensOnLoopback()) {
+            log.warn(
+                    "No client can get pages or JSON: --web.private-reports serves them only on 127.0.0.1 and ::1, but"
+                            + " --web.listen-address is {}. Leave out the host to listen on all addresses.",
+                    config.web().listenAddress());
+        }
         return agent;
     }
 

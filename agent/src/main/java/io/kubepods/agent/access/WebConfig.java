@@ -16,16 +16,18 @@ import org.jspecify.annotations.Nullable;
  * The content of a web config file in the format of the Prometheus exporter-toolkit.
  *
  * @param users null if it has none
- * @param limit null if it has none
+ * @param scrapeLimit null if it has none
+ * @param otherLimit the same limit for other requests, so that they cannot use up that of scrapes
  * @param protections its keys that restrict who may connect
  */
 record WebConfig(
         @Nullable SslContext tls,
         Map<String, String> headers,
         @Nullable BasicAuth users,
-        @Nullable RateLimit limit,
+        @Nullable RateLimit scrapeLimit,
+        @Nullable RateLimit otherLimit,
         Set<String> protections) {
-    static final WebConfig NONE = new WebConfig(null, Map.of(), null, null, Set.of());
+    static final WebConfig NONE = new WebConfig(null, Map.of(), null, null, null, Set.of());
 
     private static final Pattern BCRYPT = Pattern.compile("\\$2[abxy]\\$(0[4-9]|1\\d|20)\\$[./A-Za-z0-9]{53}");
 
@@ -58,11 +60,13 @@ record WebConfig(
                 .only("tls_server_config http_server_config basic_auth_users auth_excluded_paths rate_limit");
         ConfigNode tls = root.get("tls_server_config");
         ConfigNode users = root.get("basic_auth_users");
+        ConfigNode rate = root.get("rate_limit");
         WebConfig config = new WebConfig(
                 tls.isEmpty() ? null : new TlsServerConfig(tls, file, files).context(),
                 headers(root.get("http_server_config").only("http2 headers")),
                 users(users, root.get("auth_excluded_paths"), previousUsers),
-                root.get("rate_limit").isEmpty() ? null : new RateLimit(root.get("rate_limit")),
+                rate.isEmpty() ? null : new RateLimit(rate),
+                rate.isEmpty() ? null : new RateLimit(rate),
                 protections(root));
         if (config.users != null && hasAuthenticator) {
             throw users.wrong("users cannot be combined with --web.kubernetes-auth; remove one of them");

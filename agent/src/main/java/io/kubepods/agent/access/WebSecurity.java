@@ -128,8 +128,8 @@ public final class WebSecurity implements ServerSecurity {
     }
 
     @Override
-    public boolean allowsRequest() {
-        RateLimit limit = config.limit();
+    public boolean allowsRequest(boolean isScrape) {
+        RateLimit limit = isScrape ? config.scrapeLimit() : config.otherLimit();
         return limit == null || limit.allows(nanos.getAsLong());
     }
 

@@ -20,6 +20,7 @@ import tools.jackson.core.JacksonException;
 /** Gets reports from the agent at an address, usually on this machine. */
 final class AgentClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Set<String> ALL_ADDRESSES = Set.of("", "0.0.0.0", "::");
 
     /** A response of an agent has one of these fields. */
     record Envelope(@Nullable String error, @Nullable Object containers) {}
@@ -30,7 +31,8 @@ final class AgentClient {
 
     AgentClient(String listenAddress, AgentLogin login) throws InterruptedException {
         ListenAddress given = ListenAddress.parse(listenAddress);
-        address = given.host().isEmpty() ? new ListenAddress("localhost", given.port()) : given;
+        // For the wildcard address, Java would connect to the host's own address, which gets no private reports.
+        address = ALL_ADDRESSES.contains(given.host()) ? new ListenAddress("localhost", given.port()) : given;
         this.login = login;
         hasTls = login.needsTls() || refusesPlainHttp();
     }

@@ -33,12 +33,18 @@ public record Config(
             ListenAddress listenAddress,
             String telemetryPath,
             @Nullable Path configFile,
-            boolean kubernetesAuth) {
+            boolean kubernetesAuth,
+            boolean privateReports) {
         /** The same path as in the kubelet. */
         public static final String CADVISOR_PATH = "/metrics/cadvisor";
 
         public static final String LIVENESS_PATH = "/healthz";
         public static final String READINESS_PATH = "/readyz";
+
+        public Web(
+                ListenAddress listenAddress, String telemetryPath, @Nullable Path configFile, boolean kubernetesAuth) {
+            this(listenAddress, telemetryPath, configFile, kubernetesAuth, false);
+        }
 
         /** True if the agent serves something else than its own metrics at this path, or may do so in a later version. */
         public static boolean isTaken(String path) {

@@ -161,6 +161,13 @@ public final class Options {
     private boolean kubernetesAuth;
 
     @Option(
+            names = "--web.private-reports",
+            description =
+                    "Serve pages and JSON only on 127.0.0.1 and ::1, where port forwarding and the kubectl plugin arrive."
+                            + " Metrics and probes stay open.")
+    private boolean privateReports;
+
+    @Option(
             names = "--metrics.profile",
             paramLabel = "NAME",
             defaultValue = "full",
@@ -278,7 +285,7 @@ public final class Options {
                 kmsg,
                 podsFile == null ? null : new Config.PodsList(podsFile, nodeName.isEmpty() ? "" : checkedNodeName()),
                 server == null ? null : new Config.Kube(server, checkedNodeName(), kubeletAccess(), timeout, events),
-                new Config.Web(address, telemetryPath, webConfigFile, kubernetesAuth),
+                new Config.Web(address, telemetryPath, webConfigFile, kubernetesAuth, privateReports),
                 duration("--sample.interval", sampleInterval, MAX_INTERVAL),
                 stateFile,
                 demo,

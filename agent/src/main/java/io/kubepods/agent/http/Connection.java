@@ -190,7 +190,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         phase = next;
         if (next == Phase.ANSWERING) {
             connections.waiting.remove(ctx.channel());
-        } else if (next != Phase.WRITING) {
+        } else {
             connections.waiting.add(ctx.channel());
         }
         if (deadline != null) {

@@ -12,19 +12,19 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.stream.ChunkedWriteHandler;
 import io.netty.util.concurrent.EventExecutor;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * All open connections, and the handlers of each. Used by the loop, except {@link #open}.
  *
- * <p>At the limit, a new connection replaces the one that has waited longest without a complete request. If there is none, it replaces
- * the one that has been receiving its response for longest. So idle and slow clients, however many, cannot keep others out. Only if all
- * connections wait for the server, the new one is closed.
+ * <p>If connections or memory are short, the address that has most connections loses its oldest. Connections that receive a scrape go last.
+ * So idle and slow clients, however many, cannot keep others out. Only if all connections wait for the server, a new one is closed.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Connection.channelInactive is called after each close
 final class Connections extends ChannelInitializer<SocketChannel> {
@@ -34,7 +34,7 @@ final class Connections extends ChannelInitializer<SocketChannel> {
     /** May be used from any thread. */
     final ChannelGroup open;
 
-    /** Connections without a complete request, the oldest first. */
+    /** Connections that wait for the client, to send a request or to read a response. The oldest is first. */
     final Set<Channel> waiting = new LinkedHashSet<>();
 
     /** Connections that are receiving their response, the oldest first. */
@@ -74,23 +74,31 @@ final class Connections extends ChannelInitializer<SocketChannel> {
     }
 
     private boolean replaceOne() {
-        for (Channel oldest : waiting) {
-            waiting.remove(oldest);
-            oldest.close();
-            return true;
-        }
-        return dropSlowest(null);
+        return dropOne(waiting.stream().sorted(Comparator.comparing(this::receivesScrape)));
     }
 
-    /** Call before a response is sent. If all pending responses need too much memory, the slowest clients lose theirs. */
+    /** Call before a response is sent. If all pending responses need too much memory, other clients lose theirs. */
     void beginWrite(Channel channel, EncodedResponse response) {
         writes.put(channel, response);
         if (response.share()) {
             pendingBytes += response.bytes;
         }
-        while (pendingBytes > limits.underWayBytes && dropSlowest(channel)) {
+        freeMemory(other -> !other.equals(channel) && !receivesScrape(other));
+        if (response.isScrape) {
+            freeMemory(other -> !other.equals(channel));
+        }
+    }
+
+    private void freeMemory(Predicate<Channel> mayLose) {
+        while (pendingBytes > limits.underWayBytes
+                && dropOne(writes.keySet().stream().filter(mayLose))) {
             // the next one
         }
+    }
+
+    private boolean receivesScrape(Channel channel) {
+        EncodedResponse response = writes.get(channel);
+        return response != null && response.isScrape;
     }
 
     /** Call when the client has received the response, or the connection has ended. */
@@ -101,27 +109,27 @@ final class Connections extends ChannelInitializer<SocketChannel> {
         }
     }
 
-    /** Closes the connection that has been receiving its response for longest, except {@code spared}. Returns false if there is none. */
-    private boolean dropSlowest(@Nullable Channel spared) {
-        for (Channel slowest : writes.keySet()) {
-            if (!slowest.equals(spared)) {
-                endWrite(slowest);
-                // Skips the TLS handler, which would wait for the client to read.
-                ChannelHandlerContext first = slowest.pipeline().firstContext();
-                if (first == null) {
-                    slowest.close();
-                } else {
-                    first.close();
-                }
-                return true;
-            }
+    /** Closes the first connection of the address that has most of these. Returns false if there is none. */
+    private boolean dropOne(Stream<Channel> candidates) {
+        Channel dropped = Client.firstOfBusiest(candidates.toList()).orElse(null);
+        if (dropped == null) {
+            return false;
         }
-        return false;
+        waiting.remove(dropped);
+        endWrite(dropped);
+        // Skips the TLS handler, which would wait for the client to read.
+        ChannelHandlerContext first = dropped.pipeline().firstContext();
+        if (first == null) {
+            dropped.close();
+        } else {
+            first.close();
+        }
+        return true;
     }
 
     /** Closes connections without a complete request. The others end after their current response. */
     void drain() {
         isClosing = true;
-        List.copyOf(waiting).forEach(Channel::close);
+        waiting.stream().filter(each -> !writes.containsKey(each)).toList().forEach(Channel::close);
     }
 }

@@ -35,6 +35,9 @@ final class EncodedResponse {
     /** The memory of the stored body. */
     final int bytes;
 
+    /** Set before the response is sent. */
+    boolean isScrape;
+
     // The number of connections that have not received all of the shared body. Used by the loop.
     private int sharing;
 

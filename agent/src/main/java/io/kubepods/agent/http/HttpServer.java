@@ -102,6 +102,11 @@ public final class HttpServer implements AutoCloseable {
         return (InetSocketAddress) listening.localAddress();
     }
 
+    /** False if no client can reach a route that is {@link Route#loopbackOnly}. */
+    public boolean listensOnLoopback() {
+        return address().getAddress().isAnyLocalAddress() || Client.isLoopback(address());
+    }
+
     /**
      * Stops accepting connections, waits up to ten seconds for running responses, and closes. Must not be called from a
      * route.

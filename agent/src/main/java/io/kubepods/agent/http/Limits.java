@@ -1,17 +1,15 @@
 package io.kubepods.agent.http;
 
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import java.time.Duration;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** Limits of the server. Tests change them before the start. */
 final class Limits {
     int connections = 512;
-    int queued = 64; // requests that wait for a thread
+    int queued = 100; // scrapes that wait for a thread, and as many other requests; most connections stay free
     int lineBytes = 4_096;
     int headBytes = 16_384; // all headers of a request
     int requestBytes = 16_384; // a request's body, which is read only to find the next request
@@ -22,17 +20,12 @@ final class Limits {
     Duration write = Duration.ofSeconds(30); // for the client to receive a response
     Duration linger = Duration.ofSeconds(2); // for the client to notice that the connection ends, see Connection
     Duration grace = Duration.ofSeconds(10); // for running responses when the server closes
+    LongSupplier nanos = System::nanoTime;
     Deadlines deadlines = (loop, limit, end) -> loop.schedule(end, limit.toMillis(), TimeUnit.MILLISECONDS);
 
     /** Closes a connection when a limit has passed. */
     interface Deadlines {
         /** Returns what to cancel if the connection meets the deadline. */
         Future<?> end(EventExecutor loop, Duration limit, Runnable end);
-    }
-
-    /** Creates a thread for requests. It is a daemon, because a route that hangs in the kernel must not keep the process from ending. */
-    ThreadPoolExecutor newThread(String name) {
-        return new ThreadPoolExecutor(
-                1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(queued), new DefaultThreadFactory(name, true));
     }
 }

@@ -6,12 +6,10 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
-import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,17 +22,32 @@ final class RequestAuthorizer {
     private static final Decision TOO_MANY =
             new Decision(Response.text(429, "Too many requests: the web config file limits their rate."));
     private static final Decision BUSY = new Decision(Router.BUSY);
-    private static final int MAX_PENDING_PER_ADDRESS = 8;
+    private static final Decision NOT_LOOPBACK = new Decision(Response.text(
+            403,
+            "This agent serves pages and JSON only on loopback (--web.private-reports), so use kubectl kubepods or"
+                    + " kubectl port-forward."));
+    private static final int MAX_PENDING_PER_CLIENT = 8;
 
     private final ServerSecurity security;
     private final Router router;
     private final Limits limits;
 
     // By Authenticator.queue.
-    private final Map<Integer, ThreadPoolExecutor> checks = new ConcurrentHashMap<>();
+    private final Map<Integer, Worker<Check>> checks = new ConcurrentHashMap<>();
 
-    // The number of pending checks by client address, so that one address cannot fill the queue. Used by all threads.
-    private final Map<Object, Integer> pending = new ConcurrentHashMap<>();
+    // The number of pending checks of each client. Used by all threads.
+    private final Map<Client, Integer> pending = new ConcurrentHashMap<>();
+
+    private record Check(Client client, Supplier<Decision> decide, Consumer<Decision> end) implements Worker.Task {
+        void run() {
+            end.accept(decide.get());
+        }
+
+        @Override
+        public void refuse() {
+            end.accept(BUSY);
+        }
+    }
 
     RequestAuthorizer(ServerSecurity security, Router router, Limits limits) {
         this.security = security;
@@ -51,19 +64,24 @@ final class RequestAuthorizer {
             String authorization = head.headers().get(HttpHeaderNames.AUTHORIZATION, "");
             credentials = new Credentials(Request.of(head).path(), authorization);
         } catch (IllegalArgumentException e) {
-            router.answer(head, alloc, reply); // the router reports the error
+            router.answer(head, channel, reply); // the router reports the error
             return;
         }
         Consumer<Decision> carryOut = decision -> {
             Response refusal = decision.refusal();
             if (refusal == null) {
-                router.answer(head, alloc, reply);
+                router.answer(head, channel, reply);
             } else {
                 reply.accept(EncodedResponse.ofLine(refusal, alloc));
             }
         };
+        if (router.isHidden(credentials.path(), channel)) {
+            carryOut.accept(NOT_LOOPBACK);
+            return;
+        }
+        Client client = router.client(channel, credentials.path());
         boolean isPublic = router.isPublic(credentials.path());
-        if (!isPublic && !security.allowsRequest()) {
+        if (!isPublic && !security.allowsRequest(client.isScrape())) {
             carryOut.accept(TOO_MANY);
             return;
         }
@@ -77,27 +95,18 @@ final class RequestAuthorizer {
             carryOut.accept(known);
             return;
         }
-        Object address = channel.remoteAddress() instanceof InetSocketAddress peer ? peer.getAddress() : "";
-        if (pending.merge(address, 1, Integer::sum) > MAX_PENDING_PER_ADDRESS) {
-            endCheck(address);
-            carryOut.accept(BUSY);
-            return;
+        Check check = new Check(client, () -> decide(authenticator, credentials), decision -> {
+            pending.computeIfPresent(client, (key, count) -> count > 1 ? count - 1 : null);
+            carryOut.accept(decision);
+        });
+        if (pending.merge(client, 1, Integer::sum) > MAX_PENDING_PER_CLIENT) {
+            check.refuse();
+        } else {
+            checks.computeIfAbsent(
+                            authenticator.queue(credentials),
+                            key -> new Worker<>("http-authorizer", limits, Check::run))
+                    .add(check);
         }
-        try {
-            checks.computeIfAbsent(authenticator.queue(credentials), key -> limits.newThread("http-authorizer"))
-                    .execute(() -> {
-                        Decision decision = decide(authenticator, credentials);
-                        endCheck(address);
-                        carryOut.accept(decision);
-                    });
-        } catch (RejectedExecutionException e) {
-            endCheck(address);
-            carryOut.accept(BUSY);
-        }
-    }
-
-    private void endCheck(Object address) {
-        pending.computeIfPresent(address, (key, count) -> count > 1 ? count - 1 : null);
     }
 
     private static Decision decide(Authenticator authenticator, Credentials credentials) {
@@ -111,6 +120,6 @@ final class RequestAuthorizer {
     }
 
     void close() {
-        checks.values().forEach(ThreadPoolExecutor::shutdownNow);
+        checks.values().forEach(Worker::close);
     }
 }

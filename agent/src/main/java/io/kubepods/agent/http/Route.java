@@ -13,6 +13,16 @@ public interface Route {
         return new Immediate(route, true);
     }
 
+    /** A route of metrics. Requests for other routes cannot displace its requests. */
+    static Route scrape(Route route) {
+        return new Scrape(route);
+    }
+
+    /** A route that only connections from and to 127.0.0.1 or ::1 may use. */
+    static Route loopbackOnly(Route route) {
+        return new LoopbackOnly(route);
+    }
+
     /**
      * Answers a GET. A HEAD is answered in the same way, without the body.
      *
@@ -20,11 +30,19 @@ public interface Route {
      */
     Response answer(Request request) throws Exception;
 
-    /** See {@link #immediate} and {@link #probe}. */
-    record Immediate(Route route, boolean isPublic) implements Route {
+    /** Gives a route a property. */
+    interface Marked extends Route {
+        Route route();
+
         @Override
-        public Response answer(Request request) throws Exception {
-            return route.answer(request);
+        default Response answer(Request request) throws Exception {
+            return route().answer(request);
         }
     }
+
+    record Immediate(Route route, boolean isPublic) implements Marked {}
+
+    record Scrape(Route route) implements Marked {}
+
+    record LoopbackOnly(Route route) implements Marked {}
 }

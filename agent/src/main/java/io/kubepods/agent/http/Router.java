@@ -1,26 +1,19 @@
 package io.kubepods.agent.http;
 
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Finds the route of a request and runs it on the worker, one thread with a bounded queue. Clients that wait for the
- * same response share it.
- */
+/** Finds the route of a request and runs it on the worker. Clients that wait for the same response share it. */
 final class Router {
     private static final Logger LOG = LoggerFactory.getLogger(Router.class);
 
@@ -32,13 +25,19 @@ final class Router {
 
     private final Map<String, Route> routes;
     private final Limits limits;
-    private final ThreadPoolExecutor worker;
+    private final Worker<Waiting> worker;
 
     /** Everything that determines the content of a response. */
     private record Variant(Request request, boolean acceptsGzip) {}
 
-    // The clients of responses that the worker has not started. Guarded by its own lock.
-    private final Map<Variant, List<Consumer<EncodedResponse>>> waiting = new HashMap<>();
+    private record Waiting(
+            Client client, Route route, Variant variant, ByteBufAllocator alloc, Consumer<EncodedResponse> reply)
+            implements Worker.Task {
+        @Override
+        public void refuse() {
+            reply.accept(EncodedResponse.ofLine(BUSY, alloc));
+        }
+    }
 
     // The failures already in the log, by path and exception. Used by the worker and the loop.
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
@@ -46,11 +45,12 @@ final class Router {
     Router(Map<String, Route> routes, Limits limits) {
         this.routes = Map.copyOf(routes);
         this.limits = limits;
-        this.worker = limits.newThread("http-worker");
+        this.worker = new Worker<>("http-worker", limits, this::answerAll);
     }
 
-    /** Answers a request, at once or later. {@code reply} takes the response over, exactly once, on this thread or on the worker. */
-    void answer(HttpRequest head, ByteBufAllocator alloc, Consumer<EncodedResponse> reply) {
+    /** Answers a request, at once or later. {@code reply} takes the response over, exactly once, on any thread. */
+    void answer(HttpRequest head, Channel channel, Consumer<EncodedResponse> reply) {
+        ByteBufAllocator alloc = channel.alloc();
         if (!head.method().equals(HttpMethod.GET)) {
             Response refusal =
                     Response.text(405, "Only GET and HEAD are supported.").with("Allow", "GET, HEAD");
@@ -71,29 +71,15 @@ final class Router {
         }
         String encodings = String.join(",", head.headers().getAll(HttpHeaderNames.ACCEPT_ENCODING));
         Variant variant = new Variant(request, Accept.gzip(encodings));
-        if (route instanceof Route.Immediate) {
+        if ((route instanceof Route.LoopbackOnly only ? only.route() : route) instanceof Route.Immediate) {
             reply.accept(run(route, variant, alloc));
-            return;
-        }
-        synchronized (waiting) {
-            List<Consumer<EncodedResponse>> all = waiting.computeIfAbsent(variant, key -> new ArrayList<>());
-            all.add(reply);
-            if (all.size() > 1) {
-                return;
-            }
-        }
-        try {
-            worker.execute(() -> answerAll(route, variant, alloc));
-        } catch (RejectedExecutionException e) {
-            takeWaiting(variant).forEach(each -> each.accept(EncodedResponse.ofLine(BUSY, alloc)));
+        } else {
+            worker.add(new Waiting(client(channel, request.path()), route, variant, alloc, reply));
         }
     }
 
-    private List<Consumer<EncodedResponse>> takeWaiting(Variant variant) {
-        synchronized (waiting) {
-            List<Consumer<EncodedResponse>> all = waiting.remove(variant);
-            return all == null ? List.of() : all;
-        }
+    Client client(Channel channel, String path) {
+        return new Client(Client.addressOf(channel), routes.get(path) instanceof Route.Scrape);
     }
 
     Set<String> paths() {
@@ -105,10 +91,19 @@ final class Router {
         return routes.get(path) instanceof Route.Immediate immediate && immediate.isPublic();
     }
 
-    private void answerAll(Route route, Variant variant, ByteBufAllocator alloc) {
-        List<Consumer<EncodedResponse>> all = takeWaiting(variant); // later clients get a newer response
-        EncodedResponse response = run(route, variant, alloc);
-        all.forEach(reply -> reply.accept(response.retain()));
+    /** True if the path is not served on this connection. */
+    boolean isHidden(String path, Channel channel) {
+        return routes.get(path) instanceof Route.LoopbackOnly
+                && !(Client.isLoopback(channel.remoteAddress()) && Client.isLoopback(channel.localAddress()));
+    }
+
+    private void answerAll(Waiting first) {
+        List<Waiting> all =
+                worker.take(each -> each.variant.equals(first.variant)); // later clients get a newer response
+        all.add(first);
+        EncodedResponse response = run(first.route, first.variant, first.alloc);
+        response.isScrape = first.client.isScrape();
+        all.forEach(each -> each.reply.accept(response.retain()));
         response.release();
     }
 
@@ -130,9 +125,9 @@ final class Router {
 
     /** Interrupts the running route, and waits a short time for it to end. */
     void close() {
-        worker.shutdownNow();
+        worker.close();
         try {
-            if (!worker.awaitTermination(LAST_SECONDS, TimeUnit.SECONDS)) {
+            if (!worker.awaitEnd(LAST_SECONDS)) {
                 LOG.warn("A response is still being created. Closing without waiting for it.");
             }
         } catch (InterruptedException e) {

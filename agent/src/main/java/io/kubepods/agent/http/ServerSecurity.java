@@ -22,8 +22,8 @@ public interface ServerSecurity {
         return Map.of();
     }
 
-    /** False if there are too many requests. Called once for each request. */
-    default boolean allowsRequest() {
+    /** False if there are too many requests. Called once for each request. Scrapes are counted apart from the others. */
+    default boolean allowsRequest(boolean isScrape) {
         return true;
     }
 

@@ -243,7 +243,7 @@ class LimitsTest {
                 routes.get("/held"),
                 "/count",
                 request -> Response.text(200, "count " + made.incrementAndGet() + request.query()));
-        try (RunningServer server = new RunningServer(limits(99, 9, LONG, LONG, LONG), counting);
+        try (RunningServer server = new RunningServer(limits(99, 50, LONG, LONG, LONG), counting);
                 Wire held = server.connect().get("/held")) {
             entered.await();
             List<Wire> same = new ArrayList<>();
