@@ -203,7 +203,7 @@ public final class Auditor {
     /**
      * Call after {@link #checkPods}.
      *
-     * @param pending CPU requests of the Burstable pods without a cgroup, in thousandths of a core
+     * @param pending CPU requests of the Burstable pods without a cgroup, in thousandths of a core; negative if unknown
      */
     public void checkSlice(
             Audit audit, Cgroup slice, NodeStatus status, List<? extends AuditedPod> pods, long pending, long now) {
@@ -215,6 +215,8 @@ public final class Auditor {
             if (audit.isOutdated(slice, facts, false)) {
                 audit.expect(Expected.ofBestEffort(), false);
             }
+        } else if (pending < 0) {
+            audit.forget();
         } else {
             expectOfBurstable(audit, slice, pods, pending);
         }

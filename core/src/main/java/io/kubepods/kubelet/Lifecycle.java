@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parts of a pod that say why its containers end.
  *
- * @param restartsAlways true for {@code restartPolicy: Always}: the main containers should never end
+ * @param restartsAlways true for {@code restartPolicy: Always}: the main containers should never end. False if they are unknown.
  * @param versions by container: a hash of the settings whose change makes the kubelet restart it
  * @param disruption null unless Kubernetes stops the pod for a reason of its own
  */

@@ -26,7 +26,7 @@ public record Pod(
 
     /** Returns a copy for a pod that the API no longer has: it is terminating. */
     public Pod ending() {
-        return lifecycle.isDeleted() || !info.spec().isKnown()
+        return lifecycle.isDeleted() || !(info.spec().isKnown() || info.spec().isTooLarge())
                 ? this
                 : new Pod(uid, namespace, name, containers, info.ending(), lifecycle.deleted());
     }

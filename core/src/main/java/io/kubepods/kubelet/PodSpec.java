@@ -53,7 +53,7 @@ public record PodSpec(
     }
 
     /** A spec that is too large to keep. It has no containers, and the message is in {@link #refused}. */
-    public static PodSpec unknown(PodPriority priority, boolean terminating, @Nullable QosClass saidQos, String why) {
+    public static PodSpec tooLarge(PodPriority priority, boolean terminating, @Nullable QosClass saidQos, String why) {
         return new PodSpec(
                 List.of(),
                 List.of(),
@@ -76,6 +76,11 @@ public record PodSpec(
     /** True if the spec has a container and all its quantities are valid. */
     public boolean isKnown() {
         return !containers.isEmpty() && refused.isEmpty();
+    }
+
+    /** True if the pod has requests and limits that were not read. Unlike for a pod without a name, that will not change soon. */
+    public boolean isTooLarge() {
+        return containers.isEmpty() && !refused.isEmpty();
     }
 
     /** The spec of a container. An ephemeral container has no resources. */

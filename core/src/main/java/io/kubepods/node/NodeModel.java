@@ -162,15 +162,18 @@ public final class NodeModel {
                         Stream.of(EnforcedFile.values()).anyMatch(file -> audit.verdict(file) == Verdict.DIFFERS));
     }
 
-    /** CPU requests of the Burstable pods that have no cgroup yet, in thousandths of a core. */
+    /** CPU requests of the Burstable pods that have no cgroup yet, in thousandths of a core; -1 if unknown. */
     private long withoutCgroup(PodSource source) {
         long millis = 0;
         for (Pod pod : source.all()) {
             PodSpec spec = pod.info().spec();
-            if (spec.isKnown()
+            if ((spec.isKnown() || spec.isTooLarge())
                     && !spec.terminating()
                     && QosClass.of(spec) == QosClass.BURSTABLE
                     && !pods.containsKey(pod.uid())) {
+                if (spec.isTooLarge()) {
+                    return -1;
+                }
                 millis += Math.max(0, pod.info().resources().requests().cpuMillis());
             }
         }

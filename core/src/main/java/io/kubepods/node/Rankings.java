@@ -29,7 +29,10 @@ final class Rankings {
             pod.evictionRank = 0;
             Pod named = pod.pod();
             Cgroup cgroup = pod.cgroup();
-            if (named != null && cgroup != null && !named.info().hasEnded()) {
+            if (named != null
+                    && cgroup != null
+                    && !named.info().hasEnded()
+                    && !pod.spec().isTooLarge()) {
                 candidates.add(new Candidate(
                         pod.uid(),
                         hasStats(pod) ? cgroup.sample().workingSet() : Value.ABSENT,

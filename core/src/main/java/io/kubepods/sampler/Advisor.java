@@ -276,6 +276,9 @@ public final class Advisor {
     private @Nullable PodRecommendation recommend(
             Pod pod, List<ContainerState> running, List<Pod> killedRuns, List<Pod> daemons, long now) {
         PodSpec spec = pod.info().spec();
+        if (spec.isTooLarge()) {
+            return null;
+        }
         NodeState node = model.node().get(0);
         PodSizer sizer = null;
         // The spec has no ephemeral containers, for which the API forbids resources.

@@ -6,6 +6,7 @@ import static io.kubepods.agent.kube.KubernetesJson.text;
 
 import io.kubepods.agent.kube.ErrorMessages;
 import io.kubepods.kubelet.Lifecycle;
+import io.kubepods.kubelet.PodSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,11 +29,11 @@ final class LifecycleReader {
 
     private LifecycleReader() {}
 
-    /** @param hasContainers false if the spec has too many to keep */
-    static Lifecycle read(JsonNode pod, boolean hasContainers) {
+    static Lifecycle read(JsonNode pod, PodSpec kept) {
         JsonNode spec = pod.path("spec");
         boolean isDeleted = pod.path("metadata").hasNonNull("deletionTimestamp");
-        List<JsonNode> containers = hasContainers ? elements(spec, "initContainers", "containers") : List.of();
+        List<JsonNode> all = elements(spec, "initContainers", "containers");
+        List<JsonNode> containers = all.size() <= PodSpecReader.maxContainers(pod) ? all : List.of();
         List<Lifecycle.Probe> probes = new ArrayList<>();
         Map<String, Integer> versions = new HashMap<>();
         for (JsonNode container : containers) {
@@ -46,7 +47,8 @@ final class LifecycleReader {
             versions.merge(name, version(container), Math::max);
         }
         return new Lifecycle(
-                text(spec, "restartPolicy").equals("Always"),
+                // Without the spec, the normal end of an init container would count as a problem.
+                text(spec, "restartPolicy").equals("Always") && !kept.isTooLarge(),
                 isDeleted,
                 List.copyOf(probes),
                 Map.copyOf(versions),

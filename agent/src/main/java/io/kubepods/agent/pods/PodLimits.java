@@ -6,6 +6,8 @@ package io.kubepods.agent.pods;
  *
  * <p>A longer text is cut and ends with "…". If the spec exceeds a limit, all of it is unknown, because a part would lead to wrong
  * verdicts. The pod keeps its names and measured values.
+ *
+ * <p>In all, a pod holds at most 32 KiB of heap before the kubelet has accepted it, and 220 KiB afterwards ({@code PodLimitsTest}).
  */
 final class PodLimits {
     /** Characters of a pod's name, namespace and uid, of its owner's name, and of a label's value. */
@@ -28,6 +30,9 @@ final class PodLimits {
 
     /** Containers and init containers of a spec that is known. */
     static final int CONTAINERS = 64;
+
+    /** The same until the kubelet has accepted the pod. Nothing else limits the number of such pods on a node. */
+    static final int CONTAINERS_BEFORE_START = 16;
 
     /** Environment variables with a memory limit, in one container of a spec that is known. */
     static final int VARIABLES = 16;

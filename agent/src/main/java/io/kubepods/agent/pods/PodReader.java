@@ -87,7 +87,7 @@ public final class PodReader {
                         hasEnded(pod),
                         WorkloadReader.read(metadata, isStatic, text(pod.path("spec"), "nodeName")),
                         labels(metadata.path("labels"), labels)),
-                LifecycleReader.read(pod, !spec.containers().isEmpty())));
+                LifecycleReader.read(pod, spec)));
     }
 
     private static Map<String, String> labels(JsonNode all, Set<String> keys) {

@@ -49,13 +49,14 @@ public final class PodSpecReader {
         CrioAnnotations annotations = annotations(pod.path("metadata").path("annotations"));
         PodPriority priority = priority(spec, isStatic);
         boolean isTerminating = pod.path("metadata").hasNonNull("deletionTimestamp") || PodReader.hasEnded(pod);
-        String excess = excess(all, annotations);
+        String excess = excess(all, maxContainers(pod), annotations);
         if (excess != null) {
-            return PodSpec.unknown(
+            return PodSpec.tooLarge(
                     priority,
                     isTerminating,
                     saidQos(status),
-                    "The pod has " + excess + ", so its requests and limits are not read.");
+                    "The pod has " + excess
+                            + ", so its requests and limits are not read. It gets no audit and no recommendations.");
         }
         Set<String> inEnv = memoryLimitsInEnv(all);
         return new PodSpec(
@@ -77,10 +78,19 @@ public final class PodSpecReader {
         return CrioAnnotations.of(annotations);
     }
 
+    /** The kubelet writes the statuses of all containers when it accepts a pod. A template has no phase and no node. */
+    static int maxContainers(JsonNode pod) {
+        JsonNode status = pod.path("status");
+        boolean isWaiting = pod.path("spec").has("nodeName")
+                && status.has("phase")
+                && status.path("containerStatuses").isEmpty();
+        return isWaiting ? PodLimits.CONTAINERS_BEFORE_START : PodLimits.CONTAINERS;
+    }
+
     /** Describes the limit that the spec exceeds; null if there is none. */
-    private static @Nullable String excess(List<JsonNode> containers, CrioAnnotations annotations) {
-        if (containers.size() > PodLimits.CONTAINERS) {
-            return "more than " + PodLimits.CONTAINERS + " containers";
+    private static @Nullable String excess(List<JsonNode> containers, int maxContainers, CrioAnnotations annotations) {
+        if (containers.size() > maxContainers) {
+            return "more than " + maxContainers + " containers";
         }
         for (JsonNode container : containers) {
             if (container.path("env").size() > PodLimits.VARIABLES) {
