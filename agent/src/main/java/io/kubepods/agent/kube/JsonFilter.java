@@ -16,13 +16,11 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Reads the wanted parts of a JSON value into a small tree, and skips the others. The tree has a largest size, whatever the input.
  *
- * <p>A text, list or map that is too long keeps one character or entry more than its limit. This shows a reader that it was cut.
+ * <p>A text, list or map that is too long keeps one character or entry more than its limit. This shows a reader that it was cut. A
+ * text then ends with "…".
  */
 @FunctionalInterface
 public interface JsonFilter {
-    /** The last character of a text that was cut. */
-    char CUT = '…';
-
     /** Reads the value that starts at the parser's current token. Returns a missing node for a value of another type. */
     JsonNode read(JsonParser parser);
 
@@ -160,7 +158,7 @@ public interface JsonFilter {
                 @Override
                 public void close() {}
             });
-            return start.append(CUT).toString();
+            return start.append('…').toString();
         }
     }
 }

@@ -49,7 +49,7 @@ public final class PodSpecReader {
         CrioAnnotations annotations = annotations(pod.path("metadata").path("annotations"));
         PodPriority priority = priority(spec, isStatic);
         boolean isTerminating = pod.path("metadata").hasNonNull("deletionTimestamp") || PodReader.hasEnded(pod);
-        String excess = excess(all, maxContainers(pod), annotations);
+        String excess = excess(pod, all, annotations);
         if (excess != null) {
             return PodSpec.tooLarge(
                     priority,
@@ -88,9 +88,13 @@ public final class PodSpecReader {
     }
 
     /** Describes the limit that the spec exceeds; null if there is none. */
-    private static @Nullable String excess(List<JsonNode> containers, int maxContainers, CrioAnnotations annotations) {
+    private static @Nullable String excess(JsonNode pod, List<JsonNode> containers, CrioAnnotations annotations) {
+        int maxContainers = maxContainers(pod);
         if (containers.size() > maxContainers) {
             return "more than " + maxContainers + " containers";
+        }
+        if (hasLongQuantity(pod.path("spec")) || containers.stream().anyMatch(PodSpecReader::hasLongQuantity)) {
+            return "a quantity of more than " + PodLimits.WORD + " characters";
         }
         for (JsonNode container : containers) {
             if (container.path("env").size() > PodLimits.VARIABLES) {
@@ -103,6 +107,17 @@ public final class PodSpecReader {
         }
         boolean fits = annotations.values().size() <= PodLimits.ANNOTATIONS && length <= PodLimits.ALL_ANNOTATIONS;
         return fits ? null : "too many or too long annotations for CRI-O";
+    }
+
+    private static boolean hasLongQuantity(JsonNode owner) {
+        for (JsonNode amounts : owner.path("resources")) {
+            for (JsonNode quantity : amounts) {
+                if (quantity.asString("").length() > PodLimits.WORD) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static Map<String, JsonNode> byName(JsonNode statuses) {

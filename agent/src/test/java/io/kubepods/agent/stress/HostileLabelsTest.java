@@ -84,7 +84,7 @@ class HostileLabelsTest {
     /** A random text with code points of all planes. It ends with a number, so that each text is unique. */
     private String text(int number) {
         StringBuilder text = new StringBuilder();
-        for (int i = random.nextInt(8); i >= 0; i--) {
+        for (int i = random.nextInt(8); i >= 0 && text.length() < 40; i--) { // a container's name is cut after 63
             text.append(PIECES.get(random.nextInt(PIECES.size())));
             text.appendCodePoint(random.nextInt(Character.MAX_CODE_POINT + 1));
         }
