@@ -1,29 +1,43 @@
 package io.kubepods.agent.pods;
 
-import java.util.HashMap;
-import java.util.Map;
+import io.kubepods.fairness.FairShare;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Limits the rate of events: one per minute of each kind, such as the kills of one container, and a burst of 20 followed by
- * one every 5 s for the whole node. Not thread-safe.
+ * one every 5 s for the whole node. A namespace with few recent events may borrow from the future, so a flood in another one does not
+ * silence it. Not thread-safe.
  */
 final class EventRateLimiter {
     static final int REJECTED = -1;
 
     private static final long KIND_INTERVAL_NANOS = 60_000_000_000L;
     private static final long NODE_INTERVAL_NANOS = 5_000_000_000L;
-    private static final long MAX_SAVED_NANOS = 20 * NODE_INTERVAL_NANOS;
+    private static final int BURST = 20;
+    private static final long MAX_SAVED_NANOS = BURST * NODE_INTERVAL_NANOS;
+    private static final int MAX_KINDS = 500;
+    private static final FairShare<Kind> FAIR = FairShare.byNamespace(Kind::namespace);
 
     /** Rejected events are remembered for as long as the API server keeps Events by default (--event-ttl). */
     private static final long REJECTED_KEPT_NANOS = 3_600_000_000_000L;
 
-    private final Map<String, Kind> kinds = new HashMap<>();
+    /** The last one to be offered comes first. */
+    private final List<Kind> kinds = new ArrayList<>();
 
     /** The node has saved the time since then. Each event takes {@link #NODE_INTERVAL_NANOS} of it. */
     private long savedSince;
 
+    private final AtomicLong dropped = new AtomicLong();
+
     /** @param rejected events since the last accepted one */
-    private record Kind(long acceptedAt, int rejected) {}
+    private record Kind(String namespace, String name, long acceptedAt, int rejected) {
+        boolean isRecent(long now) {
+            return now - acceptedAt < KIND_INTERVAL_NANOS;
+        }
+    }
 
     /** @param now {@link System#nanoTime()} */
     EventRateLimiter(long now) {
@@ -31,19 +45,46 @@ final class EventRateLimiter {
     }
 
     /** Returns {@link #REJECTED}, or the number of events of this kind that were rejected since the last accepted one. */
-    int tryAcquire(String kind, long now) {
+    int tryAcquire(String namespace, String name, long now) {
         savedSince = now - Math.min(MAX_SAVED_NANOS, now - savedSince);
-        kinds.values()
-                .removeIf(
-                        old -> now - old.acceptedAt >= (old.rejected == 0 ? KIND_INTERVAL_NANOS : REJECTED_KEPT_NANOS));
-        Kind known = kinds.getOrDefault(kind, new Kind(now - KIND_INTERVAL_NANOS, 0));
-        if (now - savedSince < NODE_INTERVAL_NANOS || now - known.acceptedAt < KIND_INTERVAL_NANOS) {
-            kinds.put(kind, new Kind(known.acceptedAt, known.rejected + 1));
-            return REJECTED;
+        kinds.removeIf(old -> now - old.acceptedAt >= (old.rejected == 0 ? KIND_INTERVAL_NANOS : REJECTED_KEPT_NANOS));
+        Kind known = kinds.stream()
+                .filter(each -> each.name.equals(name))
+                .findFirst()
+                .orElse(new Kind(namespace, name, now - KIND_INTERVAL_NANOS, 0));
+        if (known.isRecent(now)) {
+            return reject(known, now);
+        }
+        long recent = kinds.stream()
+                .filter(each -> each.namespace.equals(namespace) && each.isRecent(now))
+                .count();
+        long credit = BURST / (recent + 1) * NODE_INTERVAL_NANOS;
+        if (now - savedSince + credit < NODE_INTERVAL_NANOS) {
+            dropped.incrementAndGet();
+            return reject(known, now);
         }
         savedSince += NODE_INTERVAL_NANOS;
-        kinds.put(kind, new Kind(now, 0));
+        replace(known, new Kind(namespace, name, now, 0), now);
         return known.rejected;
+    }
+
+    private int reject(Kind kind, long now) {
+        replace(kind, new Kind(kind.namespace, kind.name, kind.acceptedAt, kind.rejected + 1), now);
+        return REJECTED;
+    }
+
+    private void replace(Kind old, Kind next, long now) {
+        kinds.remove(old);
+        kinds.add(0, next);
+        if (kinds.size() > MAX_KINDS) {
+            kinds.sort(Comparator.comparing(kind -> !kind.isRecent(now))); // the limits depend on the recent ones
+            FAIR.trim(kinds, MAX_KINDS);
+        }
+    }
+
+    /** The number of events that were rejected because of the node's limit. Thread-safe. */
+    long dropped() {
+        return dropped.get();
     }
 
     int size() {

@@ -5,12 +5,15 @@ import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.kubepods.agent.kube.ApiClient;
 import io.kubepods.agent.kube.ApiException;
+import io.kubepods.fairness.FairShare;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.concurrent.ArrayBlockingQueue;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -38,20 +41,25 @@ public final class PodEvents implements AutoCloseable {
 
     private static final int MAX_MESSAGE = 1_000;
 
+    private static final FairShare<Waiting> FAIR = FairShare.byNamespace(each -> each.event.namespace());
+
     private final ApiClient client;
     private final String nodeName;
     private final LongSupplier nanos;
     private final EventRateLimiter rateLimiter;
     private final AtomicLong written = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
+    /** The newest first. Guarded by itself. The writer has one task for each. */
+    private final List<Waiting> waiting = new ArrayList<>();
+
     private final ExecutorService writer = new ThreadPoolExecutor(
             0,
             1,
             1,
             TimeUnit.MINUTES,
-            new ArrayBlockingQueue<>(MAX_WAITING),
+            new LinkedBlockingQueue<>(),
             new DefaultThreadFactory("events", true),
-            (event, full) -> failed.incrementAndGet());
+            (task, stopped) -> failed.incrementAndGet());
     private volatile boolean closed;
     private boolean errorLogged;
     private long lastSuffix;
@@ -65,6 +73,8 @@ public final class PodEvents implements AutoCloseable {
      */
     public record PodEvent(
             Instant time, String namespace, String pod, String podUid, String kind, String reason, String message) {}
+
+    private record Waiting(PodEvent event, String message) {}
 
     public PodEvents(ApiClient client, String nodeName, LongSupplier nanos) {
         this.client = client;
@@ -83,18 +93,39 @@ public final class PodEvents implements AutoCloseable {
         return failed.get();
     }
 
+    /** Events that exceeded the rate limit of the node. */
+    public long dropped() {
+        return rateLimiter.dropped();
+    }
+
     /** Queues an event, unless there were too many. */
     public void offer(PodEvent event) {
         if (event.namespace().isEmpty()) {
             return; // the pod's name is not known yet
         }
-        int rejected = rateLimiter.tryAcquire(event.podUid() + "/" + event.kind(), nanos.getAsLong());
+        int rejected =
+                rateLimiter.tryAcquire(event.namespace(), event.podUid() + "/" + event.kind(), nanos.getAsLong());
         if (rejected == EventRateLimiter.REJECTED) {
             return;
         }
         String times = rejected == 1 ? " more time" : " more times";
         String more = rejected == 0 ? "" : " This happened " + rejected + times + " since the last event.";
-        writer.execute(() -> write(kubernetesEvent(event, event.message() + more)));
+        synchronized (waiting) {
+            waiting.add(0, new Waiting(event, event.message() + more));
+            if (FAIR.trim(waiting, MAX_WAITING).isEmpty()) {
+                writer.execute(this::writeOldest);
+            } else {
+                failed.incrementAndGet();
+            }
+        }
+    }
+
+    private void writeOldest() {
+        Waiting oldest;
+        synchronized (waiting) {
+            oldest = waiting.remove(waiting.size() - 1);
+        }
+        write(kubernetesEvent(oldest.event, oldest.message));
     }
 
     private void write(Event event) {

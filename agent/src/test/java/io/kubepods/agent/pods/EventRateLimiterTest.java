@@ -2,6 +2,7 @@ package io.kubepods.agent.pods;
 
 import static io.kubepods.agent.pods.EventRateLimiter.REJECTED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,7 @@ class EventRateLimiterTest {
     private final EventRateLimiter limiter = new EventRateLimiter(START);
 
     private int tryAcquire(String kind, long seconds) {
-        return limiter.tryAcquire(kind, START + seconds * SECOND);
+        return limiter.tryAcquire("ci", kind, START + seconds * SECOND);
     }
 
     @Test
@@ -41,6 +42,23 @@ class EventRateLimiterTest {
             assertEquals(0, tryAcquire("later " + i, 3_600));
         }
         assertEquals(REJECTED, tryAcquire("too many", 3_600));
+    }
+
+    @Test
+    void floodsKeepToTheRateAndDoNotSilenceAnotherNamespace() {
+        int accepted = 0;
+        for (int second = 0; second < 600; second++) {
+            long now = START + second * SECOND;
+            for (int i = 0; i < 30; i++) {
+                accepted += limiter.tryAcquire("ci-" + i % 2, second + "/" + i, now) == REJECTED ? 0 : 1;
+            }
+            if (second % 70 == 0) {
+                assertEquals(0, limiter.tryAcquire("bank", "db", now), "second " + second);
+            }
+        }
+        assertTrue(accepted <= 20 + 600 / 5, accepted + " events");
+        assertEquals(18_000 - accepted, limiter.dropped());
+        assertEquals(500, limiter.size());
     }
 
     @Test

@@ -131,6 +131,18 @@ class PodEventsTest {
     }
 
     @Test
+    void aFloodDoesNotSilenceAnotherNamespace() throws Exception {
+        for (int i = 0; i < 30; i++) {
+            events.offer(podEvent("ci", "build", "step-" + i, "It was killed."));
+        }
+        events.offer(podEvent("shop", "order-api-0", "api", "It was killed."));
+        Wait.until("21 events", () -> events.written() + events.failed() == 21);
+        assertEquals(
+                "order-api-0",
+                event(server.created().size() - 1).getInvolvedObject().getName());
+    }
+
+    @Test
     void ignoresPodsWithoutAName() throws Exception {
         events.offer(podEvent("", "uid-1", "api", "It was killed."));
         events.offer(podEvent("shop", "order-api-0", "api", "It was killed."));
