@@ -7,6 +7,7 @@ import io.kubepods.kernel.KernelDirectory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -39,6 +40,11 @@ public final class CgroupTree {
          */
         default boolean isAbandoned(CgroupName pod, KernelDirectory directory) {
             return false;
+        }
+
+        /** The namespace of the pod that a cgroup belongs to; "" if it is not known. */
+        default String namespaceOf(CgroupName cgroup) {
+            return "";
         }
     }
 
@@ -141,8 +147,27 @@ public final class CgroupTree {
                 rechecks = false;
                 refresh(root, true, 0, now);
             }
+            if (capacity.leftOut() > 0 && capacity.isFull() && (everywhere || capacity.leftOut() > leftOut)) {
+                shareRoom(now);
+            }
         }
         capacity.logShortage(now);
+    }
+
+    private void shareRoom(long now) {
+        RoomExchange exchange = RoomExchange.of(root, listener::namespaceOf);
+        for (Cgroup container : exchange.leaving()) {
+            Cgroup parent = Objects.requireNonNull(container.parent());
+            parent.children.remove(container);
+            parent.isListed = false;
+            remove(container);
+            capacity.leftOut(parent, parent.leftOut + 1);
+        }
+        for (Cgroup parent : exchange.entering()) {
+            if (parent.leftOut > 0) { // 0 if an earlier listing found it deleted
+                capacity.admitOnlyOne(() -> list(parent, now));
+            }
+        }
     }
 
     /** Lists one container again to find crun's inner cgroup. */

@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the number of containers to what fits in the heap. Further containers are left out until others are deleted: they are included
+ * Limits the number of containers to what fits in the heap. Further containers, of the namespaces with the most, are left out: they are included
  * in their pods' values but have no series of their own. Without this limit the agent would run into an OutOfMemoryError again and
  * again on a node that is too full.
  */
@@ -28,11 +28,13 @@ public final class HeapCapacity {
     final long room;
 
     private final OncePerHour saying = new OncePerHour();
+    private long fullAt;
     private long taken;
     private int leftOut;
 
     public HeapCapacity(long room) {
         this.room = room;
+        fullAt = room;
     }
 
     /** The capacity of this JVM's heap. */
@@ -63,7 +65,17 @@ public final class HeapCapacity {
 
     /** True if new containers must be left out. Pods never are, because their containers would then belong to no pod. */
     boolean isFull() {
-        return taken >= room;
+        return taken >= fullAt;
+    }
+
+    /** Has room for exactly one container during {@code listing}, in exchange for one that was left out. */
+    void admitOnlyOne(Runnable listing) {
+        fullAt = taken + 1;
+        try {
+            listing.run();
+        } finally {
+            fullAt = room;
+        }
     }
 
     /** Sets how many children of a cgroup are left out now. */

@@ -149,6 +149,11 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         return oomHistory.incidents();
     }
 
+    /** Runs {@code use} under the lock, without reading files. */
+    public synchronized <R> R oomHistory(Function<OomHistory, R> use) {
+        return use.apply(oomHistory);
+    }
+
     /** Returns the pod as the API describes it, even if it has no cgroup; null if the API does not have it. */
     public @Nullable Pod pod(String uid) {
         return pods.find(uid);
@@ -365,6 +370,13 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         }
         Pod known = pods.find(uid);
         return (known == null || known.info().hasEnded()) && reader.cgroups().isEmpty(directory);
+    }
+
+    @Override
+    public String namespaceOf(CgroupName cgroup) {
+        String uid = cgroup.podUid();
+        Pod pod = uid == null ? null : pods.find(uid);
+        return pod == null ? "" : pod.namespace();
     }
 
     @Override

@@ -1,0 +1,67 @@
+package io.kubepods.sampler;
+
+import static io.kubepods.PlainNode.containerPath;
+import static io.kubepods.PlainNode.id;
+import static io.kubepods.PlainNode.uid;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.PlainNode;
+import io.kubepods.cgroup.HeapCapacity;
+import io.kubepods.kubelet.Pod;
+import io.kubepods.oom.OomNode;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The heap has room for two pods and five containers. */
+class SharedHeapTest {
+    private final OomNode oom;
+
+    SharedHeapTest(@TempDir Path directory) {
+        oom = new OomNode(directory, new HeapCapacity(7));
+    }
+
+    private void run(String namespace, int pod, int containers) {
+        Map<String, Pod.Container> named = new HashMap<>();
+        for (int i = 0; i < containers; i++) {
+            int number = 10 * pod + i;
+            oom.node.files.init(oom.container(pod, number, "max", "20971520"), 300 + number, "java");
+            named.put(id(number), new Pod.Container("c" + i, true, "", "", "", null, 0));
+        }
+        oom.node.pods.put(uid(pod), new Pod(uid(pod), namespace, namespace, named, Pod.Info.UNKNOWN));
+        oom.node.generation++;
+        oom.settle();
+    }
+
+    private void killAllInCi() {
+        IntStream.range(10, 18).forEach(container -> {
+            oom.ownLimit(containerPath(1, container), 1);
+            oom.settle();
+        });
+    }
+
+    @Test
+    void theLargestNamespaceMakesRoomAndEveryKillCountsOnce() {
+        run("ci", 1, 8);
+        killAllInCi();
+        run("bank", 2, 2);
+        Set<String> shown = Set.copyOf(oom.node.shown().keySet());
+        assertTrue(shown.containsAll(Set.of("bank/bank/c0", "bank/bank/c1")), shown::toString);
+        oom.ticks(70);
+        assertEquals(shown, oom.node.shown().keySet());
+        assertEquals(10 - shown.size(), oom.node.sampler.status().containersLeftOut());
+
+        oom.ownLimit(containerPath(2, 20), 1);
+        killAllInCi();
+        assertEquals("2 container_limit=1", oom.shown().get("bank/c0"));
+        oom.remove(PlainNode.podPath(2));
+        oom.ticks(15);
+        assertEquals("34 container_limit=17", oom.shown().get("kubepods"));
+        assertEquals(6, oom.node.shown().size());
+    }
+}
