@@ -7,8 +7,11 @@ import io.kubepods.agent.kube.ApiException.Reason;
 import io.kubepods.agent.pods.PodEvents;
 import io.kubepods.agent.pods.PodWatcher;
 import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.sampler.NodeSampler;
 import io.kubepods.sampler.Status;
+import io.kubepods.termination.Terminations;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The agent's metrics about its parts outside the sampler. */
 final class StatusFamilies {
@@ -53,6 +56,7 @@ final class StatusFamilies {
             all.add("events_failed_total", status -> events.failed())
                     .help("Events on pods that the API server did not accept.");
         }
+        dropped(all, node.sampler, events);
         all.add("kmsg_up", status -> node.kernelLog.isOpen() ? 1 : 0)
                 .help("1 while the kernel log is readable. It names the victims of OOM kills and the limit that was"
                         + " hit.");
@@ -66,5 +70,21 @@ final class StatusFamilies {
         all.add("web_auth_failures_total", status -> security.authFailures())
                 .help("Failed requests to the API server to authorize a client.");
         return all.toList();
+    }
+
+    private static void dropped(Families<Status> all, NodeSampler sampler, @Nullable PodEvents events) {
+        all.add("dropped_total", "list")
+                .help("Entries dropped from a full list. The namespace with the most entries loses its oldest.");
+        all.with("ooms", status -> sampler.oomHistory(ooms -> ooms.gaps().dropped()));
+        all.with(
+                "terminations",
+                status -> sampler.terminations(ends -> ends.log().gaps().dropped()));
+        all.with(
+                "termination_series",
+                status -> sampler.terminations(ends -> ends.log().droppedCounts()));
+        all.with("termination_log_lines", status -> sampler.terminations(Terminations::droppedNews));
+        if (events != null) {
+            all.with("events", status -> events.dropped());
+        }
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.kube.CapturedLog;
 import io.kubepods.cgroup.Value;
+import io.kubepods.fairness.Gap;
 import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.OomState;
@@ -76,7 +77,8 @@ class StateFileTest {
                             new OomMemory(8192, 8192, 4096, 0, 0, Value.ABSENT))),
                     incident(null)),
             new OomState.Clock(9_000, -20),
-            List.of(60L));
+            List.of(60L),
+            List.of(new Gap("ci", null, Instant.parse("2026-03-01T09:00:00Z"))));
 
     private static OomIncident incident(@Nullable OomKill victim) {
         return new OomIncident(

@@ -2,6 +2,8 @@ package io.kubepods.oom;
 
 import io.kubepods.cgroup.CgroupName;
 import io.kubepods.cgroup.Value;
+import io.kubepods.fairness.FairShare;
+import io.kubepods.fairness.Gaps;
 import io.kubepods.kernel.ErrorCounts;
 import io.kubepods.kernel.KernelLog;
 import io.kubepods.kubelet.Pod;
@@ -27,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OomHistory {
     private static final int MAX_INCIDENTS = 100;
+    private static final FairShare<OomIncident> FAIR =
+            FairShare.byNamespace(OomIncident::namespace).thenBy(OomIncident::podUid);
 
     /**
      * A report that memory.events does not confirm within 15 ticks is dropped. It is from another node: all nodes of a kind cluster
@@ -46,6 +50,7 @@ public final class OomHistory {
     private long downtimeNanos;
     private final Deque<Report> reports = new ArrayDeque<>();
     private final List<OomIncident> incidents = new ArrayList<>();
+    private final Gaps gaps = new Gaps();
     private final List<NewIncident> newIncidents = new ArrayList<>();
 
     private @Nullable OomLogReader log;
@@ -200,7 +205,12 @@ public final class OomHistory {
         return null;
     }
 
-    /** Returns the last 100 incidents, the newest first. */
+    /** Says whose incidents were dropped because there were too many. */
+    public Gaps gaps() {
+        return gaps;
+    }
+
+    /** Returns at most 100 incidents, the newest first. */
     public List<OomIncident> incidents() {
         return new ArrayList<>(incidents);
     }
@@ -228,10 +238,16 @@ public final class OomHistory {
             return false;
         }
         namesGeneration = latest;
-        List<OomIncident> before = incidents();
-        incidents.replaceAll(each -> named(each, source));
+        boolean hasChanged = false;
+        for (int i = 0; i < incidents.size(); i++) {
+            OomIncident before = incidents.get(i);
+            if (!before.hasName()) {
+                incidents.set(i, named(before, source));
+                hasChanged |= !incidents.get(i).equals(before);
+            }
+        }
         newIncidents.replaceAll(each -> new NewIncident(named(each.incident, source), each.until));
-        return !incidents.equals(before);
+        return hasChanged;
     }
 
     private static OomIncident named(OomIncident incident, PodSource source) {
@@ -278,9 +294,7 @@ public final class OomHistory {
             at++;
         }
         incidents.add(at, incident);
-        if (incidents.size() > MAX_INCIDENTS) {
-            incidents.remove(MAX_INCIDENTS);
-        }
+        FAIR.trim(incidents, MAX_INCIDENTS).forEach(old -> gaps.add(old.namespace(), old.pod(), old.time()));
         namesGeneration = Value.ABSENT;
     }
 
@@ -290,6 +304,7 @@ public final class OomHistory {
 
     /** Restores the incidents, which are not new again, and the position in the kernel log. Call before {@link #watch}. */
     void restore(OomState state, long nanos) {
+        gaps.restore(state.gaps());
         for (int i = state.incidents().size() - 1; i >= 0; i--) {
             keep(state.incidents().get(i));
         }

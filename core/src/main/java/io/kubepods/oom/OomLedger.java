@@ -226,7 +226,8 @@ public final class OomLedger {
                 totals.saveSlices(),
                 history.incidents(),
                 history.saveClock(),
-                partlyRead);
+                partlyRead,
+                history.gaps().all());
     }
 
     public boolean isUnsaved() {

@@ -1,5 +1,6 @@
 package io.kubepods.oom;
 
+import io.kubepods.fairness.Gap;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param logPosition the last processed record of the kernel log
  * @param slices counts by path
  * @param incidents the last incidents, the newest first
- * @param clock null in the state of a version that did not save it, like partlyRead
+ * @param clock null in the state of a version that did not save it, like partlyRead and gaps
  * @param partlyRead the ids of pods with containers that were left out, and have no account
+ * @param gaps whose incidents were dropped
  */
 public record OomState(
         String bootId,
@@ -25,7 +27,8 @@ public record OomState(
         Map<String, Counts> slices,
         List<OomIncident> incidents,
         @Nullable Clock clock,
-        @Nullable List<Long> partlyRead) {
+        @Nullable List<Long> partlyRead,
+        @Nullable List<Gap> gaps) {
     public OomState {
         accounts = List.copyOf(accounts);
         pods = List.copyOf(pods);

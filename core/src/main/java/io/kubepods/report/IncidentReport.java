@@ -1,7 +1,9 @@
 package io.kubepods.report;
 
 import io.kubepods.cgroup.Value;
+import io.kubepods.fairness.Gap;
 import io.kubepods.oom.OomCause;
+import io.kubepods.oom.OomHistory;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.log.OomKill;
 import io.kubepods.oom.log.OomMemory;
@@ -9,8 +11,12 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The latest OOMs, newest first. {@link OomIncident} describes the values. */
-public record IncidentReport(List<Incident> incidents) {
+/**
+ * The latest OOMs, newest first. {@link OomIncident} describes the values.
+ *
+ * @param dropped whose OOMs are missing, because there were too many
+ */
+public record IncidentReport(List<Incident> incidents, List<Gap> dropped) {
     public record Incident(
             Instant time,
             @Nullable String namespace,
@@ -42,8 +48,10 @@ public record IncidentReport(List<Incident> incidents) {
             @Nullable Long shmemBytes,
             @Nullable Long kernelBytes) {}
 
-    public static IncidentReport of(List<OomIncident> ooms) {
-        return new IncidentReport(ooms.stream().map(IncidentReport::incident).toList());
+    public static IncidentReport of(OomHistory ooms) {
+        return new IncidentReport(
+                ooms.incidents().stream().map(IncidentReport::incident).toList(),
+                ooms.gaps().all());
     }
 
     private static Incident incident(OomIncident oom) {

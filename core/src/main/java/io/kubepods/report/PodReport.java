@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param restarts the containers that were restarted or are not running
  * @param terminations newest first, with those of earlier pods of the same name
  * @param history of the running containers, and then of the terminations
+ * @param droppedUntil the pod's last abnormal end may be missing, because the agent dropped records up to this time
  */
 public record PodReport(
         String namespace,
@@ -46,7 +47,8 @@ public record PodReport(
         @Nullable Reason<Bottleneck> unattributedMemory,
         List<Recommended> recommended,
         List<TerminationReport.Entry> terminations,
-        List<Timeline> history)
+        List<Timeline> history,
+        @Nullable Instant droppedUntil)
         implements PodName {
     /** The QoS class by the spec, by the pod's status and by its cgroup's directory, as the API spells it. */
     public record Qos(

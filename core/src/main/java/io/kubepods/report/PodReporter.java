@@ -8,6 +8,7 @@ import io.kubepods.audit.Finding;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.Value;
+import io.kubepods.fairness.Gap;
 import io.kubepods.history.Timeline;
 import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.kubelet.OomScoreAdj;
@@ -20,11 +21,15 @@ import io.kubepods.kubelet.Resize;
 import io.kubepods.node.ContainerState;
 import io.kubepods.node.NodeModel;
 import io.kubepods.node.PodState;
+import io.kubepods.oom.OomHistory;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.UnattributedMemory;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.Terminations;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -35,21 +40,16 @@ import org.jspecify.annotations.Nullable;
 /** Computes the {@link PodReport}. */
 public final class PodReporter {
     private static final int MAX_OOMS = 3;
+    /** A gap that names no pod would otherwise cast doubt on all later pods of its namespace. */
+    private static final Duration WIDE_GAP_MATTERS = Duration.ofHours(1);
 
     private PodReporter() {}
 
-    /**
-     * @param only the name of the container to report; null for all
-     * @param incidents of all pods, the newest first
-     */
+    /** @param only the name of the container to report; null for all */
     public static PodReport report(
-            NodeModel model,
-            PodState pod,
-            @Nullable String only,
-            List<OomIncident> incidents,
-            Terminations terminations) {
+            NodeModel model, PodState pod, @Nullable String only, OomHistory incidents, Terminations terminations) {
         Predicate<String> isAsked = name -> only == null || name.equals(only);
-        List<OomIncident> ooms = incidents.stream()
+        List<OomIncident> ooms = incidents.incidents().stream()
                 .filter(oom -> oom.podUid().equals(pod.uid()) && isAsked.test(oom.container()))
                 .toList();
         List<ContainerState> all = model.shownContainersOf(pod);
@@ -87,11 +87,13 @@ public final class PodReporter {
                         .toList(),
                 TerminationReport.of(ends).terminations(),
                 Stream.concat(asked.stream().map(terminations::timeline), history(ends, only))
-                        .toList());
+                        .toList(),
+                droppedUntil(pod.namespace(), pod.name(), incidents, terminations));
     }
 
     /** @param ends of a pod without a cgroup, the newest first; at least one */
-    public static PodReport ended(List<Termination> ends, @Nullable String only) {
+    public static PodReport ended(
+            List<Termination> ends, @Nullable String only, OomHistory incidents, Terminations terminations) {
         Termination last = ends.get(0);
         return new PodReport(
                 last.namespace(),
@@ -112,7 +114,29 @@ public final class PodReporter {
                 null,
                 List.of(),
                 TerminationReport.of(ends).terminations(),
-                history(ends, only).toList());
+                history(ends, only).toList(),
+                droppedUntil(last.namespace(), last.pod(), incidents, terminations));
+    }
+
+    /** Returns the time up to which records were dropped that may be newer than all that are left of this pod; null if there are none. */
+    public static @Nullable Instant droppedUntil(
+            String namespace, String pod, OomHistory ooms, Terminations terminations) {
+        Stream<Instant> killed = ooms.incidents().stream()
+                .filter(oom -> oom.namespace().equals(namespace) && oom.pod().equals(pod))
+                .map(OomIncident::time);
+        Stream<Instant> ended = terminations.log().all().stream()
+                .filter(end -> end.namespace().equals(namespace) && end.pod().equals(pod))
+                .map(Termination::time);
+        Instant lastKept =
+                Stream.concat(killed, ended).max(Comparator.naturalOrder()).orElse(Instant.MIN);
+        Instant lately = terminations.now().minus(WIDE_GAP_MATTERS);
+        return Stream.concat(ooms.gaps().all().stream(), terminations.log().gaps().all().stream())
+                .filter(gap -> gap.mayInclude(namespace, pod)
+                        && (gap.pod() != null || gap.until().isAfter(lately)))
+                .map(Gap::until)
+                .filter(lastKept::isBefore)
+                .max(Comparator.naturalOrder())
+                .orElse(null);
     }
 
     private static Stream<Timeline> history(List<Termination> ends, @Nullable String only) {

@@ -1,5 +1,6 @@
 package io.kubepods.report;
 
+import io.kubepods.fairness.Gap;
 import io.kubepods.kubelet.Lifecycle;
 import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomIncident;
@@ -8,12 +9,17 @@ import io.kubepods.termination.Shortage;
 import io.kubepods.termination.Suspicion;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
+import io.kubepods.termination.TerminationLog;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The latest abnormal ends, newest first. {@link Termination} describes the values. */
-public record TerminationReport(List<Entry> terminations) {
+/**
+ * The latest abnormal ends, newest first. {@link Termination} describes the values.
+ *
+ * @param dropped whose ends are missing, because there were too many
+ */
+public record TerminationReport(List<Entry> terminations, List<Gap> dropped) {
     /** @param sentence only facts */
     public record Entry(
             Instant time,
@@ -30,7 +36,11 @@ public record TerminationReport(List<Entry> terminations) {
             implements PodName {}
 
     public static TerminationReport of(List<Termination> ends) {
-        return new TerminationReport(ends.stream().map(TerminationReport::entry).toList());
+        return new TerminationReport(ends.stream().map(TerminationReport::entry).toList(), List.of());
+    }
+
+    public static TerminationReport of(TerminationLog log) {
+        return new TerminationReport(of(log.all()).terminations, log.gaps().all());
     }
 
     public static Entry entry(Termination end) {

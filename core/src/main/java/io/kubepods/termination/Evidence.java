@@ -4,6 +4,7 @@ import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupName;
 import io.kubepods.cgroup.Value;
+import io.kubepods.fairness.FairShare;
 import io.kubepods.history.CpuHistory;
 import io.kubepods.history.Growth;
 import io.kubepods.history.MemoryHistory;
@@ -16,13 +17,13 @@ import io.kubepods.kubelet.Quantities;
 import io.kubepods.node.ContainerState;
 import io.kubepods.node.MemoryHistories;
 import io.kubepods.node.NodeModel;
+import io.kubepods.node.PodState;
 import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.log.OomKill;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,27 +31,30 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the kernel's files showed of containers and pods. It outlives their cgroups, because the API reports an end later. */
 final class Evidence {
     private static final int MAX_REMOVED = 256;
+    /** A full list drops this many at once, because every Job adds to it. */
+    private static final int DROPPED_AT_ONCE = 32;
+
     private static final long LAST_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final NodeModel model;
     private final MemoryHistories memories;
     private final PodSource pods;
-    private final Deque<SeenContainer> removedContainers = new ArrayDeque<>();
-    private final Deque<SeenPod> removedPods = new ArrayDeque<>();
-    /** The same moment on the monotonic clock and the wall clock. */
-    private long nowNanos;
+    private final WallClock clock;
+    /** Both have the newest first. */
+    private final List<SeenContainer> removedContainers = new ArrayList<>();
 
-    private long nowMillis;
-    private long firstMillis;
+    private final List<SeenPod> removedPods = new ArrayList<>();
 
     /** @param name null if the API had not named it */
     private record SeenContainer(
+            String namespace,
             String podUid,
             String id,
             @Nullable String name,
@@ -62,31 +66,13 @@ final class Evidence {
             double throttled,
             double contention) {}
 
-    private record SeenPod(String uid, MemoryHistory memory, long seenAt) {}
+    private record SeenPod(String namespace, String uid, MemoryHistory memory, long seenAt) {}
 
-    Evidence(NodeModel model, MemoryHistories memories, PodSource pods) {
+    Evidence(NodeModel model, MemoryHistories memories, PodSource pods, WallClock clock) {
         this.model = model;
         this.memories = memories;
         this.pods = pods;
-    }
-
-    void setTime(long nanos, long millis) {
-        nowNanos = nanos;
-        nowMillis = millis;
-        firstMillis = firstMillis == 0 ? millis : firstMillis;
-    }
-
-    boolean wasWatching(Instant time) {
-        return time.toEpochMilli() > firstMillis;
-    }
-
-    /** The time of the last tick. */
-    Instant now() {
-        return Instant.ofEpochMilli(nowMillis);
-    }
-
-    private long nanos(Instant time) {
-        return nowNanos + TimeUnit.MILLISECONDS.toNanos(time.toEpochMilli() - nowMillis);
+        this.clock = clock;
     }
 
     /** Call before the model and the histories forget the cgroup. */
@@ -96,16 +82,22 @@ final class Evidence {
         if (uid == null || memory == null) {
             return;
         }
+        PodState pod = model.findPod(uid);
         if (removed.role() == CgroupName.Role.POD) {
-            keep(new SeenPod(uid, memory, nowNanos), removedPods);
+            keep(
+                    new SeenPod(pod == null ? "" : pod.namespace(), uid, memory, clock.nowNanos()),
+                    removedPods,
+                    SeenPod::namespace);
         }
-        existing(uid).filter(each -> each.memory == memory).forEach(each -> keep(each, removedContainers));
+        existing(uid)
+                .filter(each -> each.memory == memory)
+                .forEach(each -> keep(each, removedContainers, SeenContainer::namespace));
     }
 
-    private static <T> void keep(T newest, Deque<T> all) {
-        all.addFirst(newest);
+    private static <T> void keep(T newest, List<T> all, Function<T, String> namespace) {
+        all.add(0, newest);
         if (all.size() > MAX_REMOVED) {
-            all.removeLast();
+            FairShare.byNamespace(namespace).trim(all, MAX_REMOVED - DROPPED_AT_ONCE);
         }
     }
 
@@ -117,15 +109,16 @@ final class Evidence {
     }
 
     private SeenContainer seen(ContainerState container) {
-        double own = container.throttle().ratioSince(nowNanos - LAST_NANOS);
+        double own = container.throttle().ratioSince(clock.nowNanos() - LAST_NANOS);
         double byPod = container.podThrottleRatio() > 0
-                ? container.pod().throttle().ratioSince(nowNanos - LAST_NANOS)
+                ? container.pod().throttle().ratioSince(clock.nowNanos() - LAST_NANOS)
                 : Double.NaN;
         return new SeenContainer(
+                container.pod().namespace(),
                 container.pod().uid(),
                 container.id(),
                 container.isNamed() ? container.name() : null,
-                nowNanos,
+                clock.nowNanos(),
                 container.history(),
                 Objects.requireNonNull(memories.of(container.cgroup())),
                 container.effectiveCpuLimit(),
@@ -145,7 +138,7 @@ final class Evidence {
     private Stream<SeenPod> allPods() {
         Stream<SeenPod> existing = model.pods().stream()
                 .flatMap(pod -> Stream.ofNullable(memories.of(pod.cgroup()))
-                        .map(memory -> new SeenPod(pod.uid(), memory, nowNanos)));
+                        .map(memory -> new SeenPod(pod.namespace(), pod.uid(), memory, clock.nowNanos())));
         return Stream.concat(existing, removedPods.stream());
     }
 
@@ -158,7 +151,7 @@ final class Evidence {
         return allPods()
                 .filter(pod -> pod.uid.equals(uid))
                 .findFirst()
-                .map(pod -> now().minusNanos(nowNanos - pod.seenAt));
+                .map(pod -> clock.now().minusNanos(clock.nowNanos() - pod.seenAt));
     }
 
     boolean hasSeen(String uid) {
@@ -177,14 +170,14 @@ final class Evidence {
         return removedContainers.stream()
                 .filter(each -> each.id.equals(id))
                 .findFirst()
-                .map(seen -> now().minusNanos(nowNanos - seen.seenAt));
+                .map(seen -> clock.now().minusNanos(clock.nowNanos() - seen.seenAt));
     }
 
     /** The names by id of the pod's containers that had a cgroup at this time or later. */
     Map<String, String> containersSince(String uid, Instant time) {
         Map<String, String> names = new HashMap<>();
         containers(uid).forEach(each -> {
-            if (each.name != null && each.seenAt - nanos(time) >= 0) {
+            if (each.name != null && each.seenAt - clock.nanos(time) >= 0) {
                 names.put(each.id, each.name);
             }
         });
@@ -197,7 +190,7 @@ final class Evidence {
         long bytes = oom.cause() == OomCause.CONTAINER_LIMIT && Value.isNumber(oom.limitBytes())
                 ? oom.limitBytes()
                 : victim == null ? 0 : victim.anonRss();
-        long time = nanos(oom.time());
+        long time = clock.nanos(oom.time());
         Stream.concat(
                         find(oom.podUid(), oom.containerId()).stream().map(SeenContainer::memory),
                         allPods().filter(pod -> pod.uid.equals(oom.podUid())).map(SeenPod::memory))
@@ -220,10 +213,11 @@ final class Evidence {
                 startedAt,
                 hasEnded,
                 status == null ? null : status.exit(),
-                wasWatching(time),
+                clock.wasRunning(time),
                 seen.map(SeenContainer::throttled).filter(Double::isFinite).orElse(null),
                 seen.map(SeenContainer::contention).filter(Double::isFinite).orElse(null),
-                seen.map(each -> Growth.of(each.memory.before(nanos(time)))).orElse(null),
+                seen.map(each -> Growth.of(each.memory.before(clock.nanos(time))))
+                        .orElse(null),
                 pod == null
                         ? List.of()
                         : pod.lifecycle().probes().stream()
@@ -232,7 +226,7 @@ final class Evidence {
     }
 
     Timeline timeline(ContainerState container) {
-        return timeline(seen(container), container.name(), now());
+        return timeline(seen(container), container.name(), clock.now());
     }
 
     List<Timeline> timelines(String uid, List<EndedContainer> containers, Instant end) {
@@ -255,9 +249,9 @@ final class Evidence {
                 ifSet(seen.limitBytes),
                 ifSet(requests.cpuMillis()),
                 ifSet(Math.round(1_000 * seen.limitCores)),
-                seen.memory.before(nanos(end)),
-                seen.cpu.millicoresBefore(nanos(end)),
-                seen.cpu.throttledPercentBefore(nanos(end)));
+                seen.memory.before(clock.nanos(end)),
+                seen.cpu.millicoresBefore(clock.nanos(end)),
+                seen.cpu.throttledPercentBefore(clock.nanos(end)));
     }
 
     private static @Nullable Long ifSet(long amount) {
@@ -275,7 +269,7 @@ final class Evidence {
         Stream<Shortage.Use> services = memories.services().stream()
                 .map(cgroup -> Shortage.Use.of(
                         cgroup.path(),
-                        Objects.requireNonNull(memories.of(cgroup)).before(nanos(time)),
+                        Objects.requireNonNull(memories.of(cgroup)).before(clock.nanos(time)),
                         null))
                 .filter(Objects::nonNull);
         List<Shortage.Use> all =
@@ -291,7 +285,7 @@ final class Evidence {
         Pod pod = pods.find(seen.uid);
         return Shortage.Use.of(
                 pod == null ? seen.uid : pod.namespace() + "/" + pod.name(),
-                seen.memory.before(nanos(time)),
+                seen.memory.before(clock.nanos(time)),
                 pod == null || !pod.info().spec().isKnown()
                         ? null
                         : EvictionOrder.memoryRequest(pod.info().spec()));

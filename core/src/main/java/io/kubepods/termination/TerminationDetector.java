@@ -1,5 +1,6 @@
 package io.kubepods.termination;
 
+import io.kubepods.fairness.FairShare;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Lifecycle;
 import io.kubepods.kubelet.Pod;
@@ -8,8 +9,9 @@ import io.kubepods.oom.OomHistory;
 import io.kubepods.oom.OomIncident;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,43 +41,67 @@ final class TerminationDetector {
     /** The status never shows the end of a container that the kubelet removes too early (seen with 1.34). */
     private static final ContainerExit UNREPORTED = new ContainerExit(-1, "Unknown", null);
 
+    private static final FairShare<Termination> FAIR_NEWS =
+            FairShare.byNamespace(Termination::namespace).thenBy(Termination::cause);
+
     private final PodSource pods;
     private final Evidence evidence;
     private final TerminationLog log;
+    private final WallClock clock;
     private final Predicate<String> hasCgroup;
     private final Predicate<String> exists;
     private final Map<OomIncident, Notice> newOoms = new LinkedHashMap<>();
-    private final Deque<Termination> news = new ArrayDeque<>();
-    /** The ends that the API shows, by container id, or by uid for a whole pod. */
-    private final Map<String, Notice> notices = new LinkedHashMap<>();
+    /** The newest first. */
+    private final List<Termination> news = new ArrayList<>();
 
-    /** Ids of running containers that the kubelet will restart, because their spec has changed. */
-    private final Set<String> outdated = new HashSet<>();
+    private final Map<String, ScannedPod> scanned = new HashMap<>();
+    /** In a crash loop, the API may stop showing an end while it waits here. */
+    private final List<Notice> waiting = new ArrayList<>();
 
-    private List<OomIncident> ooms = List.of();
-    private Map<String, Pod> scanned = Map.of();
-    private Instant forgottenUntil = Instant.EPOCH;
+    private Supplier<List<OomIncident>> ooms = List::of;
     private long generation = -1;
-    private boolean isWaiting;
     private long scans;
     private long ticks;
     private long now;
     private long expiredAt;
+    private long droppedNews;
+
+    private static final class ScannedPod {
+        /** The ends that the API shows, by container id, or by uid for the whole pod. */
+        final Map<String, Notice> notices = new HashMap<>();
+        /** Ids of running containers that the kubelet will restart, because their spec has changed. */
+        final Set<String> outdated = new HashSet<>();
+
+        final long firstScan;
+        Pod last;
+
+        ScannedPod(Pod first, long scan) {
+            last = first;
+            firstScan = scan;
+        }
+    }
 
     private final class Notice {
         final long firstTick = ticks;
         final long firstTime = now;
-        /** The last scan in which the API showed the end. In a crash loop, it may be gone before it is recorded. */
+        /** The last scan in which the API showed the end. */
         long scan;
+        /** The end may have been recorded and dropped if it is not later than this. */
+        Instant forgottenUntil = TerminationLog.UNKNOWN_TIME;
         /** Returns false to be called again in the next tick; null after that. */
         @Nullable
         Predicate<Notice> examination = notice -> false;
+
+        boolean isForgotten(Instant time) {
+            return !time.isAfter(forgottenUntil);
+        }
     }
 
-    TerminationDetector(PodSource pods, Evidence evidence, TerminationLog log) {
+    TerminationDetector(PodSource pods, Evidence evidence, TerminationLog log, WallClock clock) {
         this.pods = pods;
         this.evidence = evidence;
         this.log = log;
+        this.clock = clock;
         hasCgroup = evidence::hasCgroup;
         exists = hasCgroup.or(uid -> pods.find(uid) != null);
     }
@@ -85,33 +111,29 @@ final class TerminationDetector {
     }
 
     List<Termination> drainNews() {
-        List<Termination> drained = news.isEmpty() ? List.of() : List.copyOf(news);
+        if (news.isEmpty()) {
+            return List.of();
+        }
+        List<Termination> drained = new ArrayList<>(news);
+        Collections.reverse(drained);
         news.clear();
         return drained;
     }
 
-    void tick(OomHistory history, long nanos, long wallMillis) {
-        now = nanos;
-        evidence.setTime(nanos, wallMillis);
+    long droppedNews() {
+        return droppedNews;
+    }
 
+    void tick(OomHistory history, long nanos) {
+        now = nanos;
         if (!newOoms.isEmpty()) {
             newOoms.entrySet().removeIf(each -> examine(each.getKey(), each.getValue()));
         }
         if (generation != pods.generation()) {
-            generation = pods.generation();
-            scans++;
-            Map<String, Pod> before = scanned;
-            scanned = pods.all().stream()
-                    .filter(this::isHere)
-                    .collect(Collectors.toMap(Pod::uid, pod -> pod, (a, b) -> b));
-            scanned.forEach((uid, pod) -> scan(pod, before.getOrDefault(uid, pod)));
-            outdated.removeIf(id -> !notices.containsKey(id)
-                    && scanned.values().stream()
-                            .noneMatch(pod -> pod.containers().containsKey(id)));
-            isWaiting = true;
+            scanChanges();
         }
-        if (isWaiting) {
-            ooms = history.incidents();
+        if (!waiting.isEmpty()) {
+            ooms = history::incidents;
             examineNotices();
         }
         if (ticks++ == 0 || now - expiredAt >= EXPIRY_NANOS) {
@@ -120,24 +142,32 @@ final class TerminationDetector {
         }
     }
 
+    private void scanChanges() {
+        long seen = generation;
+        generation = pods.generation();
+        scans++;
+        Set<String> changed = pods.changedSince(seen);
+        if (changed == null) {
+            changed = new HashSet<>(scanned.keySet());
+            pods.all().stream().map(Pod::uid).forEach(changed::add);
+        }
+        for (String uid : changed) {
+            Pod pod = pods.find(uid);
+            if (pod == null || (pods.hasOtherNodes() && !evidence.hasSeen(uid))) {
+                scanned.remove(uid);
+            } else {
+                scan(pod, scanned.computeIfAbsent(uid, unused -> new ScannedPod(pod, scans)));
+            }
+        }
+    }
+
     private void examineNotices() {
-        forgottenUntil = log.forgottenUntil();
-        isWaiting = false;
-        for (Notice notice : notices.values()) {
+        for (Notice notice : waiting) {
             if (notice.examination != null && notice.examination.test(notice)) {
                 notice.examination = null;
             }
-            isWaiting |= notice.examination != null;
         }
-        notices.values().removeIf(notice -> notice.examination == null && notice.scan != scans);
-    }
-
-    /** False also for a pod that only claims the uid of another one. */
-    private boolean isHere(Pod pod) {
-        Pod chosen = pods.find(pod.uid());
-        return chosen != null
-                && chosen.apiUid().equals(pod.apiUid())
-                && (!pods.hasOtherNodes() || evidence.hasSeen(pod.uid()));
+        waiting.removeIf(notice -> notice.examination == null);
     }
 
     /** Returns false to wait for the names. */
@@ -155,17 +185,19 @@ final class TerminationDetector {
             List<EndedContainer> killed = oom.container().isEmpty()
                     ? List.of()
                     : List.of(evidence.ended(uid, oom.containerId(), oom.container(), null, oom.time(), false));
-            record(new Termination(
-                    oom.time(),
-                    oom.namespace(),
-                    oom.pod(),
-                    uid,
-                    TerminationCause.OOM,
-                    killed,
-                    oom,
-                    null,
-                    shortage(oom),
-                    evidence.timelines(uid, killed, oom.time())));
+            record(
+                    new Termination(
+                            oom.time(),
+                            oom.namespace(),
+                            oom.pod(),
+                            uid,
+                            TerminationCause.OOM,
+                            killed,
+                            oom,
+                            null,
+                            shortage(oom),
+                            evidence.timelines(uid, killed, oom.time())),
+                    true);
         }
         return true;
     }
@@ -177,77 +209,98 @@ final class TerminationDetector {
                 : null;
     }
 
-    private void scan(Pod pod, Pod previous) {
+    private void scan(Pod pod, ScannedPod known) {
+        Pod previous = known.last;
+        known.last = pod;
         previous.containers().forEach((id, container) -> {
             String name = container.name();
             if (container.exit() == null
                     && !Objects.equals(
                             previous.lifecycle().versions().get(name),
                             pod.lifecycle().versions().get(name))) {
-                outdated.add(id);
+                known.outdated.add(id);
             }
             if (container.exit() == null && !pod.containers().containsKey(id)) {
-                once(id, notice -> examine(pod, id, container, UNREPORTED, notice));
+                once(known, id, notice -> examine(known, pod, id, container, UNREPORTED, notice));
             }
         });
-        scanExits(pod);
+        scanExits(pod, known);
         Pod before = pods.beforeDeletion(pod);
         if (before != null) {
-            scanExits(before);
+            scanExits(before, known);
         }
         Lifecycle.Disruption disruption = pod.lifecycle().disruption();
         if (disruption != null) {
-            once(pod.uid(), notice -> examine(pod, disruption));
+            once(known, pod.uid(), notice -> examine(known, pod, disruption, notice));
         }
+        known.notices.values().removeIf(notice -> notice.examination == null && notice.scan != scans);
+        known.outdated.removeIf(
+                id -> !known.notices.containsKey(id) && !pod.containers().containsKey(id));
     }
 
-    private void scanExits(Pod pod) {
+    private void scanExits(Pod pod, ScannedPod known) {
         pod.containers().forEach((id, container) -> {
             ContainerExit exit = container.exit();
             if (exit != null) {
-                once(id, notice -> hasRecord(pod, id) || examine(pod, id, container, exit, notice));
+                once(known, id, notice -> hasRecord(pod, id) || examine(known, pod, id, container, exit, notice));
             }
         });
     }
 
-    private void once(String key, Predicate<Notice> examination) {
-        Notice notice = notices.computeIfAbsent(key, unused -> new Notice());
+    private void once(ScannedPod known, String key, Predicate<Notice> examination) {
+        Notice notice = known.notices.get(key);
+        if (notice == null) {
+            notice = new Notice();
+            // An end that the pod's previous version did not have is new, whatever its time says.
+            if (known.firstScan == scans) {
+                notice.forgottenUntil = log.forgottenUntil(known.last);
+            }
+            known.notices.put(key, notice);
+            waiting.add(notice);
+        }
         notice.examination = notice.examination == null ? null : examination;
         notice.scan = scans;
     }
 
     private boolean hasRecord(Pod pod, String id) {
-        return log.ofPod(pod.uid())
-                .flatMap(each -> each.containers().stream())
-                .anyMatch(each -> each.containerId().equals(id) && each.ended());
+        return log.hasEnded(pod.uid(), id);
     }
 
-    private boolean examine(Pod pod, String id, Pod.Container container, ContainerExit exit, Notice notice) {
+    private boolean examine(
+            ScannedPod known, Pod pod, String id, Pod.Container container, ContainerExit exit, Notice notice) {
         Instant time = evidence.endOf(id, container).orElse(TerminationLog.UNKNOWN_TIME);
-        OomIncident oom = lastOom(pod, id, container.name(), exit, time);
-        boolean isOom = Verdicts.isOom(exit, time, oom);
         boolean mayBeOom = exit.isOomKilled() || exit.code() == ContainerExit.SIGKILL;
         boolean hasWaited =
                 now - notice.firstTime >= SETTLE_NANOS && (!mayBeOom || ticks - notice.firstTick >= TICKS_FOR_OOM);
-        if (!hasWaited && !(isOom && oom != null) && !isOlder(time, SETTLED)) {
+        boolean isSettled = hasWaited || clock.isOlder(time, SETTLED);
+        if (!isSettled && exit.code() == 0) {
+            return false;
+        }
+        OomIncident oom = lastOom(known, pod, id, container.name(), exit, time);
+        boolean isOom =
+                Verdicts.isOom(exit, oom == null ? null : clock.age(oom.time()).minus(clock.age(time)));
+        if (!isSettled && !(isOom && oom != null)) {
             return false;
         }
         boolean wasAskedToEnd = pod.lifecycle().isDeleted()
                 || wasStopped(Objects.requireNonNullElse(pods.find(pod.uid()), pod), container);
         TerminationCause cause =
                 isOom ? TerminationCause.OOM : wasAskedToEnd ? null : Verdicts.of(pod, container.name(), exit, time);
-        boolean isUpdate = outdated.remove(id) && cause != TerminationCause.OOM && cause != TerminationCause.ERROR;
-        if (cause != null && !isUpdate && !isForgotten(pod, time)) {
+        boolean isUpdate =
+                known.outdated.remove(id) && cause != TerminationCause.OOM && cause != TerminationCause.ERROR;
+        if (cause != null && !isUpdate && !notice.isForgotten(time)) {
             recordExit(pod, id, container, time, cause, oom);
         }
         return true;
     }
 
-    private @Nullable OomIncident lastOom(Pod pod, String id, String name, ContainerExit exit, Instant time) {
-        List<OomIncident> ofPod =
-                ooms.stream().filter(each -> each.podUid().equals(pod.uid())).toList();
-        Predicate<String> isKnown =
-                other -> pod.containers().containsKey(other) || notices.containsKey(other) || hasRecord(pod, other);
+    private @Nullable OomIncident lastOom(
+            ScannedPod known, Pod pod, String id, String name, ContainerExit exit, Instant time) {
+        List<OomIncident> ofPod = ooms.get().stream()
+                .filter(each -> each.podUid().equals(pod.uid()))
+                .toList();
+        Predicate<String> isKnown = other ->
+                pod.containers().containsKey(other) || known.notices.containsKey(other) || hasRecord(pod, other);
         return Stream.concat(
                         ofPod.stream().filter(each -> each.containerId().equals(id)),
                         ofPod.stream()
@@ -291,10 +344,7 @@ final class TerminationDetector {
                         .filter(kept -> !kept.isEmpty())
                         .orElseGet(() -> evidence.timelines(pod.uid(), ended, time)));
         earlier.ifPresent(log::remove);
-        record(end);
-        if (earlier.isPresent()) {
-            news.remove(end);
-        }
+        record(end, earlier.isEmpty());
     }
 
     /** True if the container was running when Kubernetes began to stop its pod. */
@@ -304,17 +354,17 @@ final class TerminationDetector {
     }
 
     /** Returns false to wait until the containers have ended. */
-    private boolean examine(Pod pod, Lifecycle.Disruption disruption) {
+    private boolean examine(ScannedPod known, Pod pod, Lifecycle.Disruption disruption, Notice notice) {
         String uid = pod.uid();
         if (!pod.info().hasEnded() && !pod.info().nothingRuns() && evidence.hasCgroup(uid)) {
             return false;
         }
         StoppedPod stopped = new StoppedPod(pod, disruption, evidence);
-        Map<String, String> ids =
-                stopped.containers(id -> hasRecord(pod, id) || (disruption.byKubelet() && wasReportedEarlier(id)));
+        Map<String, String> ids = stopped.containers(
+                id -> hasRecord(pod, id) || (disruption.byKubelet() && wasReportedEarlier(known.notices.get(id))));
         Instant time = stopped.time(ids.values());
         if (stopped.hadFinished()
-                || isForgotten(pod, time)
+                || notice.isForgotten(time)
                 || log.ofPod(uid).anyMatch(each -> each.disruption() != null)) {
             return true;
         }
@@ -324,42 +374,36 @@ final class TerminationDetector {
                 .toList();
         Shortage shortage =
                 "memory".equals(disruption.resource()) ? evidence.shortage(uid, time, disruption.threshold()) : null;
-        record(new Termination(
-                time,
-                pod.namespace(),
-                pod.name(),
-                uid,
-                Verdicts.of(disruption),
-                ended,
-                null,
-                disruption,
-                shortage,
-                evidence.timelines(uid, ended, time)));
+        record(
+                new Termination(
+                        time,
+                        pod.namespace(),
+                        pod.name(),
+                        uid,
+                        Verdicts.of(disruption),
+                        ended,
+                        null,
+                        disruption,
+                        shortage,
+                        evidence.timelines(uid, ended, time)),
+                true);
         return true;
     }
 
-    private boolean wasReportedEarlier(String id) {
-        Notice notice = notices.get(id);
+    private boolean wasReportedEarlier(@Nullable Notice notice) {
         return notice != null && notice.examination == null && notice.firstTick != ticks;
     }
 
-    /** True if this agent or the previous one may have recorded the end already, and has dropped the record since. */
-    private boolean isForgotten(Pod pod, Instant time) {
-        return !time.isAfter(forgottenUntil)
-                && (!evidence.wasWatching(time) || (isOlder(time, SETTLED) && !evidence.hasSeen(pod.uid())));
-    }
-
-    private boolean isOlder(Instant time, Duration age) {
-        return time.isBefore(evidence.now().minus(age));
-    }
-
-    private void record(Termination end) {
+    /** @param isNews false if it replaces a record */
+    private void record(Termination end, boolean isNews) {
         log.add(end, now);
-        if (!isOlder(end.time(), NEWS)) {
-            log.count(end, now);
-            if (news.size() < TerminationLog.MAX_RECORDS) {
-                news.add(end);
-            }
+        if (clock.isOlder(end.time(), NEWS)) {
+            return;
+        }
+        log.count(end, now);
+        if (isNews) {
+            news.add(0, end);
+            droppedNews += FAIR_NEWS.trim(news, TerminationLog.MAX_RECORDS).size();
         }
     }
 }

@@ -9,20 +9,22 @@ import io.kubepods.node.MemoryHistories;
 import io.kubepods.node.NodeModel;
 import io.kubepods.oom.OomHistory;
 import io.kubepods.oom.OomIncident;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the parts of this package for the sampler. */
 public final class Terminations {
-    private final TerminationLog log = new TerminationLog();
+    private final WallClock clock = new WallClock();
+    private final TerminationLog log = new TerminationLog(clock);
     private final MemoryHistories memories;
     private final Evidence evidence;
     private final TerminationDetector detector;
 
     public Terminations(NodeModel model, CgroupReader reader, PodSource pods) {
         memories = new MemoryHistories(reader);
-        evidence = new Evidence(model, memories, pods);
-        detector = new TerminationDetector(pods, evidence, log);
+        evidence = new Evidence(model, memories, pods, clock);
+        detector = new TerminationDetector(pods, evidence, log, clock);
     }
 
     /** @param container null if the cgroup is none */
@@ -43,12 +45,23 @@ public final class Terminations {
     /** Call after the OOM ledger's tick. */
     public void tick(OomHistory ooms, long now, long wallMillis) {
         memories.tick(now);
-        detector.tick(ooms, now, wallMillis);
+        clock.set(now, wallMillis);
+        detector.tick(ooms, now);
     }
 
     /** Returns the terminations that were not returned before. */
     public List<Termination> drainNews() {
         return detector.drainNews();
+    }
+
+    /** The number of terminations that {@link #drainNews} has left out, because too many came in one tick. */
+    public long droppedNews() {
+        return detector.droppedNews();
+    }
+
+    /** The time of the last tick. */
+    public Instant now() {
+        return clock.now();
     }
 
     public TerminationLog log() {

@@ -38,14 +38,12 @@ final class Verdicts {
      * The kernel's counters decide. The status may say OOMKilled for a container that survived the kill of a child (kubernetes#140716), and Error for
      * one that was OOM-killed. The OOM killer never sends SIGTERM.
      *
-     * @param oom the last one in this container
+     * @param sinceOom from the last OOM kill in this container to its end; null if there was none
      */
-    static boolean isOom(ContainerExit exit, Instant time, @Nullable OomIncident oom) {
-        return oom == null
+    static boolean isOom(ContainerExit exit, @Nullable Duration sinceOom) {
+        return sinceOom == null
                 ? exit.isOomKilled() && exit.code() == ContainerExit.SIGKILL
-                : exit.code() != 0
-                        && exit.code() != ContainerExit.SIGTERM
-                        && !oom.time().isBefore(time.minus(OOM_TO_EXIT));
+                : exit.code() != 0 && exit.code() != ContainerExit.SIGTERM && sinceOom.compareTo(OOM_TO_EXIT) <= 0;
     }
 
     /** The cause of an end that is no OOM kill; null if the end is normal. */

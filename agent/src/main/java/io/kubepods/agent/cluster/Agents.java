@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -41,6 +42,13 @@ public final class Agents {
                     nodes,
                     unanswered,
                     Stream.concat(notes.stream(), Stream.of(note)).toList());
+        }
+
+        /** Marks these nodes' answers as incomplete. */
+        Coverage withIncomplete(Set<String> incomplete, String reason) {
+            Map<String, String> all = new TreeMap<>(unanswered);
+            incomplete.forEach(node -> all.putIfAbsent(node, reason));
+            return new Coverage(nodes, all, notes);
         }
 
         public int answered() {

@@ -1,5 +1,6 @@
 package io.kubepods.agent.cluster;
 
+import io.kubepods.agent.view.Routes;
 import io.kubepods.agent.view.Sentences;
 import io.kubepods.agent.view.TerminationSentences;
 import io.kubepods.oom.OomCause;
@@ -15,6 +16,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -75,12 +78,16 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
         Queue<Incident> found = new ConcurrentLinkedQueue<>();
         AtomicInteger old = new AtomicInteger();
         AtomicInteger unnamed = new AtomicInteger();
+        Set<String> incomplete = ConcurrentHashMap.newKeySet();
         Agents.Question question = (node, agent) -> {
-            List<IncidentReport.Incident> ooms =
-                    agent.report("/api/v1/oom", IncidentReport.class).incidents();
+            IncidentReport ooms = agent.report("/api/v1/oom", IncidentReport.class);
             Optional<TerminationReport> ends = agent.find("/api/v1/terminations", TerminationReport.class);
             old.addAndGet(ends.isEmpty() ? 1 : 0);
-            merge(node, ends.map(TerminationReport::terminations).orElse(List.of()), ooms)
+            if (Stream.concat(ooms.dropped().stream(), ends.stream().flatMap(all -> all.dropped().stream()))
+                    .anyMatch(gap -> !gap.until().isBefore(since) && selection.mayLack(gap, pods))) {
+                incomplete.add(node);
+            }
+            merge(node, ends.map(TerminationReport::terminations).orElse(List.of()), ooms.incidents())
                     .filter(each -> !each.time.isBefore(since))
                     .forEach(each -> {
                         if (isSelected.test(each)) {
@@ -102,7 +109,7 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
         }
         return new Incidents(
                 since,
-                coverage.with(RETENTION),
+                coverage.with(RETENTION).withIncomplete(incomplete, Routes.DROPPED),
                 found.stream()
                         .sorted(Comparator.comparing(Incident::time).reversed())
                         .toList());

@@ -1,5 +1,6 @@
 package io.kubepods.agent.cluster;
 
+import io.kubepods.fairness.Gap;
 import io.kubepods.report.PodName;
 import java.io.IOException;
 import java.util.List;
@@ -19,6 +20,12 @@ public record Selection(String namespace, String labels, String node) {
         return pod -> labels.isEmpty()
                 ? namespace.isEmpty() || namespace.equals(pod.namespace())
                 : names.contains(pod.podPath());
+    }
+
+    boolean mayLack(Gap gap, List<ClusterPod> selected) {
+        return labels.isEmpty()
+                ? namespace.isEmpty() || gap.mayInclude(namespace)
+                : selected.stream().anyMatch(pod -> gap.mayInclude(pod.namespace(), pod.pod()));
     }
 
     /** Asks without regard to where pods are now. */

@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
             "  kubectl kubepods incidents -A --since 30m",
             "  kubectl kubepods advise deploy/cart -o patch",
             "",
-            "Exit codes: 0 for a complete answer, 1 for an error, 2 if nodes are missing."
+            "Exit codes: 0 for a complete answer, 1 for an error, 2 if nodes or records are missing."
         })
 final class PluginCommands {
     private static final int INCOMPLETE = 2;

@@ -4,6 +4,7 @@ import io.kubepods.audit.Audit;
 import io.kubepods.kubelet.Resize;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.Reason;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -134,7 +135,15 @@ public final class ExplainText {
                     + (isRunning || count == 0 ? "" : " and")
                     + (count == 0 ? "" : " was restarted " + (count == 1 ? "once" : count + " times")) + ".");
         }
+        if (pod.droppedUntil() != null) {
+            sentences.add(dropped(pod.droppedUntil()));
+        }
         return sentences;
+    }
+
+    static String dropped(Instant until) {
+        return "An abnormal end up to " + until.truncatedTo(ChronoUnit.SECONDS)
+                + " may be missing: the agent had too many, and dropped some.";
     }
 
     private void spec(PodReport pod) {

@@ -1,9 +1,11 @@
 package io.kubepods.agent.view;
 
 import io.kubepods.agent.http.Response;
+import io.kubepods.fairness.FairShare;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.TerminationReport;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,13 +36,14 @@ record NodePage(
                 .toList();
     }
 
-    /** One for each pod, so that a crash loop does not hide the others. */
+    /** One for each pod, so that neither a crash loop nor one namespace hides the others. */
     List<TerminationReport.Entry> lastEnds() {
         Set<String> pods = new HashSet<>();
-        return ends.terminations().stream()
-                .filter(end -> pods.add(end.podPath()))
-                .limit(MAX_ENDS)
-                .toList();
+        List<TerminationReport.Entry> last = new ArrayList<>(ends.terminations());
+        last.removeIf(end -> !pods.add(end.podPath()));
+        FairShare.<TerminationReport.Entry>byNamespace(end -> Objects.requireNonNullElse(end.namespace(), ""))
+                .trim(last, MAX_ENDS);
+        return last;
     }
 
     List<ContainerReport> shown(List<ContainerReport> selected) {

@@ -3,12 +3,13 @@ package io.kubepods.agent.view;
 import io.kubepods.node.ContainerState;
 import io.kubepods.node.NodeModel;
 import io.kubepods.node.PodState;
-import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.OomHistory;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.PodReporter;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.Terminations;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +28,12 @@ public final class PodSearch {
 
         final transient ApiError body;
 
-        NotFoundException(String message, @Nullable List<String> nearest) {
+        /** True if the agent may have dropped the pod's records. */
+        final boolean isInDoubt;
+
+        NotFoundException(String message, @Nullable List<String> nearest, boolean isInDoubt) {
             super(message);
+            this.isInDoubt = isInDoubt;
             body = new ApiError(message, nearest);
         }
     }
@@ -38,10 +43,10 @@ public final class PodSearch {
     /** Explains a pod or one of its containers. Throws {@link NotFoundException} unless exactly one matches. */
     public static PodReport explain(NodeSampler sampler, String asked) {
         return sampler.sampleConnectionsToo(
-                model -> sampler.terminations(ends -> explain(model, sampler.ooms(), ends, asked)));
+                model -> sampler.terminations(ends -> sampler.oomHistory(ooms -> explain(model, ooms, ends, asked))));
     }
 
-    private static PodReport explain(NodeModel model, List<OomIncident> ooms, Terminations terminations, String asked) {
+    private static PodReport explain(NodeModel model, OomHistory ooms, Terminations terminations, String asked) {
         String[] parts = asked.split("/", -1);
         Map<String, PodState> running = new LinkedHashMap<>();
         model.shownPods().forEach(pod -> running.put(pod.toString(), pod));
@@ -55,12 +60,21 @@ public final class PodSearch {
                     "There are " + pods.size() + " pods " + asked + " on this node; name one of them: "
                             + pods.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
                             + (pods.size() > MAX_NAMES ? ", …" : "."),
-                    null);
+                    null,
+                    false);
         }
         if (pods.isEmpty()) {
             List<String> names = Stream.concat(running.keySet().stream(), ended.keySet().stream())
                     .distinct()
                     .toList();
+            Instant dropped =
+                    parts.length < 2 ? null : PodReporter.droppedUntil(parts[0], parts[1], ooms, terminations);
+            if (dropped != null) {
+                throw new NotFoundException(
+                        "There is no known pod " + asked + " on this node. " + ExplainText.dropped(dropped),
+                        null,
+                        true);
+            }
             throw notFound("pod " + asked, asked, names, model.podsProblem());
         }
         String only = parts.length == 3 ? parts[2] : null;
@@ -72,7 +86,7 @@ public final class PodSearch {
             if (ends.isEmpty()) {
                 throw notFound("container " + only + " of " + pods.get(0), asked, pods, "");
             }
-            return PodReporter.ended(ends, only);
+            return PodReporter.ended(ends, only, ooms, terminations);
         }
         PodReport report = PodReporter.report(model, pod, only, ooms, terminations);
         if (only != null
@@ -110,6 +124,7 @@ public final class PodSearch {
                 "There is no " + (problem.isEmpty() ? "" : "known ") + what + " on this node"
                         + (nearest.isEmpty() ? "." : "; did you mean " + String.join(", ", nearest) + "?")
                         + (problem.isEmpty() ? "" : " " + problem),
-                nearest);
+                nearest,
+                false);
     }
 }

@@ -12,8 +12,10 @@ import io.kubepods.audit.Finding;
 import io.kubepods.history.Growth;
 import io.kubepods.kubelet.Resize;
 import io.kubepods.oom.OomCause;
+import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.Reason;
+import io.kubepods.report.TerminationReport;
 import io.kubepods.termination.TerminationCause;
 import java.io.OutputStream;
 import java.util.EnumSet;
@@ -49,6 +51,8 @@ public final class ReportJson {
                     List.class, lists -> lists.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
             .addMixIn(PodReport.class, PodFields.class)
             .addMixIn(PodReport.Qos.class, QosFields.class)
+            .addMixIn(IncidentReport.class, DroppedField.class)
+            .addMixIn(TerminationReport.class, DroppedField.class)
             .addModule(strings())
             .build();
 
@@ -64,6 +68,11 @@ public final class ReportJson {
 
         @JsonInclude(Include.NON_EMPTY)
         List<?> restarts();
+    }
+
+    interface DroppedField {
+        @JsonInclude(Include.NON_EMPTY)
+        List<?> dropped();
     }
 
     interface QosFields {

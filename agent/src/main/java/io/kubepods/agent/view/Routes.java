@@ -5,6 +5,7 @@ import io.kubepods.agent.http.Response;
 import io.kubepods.agent.http.Route;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.NodeReport;
+import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.sampler.Status;
@@ -20,8 +21,10 @@ public final class Routes {
     /** The paths outside {@code /api/}. */
     public static final Set<String> PAGES = Set.of("/", "/pod", "/node.css", "/node.js", "/icon.svg");
 
-    /** A header of the JSON API that says why the agent does not see all containers. Absent if it does. */
+    /** A header of the JSON API that says why an answer may lack containers or records. Absent if it is complete. */
     public static final String INCOMPLETE = "Kubepods-Incomplete";
+
+    public static final String DROPPED = "the agent had too many incidents, and dropped some that may belong here";
 
     private final NodeSampler sampler;
     private final String nodeName;
@@ -38,7 +41,7 @@ public final class Routes {
     public Map<String, Route> byPath() {
         return Map.ofEntries(
                 Map.entry("/api/v1/node", request -> json(200, sampler.nodeReport())),
-                Map.entry("/api/v1/oom", request -> json(200, IncidentReport.of(sampler.ooms()))),
+                Map.entry("/api/v1/oom", request -> json(200, sampler.oomHistory(IncidentReport::of))),
                 Map.entry("/api/v1/terminations", request -> json(200, terminations())),
                 Map.entry("/api/v1/explain", this::explain),
                 Map.entry("/api/v1/advice", request -> json(200, sampler.adviceReport())),
@@ -50,7 +53,12 @@ public final class Routes {
     }
 
     private Response json(int status, Record body) {
-        return new Response(status, "application/json", gapHeader(), out -> ReportJson.write(body, out));
+        return json(status, body, false);
+    }
+
+    private Response json(int status, Record body, boolean lacksRecords) {
+        Map<String, String> headers = lacksRecords ? Map.of(INCOMPLETE, DROPPED) : gapHeader();
+        return new Response(status, "application/json", headers, out -> ReportJson.write(body, out));
     }
 
     private Map<String, String> gapHeader() {
@@ -64,7 +72,7 @@ public final class Routes {
     }
 
     private TerminationReport terminations() {
-        return TerminationReport.of(sampler.terminations(all -> all.log().all()));
+        return sampler.terminations(all -> TerminationReport.of(all.log()));
     }
 
     /** {@code ?view=advice} shows recommended requests and limits. */
@@ -88,9 +96,10 @@ public final class Routes {
             return json(400, new ApiError("Name one pod, like ?pod=shop/order-api.", null));
         }
         try {
-            return json(200, PodSearch.explain(sampler, names.get(0)));
+            PodReport report = PodSearch.explain(sampler, names.get(0));
+            return json(200, report, report.droppedUntil() != null);
         } catch (PodSearch.NotFoundException e) {
-            return json(404, e.body);
+            return json(404, e.body, e.isInDoubt);
         }
     }
 

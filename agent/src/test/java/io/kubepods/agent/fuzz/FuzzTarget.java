@@ -144,7 +144,7 @@ enum FuzzTarget {
                 for (OomIncident incident : sampler.ooms()) {
                     isOneLine(OomSentences.of(incident));
                 }
-                ReportJson.indented(IncidentReport.of(sampler.ooms()));
+                ReportJson.indented(sampler.oomHistory(IncidentReport::of));
             }
         }
     },

@@ -531,7 +531,8 @@ class TerminationsTest {
         assertTrue(growth < 500_000, growth + " bytes");
         assertTrue(Files.size(stateFile) < 500_000);
         assertEquals(TerminationLog.MAX_RECORDS, log().all().size());
-        assertEquals(TerminationLog.MAX_COUNTS, counted());
+        assertEquals(TerminationLog.MAX_COUNTS - 1, counted());
+        assertEquals(1, log().counts().evictions().size());
         assertHas("evicted", causes());
     }
 
