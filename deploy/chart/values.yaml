@@ -108,6 +108,9 @@ kubelet:
   insecureSkipTlsVerify: false
 
 web:
+  # Serve pages and JSON only on loopback (--web.private-reports), so that pods cannot read them. The kubectl plugin and port forwarding
+  # still work, but there is no helm test. Metrics and probes stay open.
+  privateReports: false
   # TLS, users and HTTP headers (--web.config.file). Each key is a file of a Secret, which is mounted as a directory. The key web-config.yaml
   # is required and refers to the other files by relative paths.
   #   web-config.yaml: |

@@ -11,7 +11,7 @@
 {{- end }}
 
 {{- define "kubepods-exporter.serviceAccount" -}}
-{{ .Values.serviceAccount.name | default (.Values.serviceAccount.create | ternary (include "kubepods-exporter.name" .) "default") }}
+{{ .Values.serviceAccount.name | default (include "kubepods-exporter.name" .) }}
 {{- end }}
 
 {{- define "kubepods-exporter.selector" -}}
@@ -73,6 +73,11 @@ imagePullSecrets:
 {{- end }}
 {{- end }}
 
+{{- /* "true" if any pod gets reports without credentials, as that of helm test needs. */}}
+{{- define "kubepods-exporter.isOpen" -}}
+{{- if not (or .Values.web.privateReports .Values.web.kubernetesAuth (include "kubepods-exporter.webSecret" .)) }}true{{ end }}
+{{- end }}
+
 {{- /* Of the agent's container. Privileged means all capabilities and no seccomp, whatever else is set. */}}
 {{- define "kubepods-exporter.securityContext" -}}
 {{- $context := dict "privileged" true "runAsUser" 0 "readOnlyRootFilesystem" true }}
@@ -110,7 +115,7 @@ httpGet: {path: {{ last . }}, port: metrics, scheme: {{ $.Values.web.tls | terna
 
 {{- /* Both names of the values together. */}}
 {{- define "kubepods-exporter.serviceMonitor" -}}
-{{- toYaml (merge (deepCopy ((.Values.prometheus).monitor | default dict)) .Values.serviceMonitor) }}
+{{- toYaml (merge (deepCopy (.Values.prometheus.monitor | default dict)) .Values.serviceMonitor) }}
 {{- end }}
 
 {{- /* 0 for other units than Mi and Gi. */}}
@@ -123,6 +128,9 @@ httpGet: {path: {{ last . }}, port: metrics, scheme: {{ $.Values.web.tls | terna
 {{- $limit := include "kubepods-exporter.mebibytes" (toString ((.Values.resources).limits).memory) | atoi }}
 {{- if and $heap $limit (gt (add $heap 128) $limit) }}
 {{- fail "resources.limits.memory must be at least 128Mi above heap, or the agent may be OOM-killed." }}
+{{- end }}
+{{- if not (or .Values.serviceAccount.create .Values.serviceAccount.name) }}
+{{- fail "serviceAccount.create=false needs serviceAccount.name: with the account default, other pods would get the agent's permissions." }}
 {{- end }}
 {{- if and .Values.web.tls (not (include "kubepods-exporter.webSecret" .)) }}
 {{- fail "web.tls says that the web config file serves TLS, but there is none: set web.config or web.existingSecret." }}

@@ -1,3 +1,4 @@
+{{- include "kubepods-exporter.defaults" . }}
 {{- $secret := include "kubepods-exporter.webSecret" . }}
 {{- $state := include "kubepods-exporter.state" . }}
 {{- include "kubepods-exporter.refuse" . }}
@@ -60,11 +61,10 @@ spec:
             {{- if ne $state "none" }}
             - --state.file=/var/lib/kubepods-exporter/state.json
             {{- end }}
-            {{- /* With --reuse-values, an older release has no metrics. */}}
-            {{- if ne ((.Values.metrics).profile | default "full") "full" }}
+            {{- if ne .Values.metrics.profile "full" }}
             - --metrics.profile={{ .Values.metrics.profile }}
             {{- end }}
-            {{- with (.Values.metrics).include }}
+            {{- with .Values.metrics.include }}
             - {{ print "--metrics.include=" (join "," .) | quote }}
             {{- end }}
             {{- if .Values.kubeEvents }}
@@ -75,6 +75,9 @@ spec:
             {{- end }}
             {{- if .Values.web.kubernetesAuth }}
             - --web.kubernetes-auth
+            {{- end }}
+            {{- if .Values.web.privateReports }}
+            - --web.private-reports
             {{- end }}
             {{- range .Values.extraArgs }}
             - {{ . | quote }}

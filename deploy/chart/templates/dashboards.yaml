@@ -1,3 +1,4 @@
+{{- include "kubepods-exporter.defaults" . }}
 {{- if .Values.dashboards.enabled }}
 {{- range $path, $dashboard := .Files.Glob "files/dashboards/*.json" }}
 ---

@@ -1,3 +1,4 @@
+{{- include "kubepods-exporter.defaults" . }}
 {{- range .Values.extraObjects }}
 ---
 {{ tpl (kindIs "string" . | ternary . (toYaml .)) $ }}

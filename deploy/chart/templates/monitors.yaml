@@ -1,3 +1,4 @@
+{{- include "kubepods-exporter.defaults" . }}
 {{- range $kind, $monitor := dict "PodMonitor" .Values.podMonitor "ServiceMonitor" (include "kubepods-exporter.serviceMonitor" . | fromYaml) }}
 {{- if $monitor.enabled }}
 {{- /* Fields that are not the chart's own belong to the endpoints or to the spec. */}}

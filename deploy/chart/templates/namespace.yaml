@@ -1,3 +1,4 @@
+{{- include "kubepods-exporter.defaults" . }}
 {{- if .Values.namespace.create }}
 apiVersion: v1
 kind: Namespace

@@ -1,3 +1,4 @@
+{{- include "kubepods-exporter.defaults" . }}
 {{- /* A role and its binding. Takes a list: the root, the name, the namespace ("" for a ClusterRole) and the subjects. Its rules follow. */}}
 {{- define "kubepods-exporter.role" }}
 {{- $kind := empty (index . 2) | ternary "ClusterRole" "Role" }}
@@ -21,10 +22,9 @@ metadata:
 rules:
 {{- end }}
 
-{{- /* helm upgrade --reuse-values from an older chart has no values for the plugin. */}}
-{{- $plugin := .Values.plugin | default dict }}
+{{- $plugin := .Values.plugin }}
 {{- $name := printf "%s-plugin" (include "kubepods-exporter.name" .) }}
-{{- if and .Values.rbac.create (dig "rbac" true $plugin) }}
+{{- if and .Values.rbac.create $plugin.rbac }}
 {{- include "kubepods-exporter.role" (list . $name "" $plugin.subjects) }}
   - {apiGroups: [""], resources: [pods, nodes, namespaces, events, limitranges, services], verbs: [list]}
   - {apiGroups: [apps], resources: [deployments, statefulsets, daemonsets], verbs: [list]}

@@ -1,3 +1,4 @@
+{{- include "kubepods-exporter.defaults" . }}
 {{- if .Values.prometheusRule.enabled }}
 {{- $settings := .Values.prometheusRule }}
 {{- $disabled := $settings.disabled | default list }}

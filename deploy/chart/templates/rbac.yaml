@@ -1,3 +1,4 @@
+{{- include "kubepods-exporter.defaults" . }}
 {{- $name := include "kubepods-exporter.name" . }}
 {{- if .Values.serviceAccount.create }}
 apiVersion: v1

@@ -1,3 +1,4 @@
+{{- include "kubepods-exporter.defaults" . }}
 {{- if .Values.resourceQuota.create }}
 # Some admission plugins, GKE's for one, let pods be critical outside kube-system only where a quota speaks of them.
 apiVersion: v1

@@ -1,3 +1,4 @@
+{{- include "kubepods-exporter.defaults" . }}
 {{- if and .Values.rbac.create (.Capabilities.APIVersions.Has "security.openshift.io/v1") }}
 {{- $full := eq .Values.level "full" }}
 # OpenShift admits the agent's pods with what their level needs, and no more.

@@ -1,3 +1,4 @@
+{{- include "kubepods-exporter.defaults" . }}
 # The agent of the node that asks; for explain and helm test. Prometheus scrapes pods.
 apiVersion: v1
 kind: Service

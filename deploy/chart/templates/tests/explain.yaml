@@ -1,6 +1,6 @@
-{{- if not (or .Values.web.kubernetesAuth (include "kubepods-exporter.webSecret" .)) }}
+{{- include "kubepods-exporter.defaults" . }}
+{{- if include "kubepods-exporter.isOpen" . }}
 # Asks the agent of its own node about itself: found by name, so names and cgroups are joined. Tried again until the watch has seen it.
-# With web.config or web.kubernetesAuth there is no test: the agent does not answer strangers.
 apiVersion: v1
 kind: Pod
 metadata:

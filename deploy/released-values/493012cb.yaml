@@ -1,0 +1,117 @@
+level: full
+metrics:
+  profile: full
+  include: []
+image:
+  registry: ""
+  repository: kubepods-exporter
+  tag: ""
+  digest: ""
+  pullPolicy: IfNotPresent
+imagePullSecrets: []
+global:
+  imageRegistry: ""
+  imagePullSecrets: []
+fullnameOverride: ""
+nameOverride: ""
+commonLabels: {}
+namespace:
+  create: false
+  labels:
+    pod-security.kubernetes.io/enforce: privileged
+    pod-security.kubernetes.io/audit: privileged
+    pod-security.kubernetes.io/warn: privileged
+podLabels: {}
+podAnnotations: {}
+resources:
+  requests:
+    cpu: 50m
+    memory: 176Mi
+  limits:
+    memory: 384Mi
+heap: ""
+priorityClassName: system-node-critical
+resourceQuota:
+  create: false
+  pods: 10000
+tolerations:
+  - operator: Exists
+nodeSelector:
+  kubernetes.io/os: linux
+affinity: {}
+maxUnavailable: 10%
+updateStrategy: {}
+revisionHistoryLimit: 10
+terminationGracePeriodSeconds: 15
+state:
+  type: ""
+  hostPath: /var/lib/kubepods-exporter
+kubeEvents: false
+kubelet:
+  config: false
+  insecureSkipTlsVerify: false
+web:
+  config: {}
+  existingSecret: ""
+  tls: false
+  clientCertificates: false
+  kubernetesAuth: false
+port: 10990
+service:
+  port: 10990
+  labels: {}
+  annotations: {}
+extraArgs: []
+env: null
+extraVolumes: []
+extraVolumeMounts: []
+podSecurityContext: {}
+containerSecurityContext: {}
+extraObjects: []
+rbac:
+  create: true
+serviceAccount:
+  create: true
+  name: ""
+  annotations: {}
+plugin:
+  rbac: true
+  subjects: []
+  prometheus: ""
+podMonitor:
+  enabled: false
+  apiVersion: ""
+  namespace: ""
+  labels: {}
+  interval: 15s
+  scrapeClassicHistograms: false
+  cadvisor: false
+  endpoint: {}
+serviceMonitor:
+  enabled: false
+  namespace: ""
+  labels: {}
+  interval: 15s
+  cadvisor: false
+  endpoint: {}
+prometheus: {}
+prometheusRule:
+  enabled: false
+  namespace: ""
+  labels: {}
+  disabled: null
+  thresholds: {}
+  runbookUrl: ""
+dashboards:
+  enabled: false
+  namespace: ""
+  labels:
+    grafana_dashboard: "1"
+  annotations: {}
+networkPolicy:
+  enabled: false
+  from:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: monitoring
+  apiServerPorts: [443, 6443]
