@@ -5,3 +5,7 @@ resources:
   - manifests/full.yaml # or minimal.yaml, or standard.yaml
 # The registry that you pushed the image to:
 # images: [{name: kubepods-exporter, newName: registry.example.com/kubepods-exporter}]
+# Keeps pods from reading reports about other namespaces:
+# patches:
+#   - target: {kind: DaemonSet}
+#     patch: '[{"op": "add", "path": "/spec/template/spec/containers/0/args/-", "value": "--web.private-reports"}]'

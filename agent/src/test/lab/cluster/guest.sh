@@ -47,7 +47,8 @@ capture() { # DIRECTORY POD
   await has_series "timestamp(ALERTS{alertname=\"KubepodsThrottled\"}) > $(date +%s) + 6"
   mkdir "$out/$1"
   curl -sf "$agent:10990/metrics" >"$out/$1/metrics"
-  curl -sf "$agent:10990/api/v1/oom" >"$out/$1/oom"
+  # The README makes reports private, so this asks from the agent's own network namespace.
+  nsenter --net --target "$(pgrep -f 'java @.*java.options' -o)" curl -sf localhost:10990/api/v1/oom >"$out/$1/oom"
   query 'last_over_time(ALERTS{alertstate="firing"}[1h])' >"$out/$1/alerts"
 }
 
@@ -63,7 +64,7 @@ ctr -n k8s.io images tag "$image" "registry.example.com/${image##*/}" # instead 
 start_prometheus
 await pod_has old '.status.containerStatuses[0].restartCount > 0'
 
-bash -e "$share/readme.sh" | tee "$out/helm"
+bash -e "$share/readme.sh"
 await has_new_agent
 await has_series 'up == 1'
 # On this slow node, a scrape could otherwise see the pod before its OOM.
@@ -80,9 +81,10 @@ date +%s >"$out/meanwhile"
 run_pod meanwhile Never 'memory: 32Mi' "$allocate"
 await pod_has meanwhile '.status.phase == "Failed"'
 date +%s >>"$out/meanwhile"
-upgrade --set 'nodeSelector.kubernetes\.io/os=linux'
+upgrade --set 'nodeSelector.kubernetes\.io/os=linux,web.privateReports=false'
 await has_new_agent
 capture upgraded meanwhile
+helm -n kubepods-exporter test kubepods-exporter | tee "$out/helm"
 
 unbound=$(token default default) reader=$(token lab reader)
 mapfile -t paths <"$share/paths"

@@ -1,12 +1,13 @@
 #!/bin/bash
-# guest.sh SHARE JAVA_HOME: runs every command of the kubectl plugin as a user with only the chart's roles, first with open agents, then with TLS
-# and tokens. For each command, SHARE/out gets a file with its output and exit code.
+# guest.sh SHARE JAVA_HOME: runs every command of the kubectl plugin as a user with only the chart's roles, first with private reports, then with TLS
+# and tokens too. For each command, SHARE/out gets a file with its output and exit code. SHARE/out/tenant has the status that a pod gets for each path
+# in SHARE/paths.
 set -eu
 share=$1 out=$1/out
 cd "$share/../../.." # the repository
 . agent/src/test/lab/cluster/api.sh
 
-upgrade() { helm upgrade --install agents deploy/chart --namespace observing --create-namespace --reuse-values "$@" >/dev/null; }
+upgrade() { helm upgrade --install agents "${chart:-deploy/chart}" --namespace observing --create-namespace --reuse-values "$@" >/dev/null; }
 has_agent() { api observing/pods | jq -e --arg scheme "$1" '.items[] | select(.spec.containers[0].livenessProbe.httpGet.scheme == $scheme) | .status.containerStatuses[0].ready' >/dev/null; }
 cart_is() { api 'lab/pods?labelSelector=app=cart' | jq -e "(.items | length) == 2 and all(.items[].status.containerStatuses[0]; $1)" >/dev/null; }
 has_history() { curl -sf 'localhost:9090/api/v1/query?query=workload:kubepods_pods:count' | jq -e '.data.result[0]' >/dev/null; }
@@ -31,9 +32,23 @@ ask_all() { # DIRECTORY
   kill $! || true
 }
 
+ask_as_pod() {
+  local script="for path in $(xargs <"$share/paths"); do echo \$path \$(wget -S -O /dev/null http://$agent\$path 2>&1 | grep -m 1 HTTP/); done"
+  create lab/pods "{apiVersion: v1, kind: Pod, metadata: {name: tenant},
+    spec: {restartPolicy: Never, containers: [{name: main, image: 'lab/box:1', command: [sh, -c, '$script']}]}}" >/dev/null
+  await pod_has tenant '.status.phase == "Succeeded"'
+  api lab/pods/tenant/log
+  api lab/pods/tenant -X DELETE >/dev/null
+}
+
 await create '' '{apiVersion: v1, kind: Namespace, metadata: {name: lab}}' >/dev/null
 await create lab/serviceaccounts '{apiVersion: v1, kind: ServiceAccount, metadata: {name: oncall}}' >/dev/null
-upgrade --set nameOverride=node-agent,plugin.prometheus=lab/prometheus-operated:9090 \
+# The release begins with the values of the oldest chart, so the next upgrade reuses those.
+mkdir /run/oldest
+cp -r deploy/chart/{Chart.yaml,templates} /run/oldest/
+install -D deploy/chart/values.yaml /run/oldest/files/values.yaml
+cp deploy/released-values/7c3463d.yaml /run/oldest/values.yaml
+chart=/run/oldest upgrade --set web.privateReports=true,nameOverride=node-agent,plugin.prometheus=lab/prometheus-operated:9090 \
   --set-json 'plugin.subjects=[{"kind": "ServiceAccount", "name": "oncall", "namespace": "lab"}]'
 install_plugin "$2"
 await has_agent HTTP
@@ -87,11 +102,12 @@ items:
   metadata: {name: prometheus-operated, labels: {operated-prometheus: "true"}}
   spec: {clusterIP: None, selector: {app: prometheus}, ports: [{name: web, port: 9090}]}
 END
+agent=$(api observing/pods | jq -r '.items[0].status.podIP'):10990
 sed '/^  interval: /d' deploy/rules/kubepods-exporter.rules.yaml >/run/rules.yaml
 cat >/run/prometheus.yaml <<END
 global: {scrape_interval: 30s, scrape_timeout: 30s, evaluation_interval: 30s}
 rule_files: [rules.yaml]
-scrape_configs: [{job_name: kubepods-exporter, static_configs: [{targets: ['$(api observing/pods | jq -r '.items[0].status.podIP'):10990']}]}]
+scrape_configs: [{job_name: kubepods-exporter, static_configs: [{targets: ['$agent']}]}]
 END
 prometheus --config.file=/run/prometheus.yaml --storage.tsdb.path=/run/prometheus >"$out/prometheus.log" 2>&1 &
 
@@ -99,7 +115,8 @@ await pod_has gone '.status.phase == "Failed"'
 await cart_is '.ready and .restartCount > 0'
 api lab/pods/gone -X DELETE >/dev/null
 await has_history
-ask_all open
+ask_all private
+ask_as_pod >"$out/tenant"
 KUBECONFIG=$oncall kubectl __complete kubepods explain deploy/ >"$out/completion"
 
 tls=agent/src/test/resources/tls

@@ -5,8 +5,6 @@ import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.agent.Agent;
-import io.kubepods.agent.support.Fixtures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,10 +31,7 @@ class ClusterLiveTest {
     @BeforeAll
     static void run() throws IOException, InterruptedException {
         lab = new NodeLab("cluster");
-        try (Agent agent = Agent.start(Fixtures.config(Fixtures.nodes().get(0)))) {
-            paths = agent.paths().stream().sorted().toList();
-        }
-        Files.write(lab.share.resolve("paths"), paths);
+        paths = lab.sharePaths();
         String readme = Files.readString(Path.of("../README.md"));
         Files.writeString(
                 lab.share.resolve("readme.sh"),

@@ -1,9 +1,12 @@
 package io.kubepods.agent.lab.node;
 
+import io.kubepods.agent.Agent;
 import io.kubepods.agent.lab.Lab;
+import io.kubepods.agent.support.Fixtures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -47,6 +50,15 @@ final class NodeLab {
         }
         Lab.run(new ProcessBuilder("../deploy/package-plugin", share.toString()), share.resolve("plugin.log"));
         run("cluster", Map.of("IMAGES", image));
+    }
+
+    /** Returns the agent's HTTP paths, and writes them to the file paths in {@link #share}. */
+    List<String> sharePaths() throws IOException {
+        try (Agent agent = Agent.start(Fixtures.config(Fixtures.nodes().get(0)))) {
+            List<String> paths = agent.paths().stream().sorted().toList();
+            Files.write(share.resolve("paths"), paths);
+            return paths;
+        }
     }
 
     String text(String file) throws IOException {

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -13,15 +15,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The kubectl plugin on a real cluster. {@code src/test/lab/plugin/guest.sh} has the steps. */
 class PluginLiveTest {
     private static NodeLab lab;
+    private static List<String> paths;
 
     @BeforeAll
     static void run() throws IOException, InterruptedException {
         lab = new NodeLab("plugin");
+        paths = lab.sharePaths();
         lab.runCluster();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"open", "protected"})
+    @ValueSource(strings = {"private", "protected"})
     void everyCommandWorks(String agents) throws IOException {
         assertHas(agents + "/deleted", "Pod lab/gone on node \\S+: Deleted.*OOM.*32Mi.*exit 0");
         assertHas(agents + "/deployment", "2 of 2 pods .*OOM.*exit 0");
@@ -31,6 +35,16 @@ class PluginLiveTest {
                 agents + "/advise",
                 "HorizontalPodAutoscaler cart.*32Mi → 120Mi[^\n]*LimitRange.*history is from the Service lab/prometheus-operated:9090.*exit 0");
         assertHas(agents + "/page", "<title>[^<]*gone.*OOM");
+    }
+
+    @Test
+    void aPodGetsMetricsButNoReport() throws IOException {
+        Set<String> open = Set.of("/metrics", "/metrics/cadvisor", "/healthz", "/readyz");
+        assertEquals(
+                paths.stream()
+                        .map(path -> path + " HTTP/1.1 " + (open.contains(path) ? "200 OK" : "403 Forbidden"))
+                        .toList(),
+                lab.text("tenant").lines().toList());
     }
 
     @Test
