@@ -33,7 +33,8 @@ ask_all() { # DIRECTORY
 }
 
 ask_as_pod() {
-  local script="for path in $(xargs <"$share/paths"); do echo \$path \$(wget -S -O /dev/null http://$agent\$path 2>&1 | grep -m 1 HTTP/); done"
+  local script
+  script="for path in $(xargs <"$share/paths"); do echo \$path \$(wget -S -O /dev/null http://$agent\$path 2>&1 | grep -m 1 HTTP/); done"
   create lab/pods "{apiVersion: v1, kind: Pod, metadata: {name: tenant},
     spec: {restartPolicy: Never, containers: [{name: main, image: 'lab/box:1', command: [sh, -c, '$script']}]}}" >/dev/null
   await pod_has tenant '.status.phase == "Succeeded"'
