@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -125,7 +126,7 @@ final class Worker<T extends Worker.Task> {
             Client client = scrape == null || (wasScrape && other != null) ? other : scrape;
             if (client != null) {
                 wasScrape = client.isScrape();
-                Deque<T> tasks = queues.remove(client);
+                Deque<T> tasks = Objects.requireNonNull(queues.remove(client));
                 if (tasks.size() > 1) {
                     queues.put(client, tasks);
                 }
