@@ -39,6 +39,7 @@ class ScrapesFirstTest {
     /** Stands still, unless a page takes time. */
     private final AtomicLong nanos = new AtomicLong();
 
+    @SuppressWarnings("NullAway.Init") // each test starts it
     private RunningServer server;
 
     private void start(Limits limits, ServerSecurity security) throws IOException {
