@@ -104,6 +104,18 @@ class EndToEndTest {
         }
     }
 
+    @Test
+    void countsDropsFromZero() throws Exception {
+        try (Agent agent = Agent.start(config(Fixtures.node("kubeadm")))) {
+            assertEquals(
+                    4,
+                    get(agent, "/metrics")
+                            .lines()
+                            .filter(line -> line.matches("kubepods_agent_dropped_total\\{list=.*} 0\\.0"))
+                            .count());
+        }
+    }
+
     private static List<String> types(String exposition) {
         return exposition
                 .lines()

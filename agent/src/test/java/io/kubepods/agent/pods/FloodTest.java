@@ -147,6 +147,9 @@ class FloodTest {
         failJobs("job", 550);
         assertEquals(1, node.counted("bank"));
         assertEquals(1, node.log().counts().evictions().size());
+        assertEquals(
+                List.of(551L - 128, 552L - 500),
+                List.of(node.log().gaps().dropped(), node.log().droppedCounts()));
         TenantPod api = node.run("shop", "api");
         node.ticks(2);
         api.crash(1);
