@@ -3,7 +3,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,15 +14,21 @@ import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /**
- * An API server with TLS whose pods never change, for the training of the class cache and for benchmarks.
+ * An API server with TLS whose list of pods never changes, for the training of the class cache and for benchmarks.
  *
  * <p>{@code java StaticApiServer.java PODS_JSON KUBECONFIG} writes the kubeconfig file, prints a line, and serves on localhost until it is
- * stopped.
+ * stopped. Each line of its standard input is a watch event. The first must have the resource version 2, the next 3, and so on.
  */
 final class StaticApiServer {
     private static final String PASSWORD = "not-secret";
@@ -31,7 +40,7 @@ final class StaticApiServer {
                "images": [{"names": ["pause"], "sizeBytes": 1}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
             """;
     private static final String BOOKMARK = """
-            {"type": "BOOKMARK", "object": {"kind": "Pod", "metadata": {"resourceVersion": "1"}}}
+            {"type": "BOOKMARK", "object": {"kind": "Pod", "metadata": {"resourceVersion": "%d"}}}
             """;
     private static final String KUBECONFIG = """
             current-context: static
@@ -39,6 +48,12 @@ final class StaticApiServer {
             users: [{name: static, user: {token: any}}]
             clusters: [{name: static, cluster: {server: "https://127.0.0.1:%d", certificate-authority-data: %s}}]
             """;
+
+    private static final Pattern RESOURCE_VERSION = Pattern.compile("resourceVersion=(\\d+)");
+    private static final int KEPT_EVENTS = 1_000;
+
+    /** By resource version. */
+    private static final TreeMap<Long, String> EVENTS = new TreeMap<>();
 
     public static void main(String[] arguments) throws Exception {
         String file = Files.readString(Path.of(arguments[0]));
@@ -64,23 +79,51 @@ final class StaticApiServer {
         int port = server.getAddress().getPort();
         Files.writeString(Path.of(arguments[1]), KUBECONFIG.formatted(port, base64(pem.getBytes(UTF_8))));
         System.out.println("ready");
+        new BufferedReader(new InputStreamReader(System.in, UTF_8)).lines().forEach(StaticApiServer::add);
     }
 
-    /** A watch has a bookmark each minute and ends after five, like a real one. */
+    private static void add(String event) {
+        synchronized (EVENTS) {
+            long version = EVENTS.isEmpty() ? 2 : EVENTS.lastKey() + 1;
+            EVENTS.put(version, event + "\n");
+            EVENTS.remove(version - KEPT_EVENTS);
+            EVENTS.notifyAll();
+        }
+    }
+
     private static void answer(HttpExchange exchange, String body) throws IOException {
         try (exchange) {
             exchange.sendResponseHeaders(200, 0);
-            if (!exchange.getRequestURI().toString().contains("watch=true")) {
+            String uri = exchange.getRequestURI().toString();
+            Matcher version = RESOURCE_VERSION.matcher(uri);
+            if (uri.contains("watch=true") && version.find()) {
+                watch(exchange.getResponseBody(), Long.parseLong(version.group(1)));
+            } else {
                 exchange.getResponseBody().write(body.getBytes(UTF_8));
-                return;
-            }
-            for (int minute = 0; minute < 5; minute++) {
-                exchange.getResponseBody().write(BOOKMARK.getBytes(UTF_8));
-                exchange.getResponseBody().flush();
-                Thread.sleep(60_000);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** A watch has a bookmark after a minute without events and ends after five minutes, like a real one. */
+    private static void watch(OutputStream out, long from) throws IOException, InterruptedException {
+        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
+        Map.Entry<Long, String> event = Map.entry(from, BOOKMARK.formatted(from));
+        while (System.nanoTime() - end < 0) {
+            out.write(event.getValue().getBytes(UTF_8));
+            out.flush();
+            event = eventAfter(event.getKey());
+        }
+    }
+
+    private static Map.Entry<Long, String> eventAfter(long version) throws InterruptedException {
+        synchronized (EVENTS) {
+            if (EVENTS.higherKey(version) == null) {
+                EVENTS.wait(60_000);
+            }
+            return Objects.requireNonNullElse(
+                    EVENTS.higherEntry(version), Map.entry(version, BOOKMARK.formatted(version)));
         }
     }
 

@@ -118,7 +118,7 @@ echo '| --- | --- | --- | --- | --- |'
 measure 'C, files kept open' - $state/rhythm kept <$state/files
 measure 'C, files opened for each read' - $state/rhythm opened <$state/files
 read -ra jvm <<<"$JVM"
-exec {server}< <(exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 "$guest/../../../../../deploy/StaticApiServer.java" $state/pods.json $state/kubeconfig)
+exec {server}< <(exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 "$guest/../../../../../deploy/StaticApiServer.java" $state/pods.json $state/kubeconfig </dev/null)
 read -ru "$server" _ || exit
 warm_up=240 measure agent 10990 "$JAVA_HOME/bin/java" "${jvm[@]}" -jar "$JAR" --web.listen-address=127.0.0.1:10990 \
   --kube.config=$state/kubeconfig --kube.node-name=node --state.file=$state/state.json

@@ -23,7 +23,7 @@ class CostBenchmark {
     void run() throws Exception {
         Path classes = Files.createTempFile("classes", ".aot");
         try {
-            String jvm = NodeBenchmark.jvm() + NodeBenchmark.classesIn(classes);
+            String jvm = ImageJvm.THIS.options() + ImageJvm.THIS.train(classes);
             for (String pods : System.getProperty("benchmark.pods", "110").split(",", -1)) {
                 System.out.printf("%n%s pods:%n%n", pods);
                 measure(pods, jvm);

@@ -1,5 +1,7 @@
 package io.kubepods.agent.support;
 
+import java.util.HashMap;
+import java.util.Map;
 import static io.kubepods.PlainNode.copyFiles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.APPEND;
@@ -43,6 +45,9 @@ public final class BenchmarkNode implements AutoCloseable {
     private final List<CountingFile> shared = new ArrayList<>();
 
     private final List<List<CountingFile>> containers = new ArrayList<>();
+    /** The files of running jobs, by the number of their pod. */
+    private final Map<Integer, List<CountingFile>> jobs = new HashMap<>();
+
     /** How often the containers of each pod were replaced. */
     private final int[] generations;
 
@@ -137,7 +142,7 @@ public final class BenchmarkNode implements AutoCloseable {
     }
 
     private String id(int pod, int number) {
-        String id = "%048d%08d%08d".formatted(number == 0 ? 0 : generations[pod], pod, number);
+        String id = "%048d%08d%08d".formatted(number == 0 || pod >= pods ? 0 : generations[pod], pod, number);
         return hasRandomIds ? hash(id) + hash(id + id) : id;
     }
 
@@ -164,7 +169,7 @@ public final class BenchmarkNode implements AutoCloseable {
     private void addPod(int pod) throws IOException {
         shared.addAll(counting(copyCgroup(PlainNode.podPath(POD), PlainNode.podPath(uid(pod))), 0));
         for (int number = 0; number < cgroupsInPod; number++) {
-            containers.add(addContainer(pod, number));
+            containers.add(addContainer(pod, number, TEMPLATES.get(number)));
         }
     }
 
@@ -205,9 +210,9 @@ public final class BenchmarkNode implements AutoCloseable {
     }
 
     /** Returns the files that change. Those of a sandbox never do. */
-    private List<CountingFile> addContainer(int pod, int number) throws IOException {
+    private List<CountingFile> addContainer(int pod, int number, String template) throws IOException {
         String scope = scope(pod, number);
-        Path cgroup = copyCgroup(PlainNode.containerPath(POD, TEMPLATES.get(number)), scope);
+        Path cgroup = copyCgroup(PlainNode.containerPath(POD, template), scope);
         int pid = FIRST_PID + pod * cgroupsInPod + number;
         node.write(scope, "cgroup.procs", pid + "\n");
         node.write(scope, "pids.current", "1\n");
@@ -226,8 +231,39 @@ public final class BenchmarkNode implements AutoCloseable {
         }
         generations[pod]++;
         for (int number = 1; number < cgroupsInPod; number++) {
-            containers.set(pod * cgroupsInPod + number, addContainer(pod, number));
+            containers.set(pod * cgroupsInPod + number, addContainer(pod, number, TEMPLATES.get(number)));
         }
+    }
+
+    /** Adds a pod with a sandbox and one container, both with limits and without OOM kills. The API must get it from the caller. */
+    public synchronized void startJob(int run) throws IOException {
+        int pod = pods + run;
+        String path = PlainNode.podPath(uid(pod));
+        List<CountingFile> files =
+                new ArrayList<>(counting(copyCgroup(PlainNode.containerPath(POD, UNLIMITED), path), 1));
+        files.addAll(addContainer(pod, 0, SANDBOX));
+        files.addAll(addContainer(pod, 1, UNLIMITED));
+        for (String cgroup : List.of(path, scope(pod, 1))) {
+            repair(cgroup, 4, "536870912");
+            node.write(cgroup, "cpu.max", "40000 100000\n");
+        }
+        jobs.put(pod, files);
+    }
+
+    public synchronized void endJob(int run) {
+        int pod = pods + run;
+        jobs.remove(pod);
+        node.remove(PlainNode.podPath(uid(pod)));
+        node.end(FIRST_PID + pod * cgroupsInPod);
+        node.end(FIRST_PID + pod * cgroupsInPod + 1);
+    }
+
+    public String jobUid(int run) {
+        return uid(pods + run);
+    }
+
+    public String jobContainerId(int run) {
+        return id(pods + run, 1);
     }
 
     /** Writes the pods file for the current containers. */
@@ -252,6 +288,7 @@ public final class BenchmarkNode implements AutoCloseable {
         seconds += moreSeconds;
         shared.forEach(file -> file.second(seconds));
         containers.forEach(files -> files.forEach(file -> file.second(seconds)));
+        jobs.values().forEach(files -> files.forEach(file -> file.second(seconds)));
     }
 
     public Path cgroupfs() {
