@@ -1,5 +1,6 @@
 package io.kubepods.agent.access;
 
+import io.kubepods.agent.text.SafeText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -144,6 +145,6 @@ record ConfigNode(
     IOException wrong(String what, @Nullable Throwable cause) {
         String place = "The web config file " + file + ", line " + line + (path.isEmpty() ? "" : ", " + path);
         String sentence = place + ": " + what + ".";
-        return new IOException(sentence.replaceAll("\\p{Cntrl}", "?"), cause); // keys may contain line ends
+        return new IOException(SafeText.of(sentence), cause); // keys may contain line ends
     }
 }

@@ -6,6 +6,7 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_DESCRIPTION
 
 import io.kubepods.agent.cluster.AgentLogin;
 import io.kubepods.agent.logging.Logging;
+import io.kubepods.agent.text.SafeText;
 import io.kubepods.agent.view.AdviceText;
 import io.kubepods.agent.view.NearestNames;
 import io.kubepods.cgroup.CgroupRoot;
@@ -164,7 +165,7 @@ public final class Commands implements Callable<Integer> {
     }
 
     private static int complain(PrintStream errors, @Nullable String sentence) {
-        errors.println("kubepods-exporter: " + sentence);
+        errors.println(SafeText.ofLines("kubepods-exporter: " + sentence));
         return 1;
     }
 

@@ -1,5 +1,6 @@
 package io.kubepods.agent.view;
 
+import io.kubepods.agent.text.SafeText;
 import io.kubepods.audit.Audit;
 import io.kubepods.kubelet.Resize;
 import io.kubepods.report.PodReport;
@@ -246,6 +247,6 @@ public final class ExplainText {
     }
 
     private void line(String line) {
-        text.append(TopText.plain(line)).append('\n');
+        text.append(SafeText.of(line)).append('\n');
     }
 }

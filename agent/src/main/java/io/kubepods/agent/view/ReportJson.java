@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.kubepods.advice.ResourceSetting;
+import io.kubepods.agent.text.SafeText;
 import io.kubepods.audit.Audit;
 import io.kubepods.audit.EnforcedFile;
 import io.kubepods.audit.Finding;
@@ -100,7 +101,7 @@ public final class ReportJson {
     /** Escapes the control characters that JSON and YAML allow in quoted strings. */
     private static String forTerminal(String text) {
         return text.lines()
-                .map(line -> TopText.CONTROL
+                .map(line -> SafeText.UNSAFE
                         .matcher(line)
                         .replaceAll(found -> found.group()
                                 .chars()

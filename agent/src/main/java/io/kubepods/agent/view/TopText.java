@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -27,8 +26,6 @@ public final class TopText {
     private static final int NUMBERS = 6 + 6 + 13 + 18 + 6;
     private static final int LEAST_NAME = 20;
     private static final int LEAST_REASONS = 40;
-
-    static final Pattern CONTROL = SafeText.UNSAFE;
 
     private TopText() {}
 
@@ -154,9 +151,5 @@ public final class TopText {
         }
         int end = most / 2;
         return text.substring(0, most - end - 1) + "…" + text.substring(text.length() - end);
-    }
-
-    public static String plain(String text) {
-        return SafeText.of(text);
     }
 }
