@@ -24,6 +24,8 @@ FROM gcr.io/distroless/base-nossl-debian12:nonroot
 COPY --from=runtime /opt/jre /opt/jre
 COPY --from=runtime /opt/kubepods-exporter /opt/kubepods-exporter
 ENV PATH=/opt/jre/bin
+# glibc would keep free memory in an arena for each thread.
+ENV MALLOC_ARENA_MAX=1
 # A user of its own: others that run as nonroot must not share it with an agent that sees their processes.
 USER 10990:10990
 # So that kubectl exec finds it: java @java.options top

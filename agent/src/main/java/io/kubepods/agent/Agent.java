@@ -31,6 +31,7 @@ public final class Agent implements AutoCloseable {
 
     private final Node node;
     private final TickLoop loop;
+    private final HeapTrimmer heap = new HeapTrimmer();
     private final AgentMetrics agentMetrics;
     private final WebSecurity security;
     private final HttpServer server;
@@ -83,6 +84,7 @@ public final class Agent implements AutoCloseable {
 
     private void tick() {
         agentMetrics.measure(node::tick);
+        heap.collectIfGrown();
     }
 
     public static Agent start(Config config) throws IOException {
