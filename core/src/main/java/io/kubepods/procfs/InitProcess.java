@@ -1,5 +1,7 @@
 package io.kubepods.procfs;
 
+import static io.kubepods.procfs.ProcessStatus.NAME;
+
 import io.kubepods.cgroup.InterfaceFile;
 import io.kubepods.cgroup.SingleValue;
 import io.kubepods.cgroup.Value;
@@ -18,7 +20,6 @@ public final class InitProcess {
     static final KernelFile.Name OOM_SCORE_ADJ = new KernelFile.Name("oom_score_adj");
     private static final KernelFile.Name OOM_SCORE = new KernelFile.Name("oom_score");
     private static final KernelFile.Name STAT = new KernelFile.Name("stat");
-    private static final byte[] NAME = "Name:\t".getBytes(StandardCharsets.US_ASCII);
 
     private final int pid;
     final long startTime;

@@ -1,5 +1,7 @@
 package io.kubepods.procfs;
 
+import io.kubepods.cgroup.InterfaceFile;
+import io.kubepods.cgroup.Value;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -17,30 +19,42 @@ record ProcessStatus(String name, int parentPid, int innermostPid, int namespace
     /** Stands for a number whose line is missing or malformed. */
     static final int UNKNOWN = -1;
 
+    static final byte[] NAME = "Name:\t".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] PARENT = "PPid:\t".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] PIDS = "NSpid:\t".getBytes(StandardCharsets.US_ASCII);
+    private static final int MAX_DIGITS = 9;
+
     static ProcessStatus parse(byte[] text, int length) {
         String name = "";
         int parent = UNKNOWN;
         int innermost = UNKNOWN;
         int namespaces = 0;
-        String all = new String(text, 0, length, StandardCharsets.UTF_8);
         // Text after the last newline is an incomplete line.
-        for (String line : all.substring(0, all.lastIndexOf('\n') + 1).split("\n", -1)) {
-            String[] words = line.split("\t", -1);
-            switch (words[0]) {
-                case "Name:" -> name = line.substring(Math.min(line.length(), "Name:\t".length()));
-                case "PPid:" -> parent = number(words[words.length - 1]);
-                case "NSpid:" -> {
-                    namespaces = words.length - 1;
-                    innermost = number(words[words.length - 1]);
+        for (int line = 0, end; (end = InterfaceFile.endOfLine(text, line, length)) < length; line = end + 1) {
+            if (InterfaceFile.startsWith(text, line, end, NAME)) {
+                name = new String(text, line + NAME.length, end - line - NAME.length, StandardCharsets.UTF_8);
+            } else if (InterfaceFile.startsWith(text, line, end, PARENT)) {
+                parent = lastNumber(text, end);
+            } else if (InterfaceFile.startsWith(text, line, end, PIDS)) {
+                innermost = lastNumber(text, end);
+                namespaces = 0;
+                for (int at = line; at < end; at++) {
+                    namespaces += text[at] == '\t' ? 1 : 0;
                 }
-                default -> {}
             }
         }
+
         return new ProcessStatus(name, parent, innermost, namespaces);
     }
 
-    private static int number(String word) {
-        return word.matches("\\d{1,9}") ? Integer.parseInt(word) : UNKNOWN;
+    /** The number after the last tab of the line that ends here. */
+    private static int lastNumber(byte[] text, int end) {
+        int from = end;
+        while (text[from - 1] != '\t') {
+            from--;
+        }
+        long number = Value.parse(text, from, end);
+        return number < 0 || end - from > MAX_DIGITS ? UNKNOWN : (int) number;
     }
 
     /** True if all lines were found that are needed to identify the first process. */
