@@ -6,7 +6,10 @@ import java.util.concurrent.TimeUnit;
 
 /** Decides when the state file is written. Used by the tick thread, and after its end by the thread that stops the agent. */
 final class StateSaver {
-    /** An unchanged state is saved too, so that the next agent knows roughly when this one crashed. */
+    /**
+     * A state without new counts is saved this often, and when the agent stops. After a crash, the next agent treats the time since the last
+     * save as downtime, in which it finds no counted kill.
+     */
     private static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private final StateFile file;

@@ -57,6 +57,9 @@ final class StatusFamilies {
                     .help("Events on pods that the API server did not accept.");
         }
         dropped(all, node.sampler, events);
+        if (watcher != null) {
+            all.with("ended_pods", status -> watcher.dropped());
+        }
         all.add("kmsg_up", status -> node.kernelLog.isOpen() ? 1 : 0)
                 .help("1 while the kernel log is readable. It names the victims of OOM kills and the limit that was"
                         + " hit.");
@@ -83,6 +86,7 @@ final class StatusFamilies {
                 "termination_series",
                 status -> sampler.terminations(ends -> ends.log().droppedCounts()));
         all.with("termination_log_lines", status -> sampler.terminations(Terminations::droppedNews));
+        all.with("ended_needs", status -> sampler.advisor().droppedInstances());
         if (events != null) {
             all.with("events", status -> events.dropped());
         }

@@ -30,7 +30,7 @@ public final class Advice {
     private boolean hasBegun;
     private long begin;
     private long now;
-    private double throttledAt;
+
     private @Nullable AdaptiveRuntime runtime;
     private long nextSearchAge;
     private long memoryAtSearch;
@@ -40,15 +40,14 @@ public final class Advice {
      *
      * @param time {@link System#nanoTime()}
      * @param missedMicros total time in which the container was throttled
-     * @param throttledAtCores the current limit if it throttles more than 1 % of the periods; else 0
      */
-    public void poll(long time, long usageMicros, long missedMicros, double throttledAtCores) {
+    public void poll(long time, long usageMicros, long missedMicros) {
         if (!hasBegun) {
             hasBegun = true;
             begin = time;
         }
         now = time;
-        throttledAt = throttledAtCores;
+
         cpu.poll(time, usageMicros, missedMicros);
     }
 
@@ -84,9 +83,10 @@ public final class Advice {
 
     /**
      * @param spec the container's resources while it was observed
+     * @param throttledAt the current limit in cores if it throttles more than 1 % of the periods; else 0
      * @param isCacheUseKnown false if the kernel's list of active pages does not show which files are in use
      */
-    public Needs needs(Resources spec, AdviceSettings settings, boolean isCacheUseKnown) {
+    public Needs needs(Resources spec, double throttledAt, AdviceSettings settings, boolean isCacheUseKnown) {
         Needs.Need cpuLimit = cpu.limit(Resource.CPU.limit(spec), throttledAt, settings);
         Needs.Need memoryLimit = memory.limit(Resource.MEMORY.limit(spec), settings, isCacheUseKnown);
         if (runtime != null) {

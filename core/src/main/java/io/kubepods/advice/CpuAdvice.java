@@ -89,9 +89,13 @@ public final class CpuAdvice {
         poll(time, 0, 0);
     }
 
+    public boolean isContentionDue() {
+        return nanosSinceContention >= Advice.MINUTE_NANOS;
+    }
+
     /** @param share of the last minute in which it waited for CPUs that others used; NaN if unknown. Call after a poll. */
     public void contention(double share) {
-        if (nanosSinceContention >= Advice.MINUTE_NANOS) {
+        if (isContentionDue()) {
             contended.add(nanosSinceContention, share > CONTENDED);
             waitingShare = share > CONTENDED ? share : waitingShare;
             nanosSinceContention = 0;

@@ -58,6 +58,9 @@ public final class Cgroup {
     /** True if it is watched, and no child was created or deleted since it was listed. */
     boolean isListed;
 
+    /** True while {@link CgroupWatches} has a write that was not passed on. */
+    boolean isWritten;
+
     private Cgroup(
             KernelDirectory directory, @Nullable Cgroup parent, CgroupName name, long id, boolean seenFromBirth) {
         this.directory = directory;

@@ -7,6 +7,7 @@ import io.kubepods.kernel.KernelFile;
 import io.kubepods.kernel.KernelFiles;
 import io.kubepods.kernel.Recheck;
 import io.kubepods.kernel.ValueReader;
+import java.util.function.Consumer;
 
 /**
  * Reads the files of cgroups into their samples. Meaning of each errno:
@@ -42,7 +43,7 @@ public final class CgroupReader {
     private boolean parentCountsEvents = true;
     private boolean hasSwap = true;
     private long readings;
-    private boolean eventsRose;
+    private Consumer<Cgroup> onNewEvents = cgroup -> {};
 
     public CgroupReader(KernelFiles files, ErrorCounts readErrors, ErrorCounts malformed) {
         this.files = files;
@@ -71,8 +72,8 @@ public final class CgroupReader {
                 continue;
             }
             boolean found = read(cgroup, file, now);
-            if (file == CgroupFile.MEMORY_EVENTS) {
-                eventsRose |= cgroup.hasNewEvents();
+            if (file == CgroupFile.MEMORY_EVENTS && cgroup.hasNewEvents()) {
+                onNewEvents.accept(cgroup);
             }
             boolean inEveryCgroup = file == CgroupFile.CPU_STAT || file == CgroupFile.CGROUP_EVENTS;
             if (inEveryCgroup && !found) {
@@ -109,11 +110,18 @@ public final class CgroupReader {
         return nanos[file.ordinal()];
     }
 
-    /** True if a memory.events had new events or could not be read since the last call. */
-    public boolean takeEventsRose() {
-        boolean rose = eventsRose;
-        eventsRose = false;
-        return rose;
+    /** @param listener gets each cgroup whose memory.events had new events or could not be read */
+    public void onNewEvents(Consumer<Cgroup> listener) {
+        onNewEvents = listener;
+    }
+
+    /** Reads files that are assumed to be unchanged only if they were never read, or have reached their longest age. */
+    public void readIfOld(Cgroup cgroup, CgroupFile[] which, long now) {
+        for (CgroupFile file : which) {
+            if (!isValid(cgroup.sample().value(file))) {
+                read(cgroup, file, now);
+            }
+        }
     }
 
     /** Reads the given files even if they are known to be unchanged. */
@@ -152,14 +160,17 @@ public final class CgroupReader {
     /** True if the file is known to be unchanged since it was last read. */
     private boolean isKnown(Cgroup cgroup, CgroupFile which) {
         InterfaceFile value = cgroup.sample().value(which);
-        boolean isKnown = value.knownAt != InterfaceFile.NEVER
-                && !value.isExpired
+        boolean isKnown = isValid(value)
                 && isUnchanged(cgroup, which, value)
                 && !(value instanceof Pressure pressure && pressure.mayFall());
         if (isKnown) {
             value.knownAt = ++readings;
         }
         return isKnown;
+    }
+
+    private static boolean isValid(InterfaceFile value) {
+        return value.knownAt != InterfaceFile.NEVER && !value.isExpired;
     }
 
     private boolean isUnchanged(Cgroup cgroup, CgroupFile which, InterfaceFile value) {

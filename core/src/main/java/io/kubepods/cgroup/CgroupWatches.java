@@ -2,8 +2,11 @@ package io.kubepods.cgroup;
 
 import io.kubepods.kernel.Inotify;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +30,7 @@ public final class CgroupWatches implements Inotify.Change {
     private final Map<Integer, Cgroup> watched = new HashMap<>();
     private @Nullable Inotify watches;
     private boolean hasMoved;
-    private boolean hasWritten;
+    private final List<Cgroup> written = new ArrayList<>();
 
     /** Call before the first refresh. */
     public void use(Inotify available) {
@@ -38,11 +41,20 @@ public final class CgroupWatches implements Inotify.Change {
         return watched.size();
     }
 
-    /** True if a limit may have been written since the last call. */
-    public boolean takeWritten() {
-        boolean written = hasWritten;
-        hasWritten = false;
-        return written;
+    /** Passes the cgroups in which a limit may have been written since the last call. Some may have been deleted since. */
+    public void drainWritten(Consumer<Cgroup> each) {
+        for (int i = 0; i < written.size(); i++) {
+            written.get(i).isWritten = false;
+            each.accept(written.get(i));
+        }
+        written.clear();
+    }
+
+    private void addWritten(Cgroup cgroup) {
+        if (!cgroup.isWritten) {
+            cgroup.isWritten = true;
+            written.add(cgroup);
+        }
     }
 
     void watch(Cgroup cgroup) {
@@ -68,10 +80,10 @@ public final class CgroupWatches implements Inotify.Change {
         hasMoved = false;
         if (watches != null && !watches.read(this)) {
             hasMoved = true;
-            hasWritten = true;
             for (Cgroup cgroup : watched.values()) {
                 cgroup.isListed = false;
                 cgroup.sample().invalidateAll();
+                addWritten(cgroup);
             }
         }
         return hasMoved;
@@ -93,10 +105,11 @@ public final class CgroupWatches implements Inotify.Change {
         } else if (isControl) {
             for (Cgroup child : cgroup.children) {
                 child.sample().invalidateAll();
+                addWritten(child);
             }
         } else {
             cgroup.sample().invalidateLimits();
+            addWritten(cgroup);
         }
-        hasWritten |= !isDirectory;
     }
 }

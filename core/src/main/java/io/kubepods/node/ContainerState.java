@@ -8,6 +8,7 @@ import io.kubepods.audit.Finding;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupName;
+import io.kubepods.cgroup.CgroupReader;
 import io.kubepods.cgroup.CpuMax;
 import io.kubepods.cgroup.CpuStat;
 import io.kubepods.cgroup.MemoryEvents;
@@ -57,6 +58,15 @@ public final class ContainerState implements AuditedContainer {
     boolean isReadAsSandbox;
 
     int ticksSeen;
+
+    boolean isShown;
+
+    /** The next four belong to {@link ThrottlingReader}. They are from the last tick in which it read cpu.stat. */
+    long polledInTick;
+
+    long polledUsage = Value.ABSENT;
+    long polledPeriods;
+    boolean wasThrottled;
 
     /** The highest OOM badness of its processes. */
     long badness = Value.ABSENT;
@@ -138,6 +148,14 @@ public final class ContainerState implements AuditedContainer {
         return init;
     }
 
+    /** True for a sandbox with nothing but a pause process, which sleeps for ever. */
+    boolean isOnlyPause() {
+        return isSandbox()
+                && init != null
+                && init.command().equals("pause")
+                && cgroup.sample().single(CgroupFile.PIDS_CURRENT) == 1;
+    }
+
     /** The number of its processes; {@link Value#ABSENT} if a pid namespace hides them. */
     public long processCount() {
         return processCount;
@@ -146,6 +164,19 @@ public final class ContainerState implements AuditedContainer {
     /** The cgroup that contains its processes. */
     public Cgroup processes() {
         return inner == null ? cgroup : inner;
+    }
+
+    /** True if it is one of {@link NodeModel#shownContainers}. */
+    public boolean isShown() {
+        return isShown;
+    }
+
+    /** Reads files of both levels, except those known to be unchanged. */
+    void read(CgroupReader reader, CgroupFile[] files, long now) {
+        reader.read(cgroup, files, now);
+        if (inner != null) {
+            reader.read(inner, files, now);
+        }
     }
 
     /** Looks up the name again. Returns true if anything has changed. */
@@ -302,7 +333,7 @@ public final class ContainerState implements AuditedContainer {
     }
 
     /** The CPU limit that throttles the container in more than 1 % of the periods; 0 if none does. */
-    private double throttledAt() {
+    public double throttledAt() {
         boolean isThrottled = throttle.ratio() > Advice.MAX_THROTTLED || isHeldOnlyByPod();
         return isThrottled ? effectiveCpuLimit() : 0;
     }
@@ -352,14 +383,16 @@ public final class ContainerState implements AuditedContainer {
                 throttled,
                 wait,
                 cpuMax().periodMicros(),
-                pod.throttle().newStops());
-        Cgroup shared = pod.isCpuLimitShared() ? pod.cgroup() : null;
+                hasOneQuota ? 0 : pod.throttle().newStops());
+        Cgroup shared = !hasOneQuota && pod.isCpuLimitShared() ? pod.cgroup() : null;
         long podPeriods = shared == null ? Value.ABSENT : shared.sample().cpuStat(CpuStat.NR_PERIODS);
         long podThrottled = shared == null ? Value.ABSENT : shared.sample().cpuStat(CpuStat.NR_THROTTLED);
         history.tick(now, usage, periods, throttled, podPeriods, podThrottled, wait);
         if (!isSandbox()) {
-            advice().poll(now, usage, stalled.micros(), throttledAt());
-            advice().cpu().contention(contention());
+            advice().poll(now, usage, stalled.micros());
+            if (advice().cpu().isContentionDue()) {
+                advice().cpu().contention(contention());
+            }
         }
     }
 

@@ -42,18 +42,24 @@ final class ExtraReader {
     }
 
     void pressure(long now) {
-        readContainers(false, PRESSURE, now);
+        readContainers(PRESSURE, now);
     }
 
     /** Parents first: a file is skipped if the parent's counters have not risen. */
     void swapEvents(long now) {
         read(model.slices(), SWAP_EVENTS, now);
         readPods(SWAP_EVENTS, now);
-        readContainers(false, SWAP_EVENTS, now);
+        readContainers(SWAP_EVENTS, now);
     }
 
     void sandboxMemory(long now) {
-        readContainers(true, MEMORY, now);
+        for (ContainerState container : model.containers()) {
+            if (container.isOnlyPause()) {
+                reader.readIfOld(container.cgroup(), MEMORY, now);
+            } else if (container.isSandbox()) {
+                reader.read(container.cgroup(), MEMORY, now);
+            }
+        }
     }
 
     void usageOfOthers(long now) {
@@ -100,9 +106,9 @@ final class ExtraReader {
         model.pods().forEach(pod -> read(pod.cgroups, files, now));
     }
 
-    private void readContainers(boolean sandboxes, CgroupFile[] files, long now) {
+    private void readContainers(CgroupFile[] files, long now) {
         for (ContainerState container : model.containers()) {
-            if (container.isSandbox() == sandboxes) {
+            if (!container.isSandbox()) {
                 reader.read(container.cgroup(), files, now);
             }
         }

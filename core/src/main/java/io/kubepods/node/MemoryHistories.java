@@ -38,7 +38,7 @@ public final class MemoryHistories {
     private final List<Track> tracks = new ArrayList<>();
     private final List<Cgroup> services = new ArrayList<>();
     private final PollSchedule<Track> schedule = new PollSchedule<>(CALM_SECONDS, this::needsEveryTick, this::read);
-    private boolean hasChanged;
+
     private boolean areTicksSlow;
     private int statsLeft;
     private long ticks;
@@ -86,7 +86,7 @@ public final class MemoryHistories {
             Track track = new Track(cgroup, container, time);
             byCgroup.put(cgroup, track);
             tracks.add(track);
-            hasChanged = true;
+            schedule.add(track);
         }
     }
 
@@ -103,7 +103,11 @@ public final class MemoryHistories {
     }
 
     public void remove(Cgroup cgroup) {
-        hasChanged |= tracks.remove(byCgroup.remove(cgroup));
+        Track track = byCgroup.remove(cgroup);
+        if (track != null) {
+            tracks.remove(track);
+            schedule.remove(track);
+        }
         services.remove(cgroup);
     }
 
@@ -121,19 +125,21 @@ public final class MemoryHistories {
             return;
         }
         boolean isSlow = ticks > 0 && time - now > 3 * SECOND;
-        hasChanged |= isSlow != areTicksSlow;
+        if (isSlow != areTicksSlow) {
+            schedule.wakeAll();
+        }
         areTicksSlow = isSlow;
         statsLeft = isSlow ? CALM_SECONDS * STATS_PER_TICK : STATS_PER_TICK;
         now = time;
-        schedule.tick(tracks, hasChanged, ticks++);
-        hasChanged = false;
+        ticks++;
+        schedule.tick();
     }
 
     /** Reads all pods and services out of turn, because one of them may have filled the node within seconds. */
     public void readConsumers() {
         statsLeft = tracks.size();
         tracks.stream().filter(track -> track.container == null).forEach(this::read);
-        hasChanged = true;
+        schedule.wakeAll();
     }
 
     private boolean needsEveryTick(Track track) {

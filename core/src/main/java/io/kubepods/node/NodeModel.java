@@ -14,12 +14,12 @@ import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.QosClass;
 import io.kubepods.procfs.BlockDevices;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BinaryOperator;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,13 +27,6 @@ import org.jspecify.annotations.Nullable;
  * The current pods, containers and slices of this node, with their names from the API.
  */
 public final class NodeModel {
-    private static final Comparator<PodState> BY_AGE = Comparator.comparingLong(NodeModel::id);
-
-    /** The last is exported. If two pods share a name, it is that of the exported pod, so that their values are never mixed. */
-    private static final Comparator<ContainerState> BY_USE = Comparator.comparing(ContainerState::pod, BY_AGE)
-            .thenComparing(ContainerState::isCurrent)
-            .thenComparingLong(container -> container.cgroup().id());
-
     private final Map<String, PodState> pods = new LinkedHashMap<>();
     /** The same pods as a list, which a tick can walk without allocating an iterator. */
     private final List<PodState> podList = new ArrayList<>();
@@ -41,15 +34,19 @@ public final class NodeModel {
     private final List<ContainerState> containers = new ArrayList<>();
     private final Slices slices = new Slices();
     private List<Cgroup> shownSystemCgroups = List.of();
-    private List<PodState> shownPods = List.of();
-    private List<ContainerState> shownContainers = List.of();
-    private List<ContainerState> shownSandboxes = List.of();
+    private final ShownPods shown = new ShownPods(podList, containers);
+
     private List<InterfaceState> shownInterfaces = List.of();
     private final BlockDevices disks;
     private final Auditor auditor;
     private List<NodeState> node;
     private long generation = -1;
-    private boolean namesAreOutdated = true;
+    /** Pods with {@link PodState#needsRename}, also deleted ones. */
+    private final List<PodState> outdated = new ArrayList<>();
+
+    private boolean haveSlicesChanged = true;
+    private boolean isNodeOutdated;
+    private NodeStatus status = NodeStatus.UNKNOWN;
     private String podsProblem = "";
 
     NodeModel(String kernel, int pageSize, NodeMemory memory, BlockDevices disks, Auditor auditor) {
@@ -72,6 +69,18 @@ public final class NodeModel {
         return pods.get(uid);
     }
 
+    /** The pod to which a cgroup belongs; null for a slice, and outside the pods. */
+    public @Nullable PodState podOf(Cgroup cgroup) {
+        String uid = cgroup.name().podUid();
+        return uid == null ? null : pods.get(uid);
+    }
+
+    /** The container whose own cgroup this is; null if there is none. */
+    public @Nullable ContainerState containerOf(@Nullable Cgroup cgroup) {
+        PodState pod = cgroup == null ? null : podOf(cgroup);
+        return pod == null ? null : pod.newest(container -> container.cgroup() == cgroup);
+    }
+
     /** The roots of kubepods trees and their QoS slices. */
     public List<Cgroup> slices() {
         return slices.all();
@@ -79,7 +88,7 @@ public final class NodeModel {
 
     /** The pods to export. If two have the same namespace and name, only the newer one. */
     public List<PodState> shownPods() {
-        return shownPods;
+        return shown.pods();
     }
 
     /**
@@ -87,16 +96,16 @@ public final class NodeModel {
      * belong to one pod (the old cgroup of a restarted container still exists), only the current or newer one.
      */
     public List<ContainerState> shownContainers() {
-        return shownContainers;
+        return shown.containers();
     }
 
     public List<ContainerState> shownContainersOf(PodState pod) {
-        return shownContainers.stream().filter(each -> each.pod() == pod).toList();
+        return pod.containers.stream().filter(ContainerState::isShown).toList();
     }
 
     /** The newest sandbox of each exported pod. */
     public List<ContainerState> shownSandboxes() {
-        return shownSandboxes;
+        return shown.sandboxes();
     }
 
     public List<SliceState> shownSlices() {
@@ -130,16 +139,15 @@ public final class NodeModel {
     public void settlePods(PodSource source, long now) {
         podsProblem = source.problem();
         Rankings.rankForEviction(pods);
-        NodeState state = node.get(0);
+        NodeState state = node().get(0);
         state.memory().update(state.status(), slices.ownTree());
         audit(state, withoutCgroup(source), now);
         if (!state.cpuWeightConversion().equals(auditor.cpuWeightConversion())) {
-            updateNodeState(state.status());
+            updateNodeState();
         }
     }
 
     private void audit(NodeState state, long pendingMillis, long now) {
-        NodeStatus status = state.status();
         NodeMemory memory = state.memory();
         NodeFacts facts = new NodeFacts(
                 status.config(), status.kubeletMinor(), memory.total(), memory.swap(), state.pageSize(), false);
@@ -156,8 +164,8 @@ public final class NodeModel {
     /** True if a file of a pod or container differs from the spec and was read only once. A second read decides. */
     public boolean isUnsettled() {
         return Stream.concat(
-                        shownPods.stream().map(PodState::audit),
-                        shownContainers.stream().map(ContainerState::audit))
+                        shownPods().stream().map(PodState::audit),
+                        shownContainers().stream().map(ContainerState::audit))
                 .anyMatch(audit ->
                         Stream.of(EnforcedFile.values()).anyMatch(file -> audit.verdict(file) == Verdict.DIFFERS));
     }
@@ -192,14 +200,17 @@ public final class NodeModel {
 
     /** The node itself, as a list of one. */
     public List<NodeState> node() {
+        if (isNodeOutdated) {
+            updateNodeState();
+        }
         return node;
     }
 
     /** The number of containers that the API has not named, without sandboxes. */
     public int unnamed() {
         int unnamed = 0;
-        for (int i = 0; i < shownContainers.size(); i++) {
-            unnamed += shownContainers.get(i).isNamed() ? 0 : 1;
+        for (ContainerState container : shownContainers()) {
+            unnamed += container.isNamed() ? 0 : 1;
         }
         return unnamed;
     }
@@ -216,30 +227,26 @@ public final class NodeModel {
     /** Adds a cgroup. Returns the container if the cgroup is one. */
     @Nullable
     ContainerState add(Cgroup cgroup) {
-        namesAreOutdated = true;
+        ContainerState container = null;
         switch (cgroup.role()) {
-            case KUBEPODS, QOS -> slices.all().add(cgroup);
+            case KUBEPODS, QOS -> haveSlicesChanged = slices.all().add(cgroup);
             case POD -> pod(cgroup).cgroups.add(cgroup);
             case CONTAINER -> {
-                PodState pod = pod(cgroup);
-                ContainerState container = new ContainerState(pod, cgroup);
-                pod.containers.add(container);
+                container = new ContainerState(pod(cgroup), cgroup);
+                container.pod().containers.add(container);
                 containers.add(container);
-                return container;
             }
-            case INNER ->
-                containers.stream()
-                        .filter(container -> container.cgroup() == cgroup.parent())
-                        .forEach(container -> container.inner = cgroup);
+            case INNER -> setInner(cgroup, cgroup);
             default -> {}
         }
-        return null;
+        invalidateNames(podOf(cgroup));
+        return container;
     }
 
     void remove(Cgroup cgroup) {
-        namesAreOutdated = true;
+        invalidateNames(podOf(cgroup));
         switch (cgroup.role()) {
-            case KUBEPODS, QOS -> slices.all().remove(cgroup);
+            case KUBEPODS, QOS -> haveSlicesChanged |= slices.all().remove(cgroup);
             case POD -> {
                 PodState pod = pod(cgroup);
                 pod.cgroups.remove(cgroup);
@@ -247,15 +254,20 @@ public final class NodeModel {
             }
             case CONTAINER -> {
                 PodState pod = pod(cgroup);
-                pod.containers.removeIf(container -> container.cgroup() == cgroup);
-                containers.removeIf(container -> container.cgroup() == cgroup);
+                ContainerState container = containerOf(cgroup);
+                pod.containers.remove(container);
+                containers.remove(container);
                 forgetIfEmpty(pod);
             }
-            case INNER ->
-                containers.stream()
-                        .filter(container -> container.inner == cgroup)
-                        .forEach(container -> container.inner = null);
+            case INNER -> setInner(cgroup, null);
             default -> {}
+        }
+    }
+
+    private void setInner(Cgroup changed, @Nullable Cgroup inner) {
+        ContainerState container = containerOf(changed.parent());
+        if (container != null && (inner != null || container.inner == changed)) {
+            container.inner = inner;
         }
     }
 
@@ -278,35 +290,52 @@ public final class NodeModel {
     }
 
     /** Call if a container was recognised as a sandbox, or as none. Names and exported containers are then updated. */
-    void invalidateNames() {
-        namesAreOutdated = true;
+    void invalidateNames(@Nullable PodState pod) {
+        if (pod != null && !pod.needsRename) {
+            pod.needsRename = true;
+            outdated.add(pod);
+        }
     }
 
     /** True if cgroups or the API's pods have changed since the last {@link #rename}. */
     public boolean mayNeedNames(PodSource source) {
-        return namesAreOutdated || source.generation() != generation;
+        return haveSlicesChanged || !outdated.isEmpty() || source.generation() != generation;
     }
 
     /**
-     * Looks up all names again, and decides which pods and containers are exported.
+     * Looks up the names of the pods whose cgroups or descriptions have changed, and decides which of them are exported.
      *
-     * @return true if names or the exported pods and containers may have changed
+     * @return the pods that have changed, also those whose last cgroup was deleted
      */
-    public boolean rename(PodSource source) {
-        boolean renamed = namesAreOutdated;
-        generation = source.generation();
-        namesAreOutdated = false;
-        for (PodState pod : podList) {
-            renamed |= pod.rename(source);
+    public List<PodState> rename(PodSource source) {
+        long latest = source.generation();
+        Set<String> uids = source.changedSince(generation);
+        generation = latest;
+        Set<PodState> candidates = new LinkedHashSet<>(outdated);
+        outdated.clear();
+        for (String uid : uids == null ? pods.keySet() : uids) {
+            if (pods.containsKey(uid)) {
+                candidates.add(pods.get(uid));
+            }
         }
-        if (renamed) {
-            selectExported();
+        List<PodState> changed = new ArrayList<>();
+        for (PodState pod : candidates) {
+            if (pod.rename(source)) {
+                shown.update(pod, changed);
+            }
         }
-        updateNodeState(source.node());
-        return renamed;
+        if (haveSlicesChanged || !changed.isEmpty()) {
+            haveSlicesChanged = false;
+            slices.update(this::isNamed);
+        }
+        status = source.node();
+        isNodeOutdated = true;
+        return changed;
     }
 
-    private void updateNodeState(NodeStatus status) {
+    private void updateNodeState() {
+        isNodeOutdated = false;
+
         NodeState before = node.get(0);
         NodeState now = new NodeState(
                 slices.cgroupDriver(),
@@ -321,35 +350,8 @@ public final class NodeModel {
         }
     }
 
-    private void selectExported() {
-        Map<String, PodState> podsByName = new LinkedHashMap<>();
-        for (PodState pod : podList) {
-            if (pod.cgroup() != null) {
-                podsByName.merge(pod.toString(), pod, BinaryOperator.maxBy(BY_AGE));
-            }
-        }
-        shownPods = List.copyOf(podsByName.values());
-
-        Map<String, ContainerState> containersByName = new LinkedHashMap<>();
-        for (ContainerState container : containers) {
-            if (!container.isSandbox() && !container.isStarting()) {
-                containersByName.merge(container.toString(), container, BinaryOperator.maxBy(BY_USE));
-            }
-        }
-        shownContainers = List.copyOf(containersByName.values());
-        shownSandboxes = shownPods.stream()
-                .flatMap(pod -> Stream.ofNullable(pod.sandbox()))
-                .toList();
-        slices.update(this::isNamed);
-    }
-
     private boolean isNamed(String podUid) {
         PodState pod = pods.get(podUid);
         return pod != null && pod.pod() != null;
-    }
-
-    private static long id(PodState pod) {
-        Cgroup cgroup = pod.cgroup();
-        return cgroup == null ? 0 : cgroup.id();
     }
 }

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  * Reads the kernel's files for the node's slices, pods and containers into the {@link NodeModel}.
  */
 public final class NodeReader {
-
-    /** The file that counts OOM kills. */
-    private static final CgroupFile[] TICK_FILES = {CgroupFile.MEMORY_EVENTS};
 
     /** The others are {@linkplain Extra read on demand}. */
     private static final CgroupFile[] POD_FILES = allExcept(
@@ -58,6 +56,10 @@ public final class NodeReader {
         CgroupFile.CPU_STAT, CgroupFile.MEMORY_EVENTS, CgroupFile.CGROUP_EVENTS, CgroupFile.PIDS_CURRENT
     };
 
+    private static final CgroupFile[] PAUSE_FILES = {
+        CgroupFile.MEMORY_EVENTS, CgroupFile.CGROUP_EVENTS, CgroupFile.PIDS_CURRENT
+    };
+
     private static final CgroupFile[] LIMIT_FILES = {CgroupFile.CPU_MAX, CgroupFile.MEMORY_LOW, CgroupFile.MEMORY_MIN};
 
     private final PosixFiles posix;
@@ -78,10 +80,9 @@ public final class NodeReader {
     private final Auditor auditor = new Auditor();
     private final Path procfs;
     private final Recheck mountCheck = new Recheck(0);
-    /** True if a cgroup was created or deleted, or a limit was written, since the last tick. */
-    private boolean hasChanged;
-    /** True if no memory.events below the slices has changed since those of the slices were last read. */
-    private boolean eventsAreUnchanged;
+    private final EventsReader events;
+    private final Consumer<Cgroup> written = this::written;
+    private long tickTime;
 
     /**
      * @param posix closes the descriptors that are kept open
@@ -108,6 +109,7 @@ public final class NodeReader {
         memoryNeeds = new MemorySampler(reader);
         throttling = new ThrottlingReader(reader, memoryNeeds::polled);
         periods = new PeriodSampler(reader);
+        events = new EventsReader(model, reader);
         processes = new InitProcessReader(values, directories, procfs);
         containerProcesses = new ContainerProcesses(posix, tree, processes);
         system = new SystemCgroups(values, reader, processes);
@@ -152,34 +154,52 @@ public final class NodeReader {
 
     /** Adds a new cgroup. Returns the container if the cgroup is one. */
     public @Nullable ContainerState add(Cgroup cgroup) {
-        hasChanged = true;
-        eventsAreUnchanged = false;
         system.add(cgroup);
-        return model.add(cgroup);
+        ContainerState container = model.add(cgroup);
+        if (container != null) {
+            throttling.add(container);
+        }
+        PodState pod = model.podOf(cgroup);
+        if (pod != null) {
+            events.check(pod);
+            throttling.update(pod);
+        }
+        return container;
     }
 
     /** Removes a deleted cgroup and closes its files. */
     public void remove(Cgroup cgroup) {
-        hasChanged = true;
-        model.containers().stream()
-                .filter(container -> container.cgroup() == cgroup)
-                .forEach(containerProcesses::close);
+        PodState pod = model.podOf(cgroup);
+        ContainerState container = model.containerOf(cgroup);
+        if (container != null) {
+            containerProcesses.close(container);
+            throttling.remove(container);
+        }
         periods.forget(cgroup);
         cgroup.close(posix);
         system.remove(cgroup);
         model.remove(cgroup);
+        if (pod != null) {
+            throttling.update(pod);
+        }
     }
 
     /** Reads what must be read in each tick: OOM kills and throttling. */
     public void tick(long now) {
-        readEvents(now);
-        if (tree.watches().takeWritten()) {
-            hasChanged = true;
-            readPodsAndContainers(CgroupFile.oomLimits(), now);
-        }
+        tickTime = now;
+        tree.watches().drainWritten(written);
+        events.tick(now);
         memoryNeeds.beginTick(now);
-        throttling.tick(model.pods(), model.containers(), hasChanged, now);
-        hasChanged = false;
+        throttling.tick(now);
+    }
+
+    private void written(Cgroup cgroup) {
+        PodState pod = model.podOf(cgroup);
+        if (pod != null) {
+            pod.read(reader, CgroupFile.oomLimits(), tickTime);
+            events.check(pod);
+            throttling.update(pod);
+        }
     }
 
     /** Reads the CPU time of a few containers. Returns the time until the next call, in nanoseconds. */
@@ -187,45 +207,9 @@ public final class NodeReader {
         return periods.sample(model.containers(), clock);
     }
 
-    /**
-     * Reads parents before children, so that a child's counters are never behind its parent's. If the slices' counters have not risen,
-     * nothing below has changed and nothing is read.
-     */
-    private void readEvents(long now) {
-        boolean isUnchanged = eventsAreUnchanged;
-        List<Cgroup> slices = model.slices();
-        for (int i = 0; i < slices.size(); i++) {
-            reader.read(slices.get(i), TICK_FILES, now);
-            isUnchanged &= !slices.get(i).hasNewEvents();
-        }
-        if (isUnchanged) {
-            return;
-        }
-        long before = reader.reads(CgroupFile.MEMORY_EVENTS);
-        readPodsAndContainers(TICK_FILES, now);
-        eventsAreUnchanged = reader.reads(CgroupFile.MEMORY_EVENTS) == before;
-    }
-
-    /** Files of unchanged cgroups are skipped. */
-    private void readPodsAndContainers(CgroupFile[] which, long now) {
-        List<PodState> pods = model.pods();
-        for (int i = 0; i < pods.size(); i++) {
-            readEach(pods.get(i).cgroups, which, now);
-        }
-        List<ContainerState> containers = model.containers();
-        for (int i = 0; i < containers.size(); i++) {
-            ContainerState container = containers.get(i);
-            reader.read(container.cgroup(), which, now);
-            Cgroup inner = container.inner;
-            if (inner != null) {
-                reader.read(inner, which, now);
-            }
-        }
-    }
-
     /** Reads all files that may have changed. Returns false if a cgroup was deleted meanwhile. */
     public boolean readAll(long now) {
-        eventsAreUnchanged = false;
+        events.checkAll();
         if (mountCheck.isDue(Recheck.FIVE_MINUTES, now)) {
             readMountOptions();
         }
@@ -286,7 +270,8 @@ public final class NodeReader {
 
     private boolean readContainer(ContainerState container, long now) {
         container.isReadAsSandbox = container.isSandbox();
-        boolean there = reader.read(container.cgroup(), container.isSandbox() ? SANDBOX_FILES : CONTAINER_FILES, now);
+        CgroupFile[] ofSandbox = container.isOnlyPause() ? PAUSE_FILES : SANDBOX_FILES;
+        boolean there = reader.read(container.cgroup(), container.isSandbox() ? ofSandbox : CONTAINER_FILES, now);
         Cgroup parent = container.cgroup().parent();
         if (parent != null && parent.role() == CgroupName.Role.OUTSIDE) {
             readLimitsAbove(container.cgroup(), now);
@@ -303,7 +288,7 @@ public final class NodeReader {
         }
         container.readThrottling();
         if (!container.sandbox.isUpToDate()) {
-            model.invalidateNames();
+            model.invalidateNames(container.pod());
         }
         return there;
     }
@@ -318,7 +303,7 @@ public final class NodeReader {
             case USAGE_OF_OTHER_CGROUPS -> extras.usageOfOthers(now);
             case ALL_OF_OTHER_CGROUPS -> {
                 extras.allOfOthers(processes, now);
-                eventsAreUnchanged = false; // the slices' counters may have risen since the containers were read
+                events.checkAll();
             }
             case DISKS -> {
                 disks.read(values, now);

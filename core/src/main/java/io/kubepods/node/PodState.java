@@ -1,11 +1,14 @@
 package io.kubepods.node;
 
+import io.kubepods.advice.PodRecommendation;
 import io.kubepods.advice.Recommendation;
 import io.kubepods.audit.Audit;
 import io.kubepods.audit.AuditedPod;
 import io.kubepods.audit.Auditor;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupEvents;
+import io.kubepods.cgroup.CgroupFile;
+import io.kubepods.cgroup.CgroupReader;
 import io.kubepods.cgroup.CgroupSample;
 import io.kubepods.cgroup.CpuMax;
 import io.kubepods.cgroup.CpuStat;
@@ -45,7 +48,20 @@ public final class PodState implements AuditedPod {
 
     int evictionRank;
 
-    private List<Recommendation> recommendations = List.of();
+    /** The next three belong to {@link ShownPods}. */
+    @Nullable
+    String shownAs;
+
+    boolean isShown;
+    int revision;
+
+    /** True if a cgroup was created or deleted, or a sandbox was recognised, since {@link #rename}. */
+    boolean needsRename;
+
+    /** See {@link EventsReader}. */
+    boolean hasUnsettledEvents;
+
+    private @Nullable PodRecommendation recommendation;
 
     PodState(String uid) {
         this.uid = uid;
@@ -54,6 +70,11 @@ public final class PodState implements AuditedPod {
     /** The uid in the cgroup's name, with dashes. For a static pod this is a hash. */
     public String uid() {
         return uid;
+    }
+
+    /** A number that changes whenever the pod's description, its cgroups or its exported containers may have changed. */
+    public int revision() {
+        return revision;
     }
 
     /** The namespace; "" if the API has not named the pod yet. */
@@ -233,11 +254,15 @@ public final class PodState implements AuditedPod {
 
     /** The recommendations for its containers, also for those that do not run now. */
     public List<Recommendation> recommendations() {
-        return recommendations;
+        return recommendation == null
+                ? List.of()
+                : recommendation.containers().stream()
+                        .filter(each -> !each.isOfShortRuns())
+                        .toList();
     }
 
-    public void setRecommendations(List<Recommendation> recommendations) {
-        this.recommendations = recommendations;
+    public void setRecommendation(@Nullable PodRecommendation recommendation) {
+        this.recommendation = recommendation;
     }
 
     public ThrottleWindow throttle() {
@@ -268,6 +293,16 @@ public final class PodState implements AuditedPod {
                 0);
     }
 
+    /** Reads files of its cgroups, and then of its containers'. Skips those that are known to be unchanged. */
+    void read(CgroupReader reader, CgroupFile[] files, long now) {
+        for (int i = 0; i < cgroups.size(); i++) {
+            reader.read(cgroups.get(i), files, now);
+        }
+        for (int i = 0; i < containers.size(); i++) {
+            containers.get(i).read(reader, files, now);
+        }
+    }
+
     boolean nothingRuns() {
         return pod != null && pod.info().nothingRuns();
     }
@@ -281,7 +316,8 @@ public final class PodState implements AuditedPod {
         Pod found = source.find(uid);
         // A pod deleted from the API keeps its name as long as its cgroup exists.
         Pod named = found != null || pod == null ? found : pod.ending();
-        boolean changed = !Objects.equals(named, pod);
+        boolean changed = needsRename || !Objects.equals(named, pod);
+        needsRename = false;
         pod = named;
         for (ContainerState container : containers) {
             changed |= container.rename();

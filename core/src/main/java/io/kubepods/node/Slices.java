@@ -62,7 +62,8 @@ final class Slices {
             Audit audit = audits.computeIfAbsent(slice, key -> new Audit(CONFIRMED_AFTER_NANOS));
             byLabel.put(label, new SliceState(slice, label, audit));
         }
-        shown = List.copyOf(byLabel.values());
+        List<SliceState> now = List.copyOf(byLabel.values());
+        shown = now.equals(shown) ? shown : now;
     }
 
     /**

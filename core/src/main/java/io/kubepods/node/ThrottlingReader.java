@@ -5,30 +5,31 @@ import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupReader;
 import io.kubepods.cgroup.CgroupSample;
 import io.kubepods.cgroup.CpuStat;
+import io.kubepods.cgroup.Value;
 import io.kubepods.history.CpuHistory;
 import io.kubepods.throttling.ThrottleWindow;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Updates the throttling windows in each tick. Reads cpu.stat, cpu.stat.local of throttled containers, and the limits of new
- * ones. Reads cpu.pressure every ten seconds.
+ * Updates the throttling windows in each tick. Reads cpu.stat, cpu.stat.local after throttling, and the limits of new cgroups. Reads
+ * cpu.pressure every ten seconds.
  */
 final class ThrottlingReader {
     /** Limits of a new cgroup are read in its first ticks, because the runtime sets them shortly after it creates the cgroup. */
     private static final int TICKS_WITH_LIMITS = 3;
 
-    /**
-     * Ticks between two reads of the limits while periods are counted. A pod may be resized between two scrapes, and the kernel makes
-     * the period longer if its timer cannot keep up.
-     */
-    private static final int TICKS_BETWEEN_LIMITS = 16;
+    /** Ticks between two reads of the limits while periods are counted. The kernel makes the period longer if its timer cannot keep up. */
+    private static final int TICKS_BETWEEN_LIMITS = 60;
+
+    /** The same without inotify, because then nothing reports a resize. */
+    private static final int TICKS_BETWEEN_UNWATCHED_LIMITS = 16;
 
     /** If ticks are longer than this, everything is read in each: {@link CpuHistory} needs the CPU time every ten seconds. */
     private static final long SLOW_TICK_NANOS = 2_000_000_000L;
 
-    private static final int TICKS_WITHOUT_QUOTA = 5;
+    /** Cgroups that cannot have been throttled are read in every fifth tick. */
+    private static final int TICKS_PER_TURN = 5;
 
     private static final CgroupFile[] STAT = {CgroupFile.CPU_STAT};
     private static final CgroupFile[] LIMIT = {CgroupFile.CPU_MAX, CgroupFile.CPU_MAX_BURST};
@@ -39,11 +40,10 @@ final class ThrottlingReader {
     private final CgroupReader reader;
     private final Consumer<ContainerState> polled;
     /** Without a quota nothing is throttled, and only the CPU time is needed. */
-    private final PollSchedule<PodState> pods =
-            new PollSchedule<>(TICKS_WITHOUT_QUOTA, this::mayBeThrottled, this::tick);
+    private final PollSchedule<PodState> pods = new PollSchedule<>(TICKS_PER_TURN, this::mayBeThrottled, this::tick);
 
     private final PollSchedule<ContainerState> containers =
-            new PollSchedule<>(TICKS_WITHOUT_QUOTA, this::mayBeThrottled, this::tick);
+            new PollSchedule<>(TICKS_PER_TURN, this::mayBeThrottled, this::tick);
     private long tickBefore;
     private long now;
     private long ticks;
@@ -54,49 +54,130 @@ final class ThrottlingReader {
         this.polled = polled;
     }
 
-    /** @param hasChanged true if a cgroup was created or deleted, or a limit was written */
-    void tick(List<PodState> allPods, List<ContainerState> allContainers, boolean hasChanged, long time) {
+    void add(ContainerState container) {
+        containers.add(container);
+    }
+
+    void remove(ContainerState container) {
+        containers.remove(container);
+    }
+
+    /** Call if one of the pod's cgroups was created or deleted, or a limit was written. */
+    void update(PodState pod) {
+        if (pod.isEmpty()) {
+            pods.remove(pod);
+            return;
+        }
+        pods.add(pod);
+        pod.containers.forEach(containers::wake);
+    }
+
+    void tick(long time) {
+        boolean wasSlow = isSlow();
         tickBefore = now;
         now = time;
         ticks++;
-        pods.tick(allPods, hasChanged, ticks); // before their containers
-        containers.tick(allContainers, hasChanged, ticks);
+        if (isSlow() && !wasSlow) {
+            pods.wakeAll();
+            containers.wakeAll();
+        }
+        pods.tick();
+        containers.tick();
     }
 
+    /** Reads a pod that may have a quota, with all its containers. */
     private void tick(PodState pod) {
         Cgroup cgroup = pod.cgroup();
         if (cgroup == null || !mayBeThrottled(pod)) {
             return;
         }
-        reader.read(cgroup, STAT, now);
-        if (mustReadLimits(cgroup, pod.ticksSeen, pod.hasPeriods(), pod.throttle())) {
-            reader.readAnew(cgroup, LIMIT, now);
+        long estimatedPeriods = readContainers(pod, cgroup);
+        if (estimatedPeriods != Value.ABSENT && mayEstimate(pod, cgroup)) {
+            pod.throttle()
+                    .estimate(now, estimatedPeriods, cgroup.sample().cpuMax().periodMicros());
+        } else {
+            reader.read(cgroup, STAT, now);
+            if (mustReadLimits(cgroup, pod.ticksSeen, pod.hasPeriods(), pod.throttle())) {
+                reader.readAnew(cgroup, LIMIT, now);
+            }
+            pod.throttle().skipIdleTime(tickBefore); // if it was not read in every tick
+            pod.tick(cgroup, now, tickBefore);
         }
-        pod.throttle().skipIdleTime(tickBefore); // if it was not read in every tick
-        pod.tick(cgroup, now, tickBefore);
+        for (int i = 0; i < pod.containers.size(); i++) {
+            ContainerState container = pod.containers.get(i);
+            if (container.polledInTick == ticks) {
+                account(container, pod.hasQuota() || !pod.throttle().isEmpty());
+            }
+        }
+    }
+
+    /**
+     * Reads cpu.stat of a pod's containers. If none was throttled, and in the whole tick they used less than the pod's quota of one period,
+     * the pod can hardly have been throttled. Then returns its periods, which are those of its busiest container; otherwise {@link
+     * Value#ABSENT}.
+     */
+    private long readContainers(PodState pod, Cgroup cgroup) {
+        long periods = Value.ABSENT;
+        long used = 0;
+        boolean isCalm = true;
+        for (int i = 0; i < pod.containers.size(); i++) {
+            ContainerState container = pod.containers.get(i);
+            if (!isKnownSandbox(container)) {
+                long usageBefore = container.polledInTick == ticks - 1 ? container.polledUsage : Value.ABSENT;
+                long periodsBefore = container.polledPeriods;
+                readStat(container);
+                // gVisor runs the pod in its sandbox, so that the containers' usage stays 0.
+                isCalm &= usageBefore > 0 && container.polledUsage >= usageBefore && !container.wasThrottled;
+                used += container.polledUsage - usageBefore;
+                periods = Math.max(periods, container.polledPeriods - periodsBefore);
+            }
+        }
+        return isCalm && periods >= 0 && used < cgroup.sample().cpuMax().quotaMicros() ? periods : Value.ABSENT;
+    }
+
+    /** A limit that the containers share is always read, because only the pod's counters show its throttling. */
+    private boolean mayEstimate(PodState pod, Cgroup cgroup) {
+        return pod.ticksSeen >= TICKS_WITH_LIMITS
+                && !isSlow()
+                && pod.throttle().estimatedTicks() < TICKS_PER_TURN - 1
+                && !pod.throttle().hasThrottling()
+                && cgroup.sample().cpuStat(CpuStat.NR_PERIODS) != Value.ABSENT
+                && pod.hasQuota()
+                && !pod.isCpuLimitShared();
     }
 
     private void tick(ContainerState container) {
-        if (isKnownSandbox(container)) {
-            return;
+        if (container.polledInTick != ticks && !isKnownSandbox(container)) {
+            readStat(container);
+            account(container, false); // a pod with a quota has read its containers
         }
+    }
+
+    private void readStat(ContainerState container) {
+        long countBefore = throttleCount(container);
+        container.read(reader, STAT, now);
+        container.wasThrottled = throttleCount(container) != countBefore;
+        container.polledInTick = ticks;
+        container.polledUsage = container.cgroup().sample().cpuStat(CpuStat.USAGE_USEC);
+        container.polledPeriods = Math.max(0, container.processes().sample().cpuStat(CpuStat.NR_PERIODS));
+    }
+
+    /** Call after cpu.stat of the container and of its pod. */
+    private void account(ContainerState container, boolean hasPodQuota) {
         boolean isNew = container.ticksSeen < TICKS_WITH_LIMITS;
         Cgroup inner = container.inner;
-        PodState pod = container.pod();
-        boolean hasOneQuota =
-                !isNew && inner == null && !pod.hasQuota() && pod.throttle().isEmpty();
-        long countBefore = throttleCount(container.cgroup()) + throttleCount(inner);
-        read(container, STAT);
-        boolean wasThrottled = throttleCount(container.cgroup()) + throttleCount(inner) != countBefore;
-        boolean hasPeriods = container.hasPeriods();
-        if (mustReadLimits(container.cgroup(), container.ticksSeen, hasPeriods, container.throttle())) {
+        boolean hasOneQuota = !isNew && inner == null && !hasPodQuota;
+        if (mustReadLimits(container.cgroup(), container.ticksSeen, container.hasPeriods(), container.throttle())) {
             reader.readAnew(container.cgroup(), LIMIT, now);
             if (inner != null) {
                 reader.readAnew(inner, LIMIT, now);
             }
         }
-        if (!hasOneQuota && (isNew || wasThrottled || !pod.throttle().isEmpty())) {
-            read(container, LOCAL);
+        if (!hasOneQuota
+                && (isNew
+                        || container.wasThrottled
+                        || container.pod().throttle().wasJustThrottled())) {
+            container.read(reader, LOCAL, now);
         }
         container.throttle().skipIdleTime(tickBefore);
         container.tick(now, tickBefore, hasOneQuota);
@@ -115,12 +196,8 @@ final class ThrottlingReader {
                 container.cgroup().sample().cpuStat(CpuStat.USAGE_USEC));
     }
 
-    private void read(ContainerState container, CgroupFile[] files) {
-        reader.read(container.cgroup(), files, now);
-        Cgroup inner = container.inner;
-        if (inner != null) {
-            reader.read(inner, files, now);
-        }
+    private boolean isSlow() {
+        return now - tickBefore > SLOW_TICK_NANOS;
     }
 
     /** A sandbox has no limit of its own. A new one may still turn out to be a container. */
@@ -136,18 +213,13 @@ final class ThrottlingReader {
     private boolean mayBeThrottled(ContainerState container) {
         Cgroup inner = container.inner;
         return !isKnownSandbox(container)
-                && (container.pod().hasQuota()
-                        || mayBeThrottled(container.cgroup(), container.ticksSeen, container.hasPeriods())
+                && (mayBeThrottled(container.cgroup(), container.ticksSeen, container.hasPeriods())
                         || (inner != null && hasQuota(inner)));
     }
 
     /** Without a watch, cpu.stat is the only sign of a new quota. */
     private boolean mayBeThrottled(Cgroup cgroup, int ticksSeen, boolean hasPeriods) {
-        return !cgroup.isWatched()
-                || ticksSeen < TICKS_WITH_LIMITS
-                || hasQuota(cgroup)
-                || hasPeriods
-                || now - tickBefore > SLOW_TICK_NANOS;
+        return !cgroup.isWatched() || ticksSeen < TICKS_WITH_LIMITS || hasQuota(cgroup) || hasPeriods || isSlow();
     }
 
     private boolean hasQuota(Cgroup cgroup) {
@@ -157,7 +229,11 @@ final class ThrottlingReader {
         return cgroup.sample().cpuMax().hasQuota();
     }
 
-    /** A number that rises whenever the cgroup is throttled. */
+    /** A number that rises whenever the container is throttled. */
+    private static long throttleCount(ContainerState container) {
+        return throttleCount(container.cgroup()) + throttleCount(container.inner);
+    }
+
     private static long throttleCount(@Nullable Cgroup cgroup) {
         return cgroup == null
                 ? 0
@@ -167,7 +243,8 @@ final class ThrottlingReader {
 
     /** True also if periods are counted again after a minute without any, because the quota may be new. */
     private static boolean mustReadLimits(Cgroup cgroup, int ticksSeen, boolean hasPeriods, ThrottleWindow window) {
-        boolean isDue = (ticksSeen + cgroup.id()) % TICKS_BETWEEN_LIMITS == 0; // not all in one tick
+        int between = cgroup.isWatched() ? TICKS_BETWEEN_LIMITS : TICKS_BETWEEN_UNWATCHED_LIMITS;
+        boolean isDue = (ticksSeen + cgroup.id()) % between == 0; // not all in one tick
         return ticksSeen < TICKS_WITH_LIMITS || (hasPeriods && (window.isEmpty() || isDue));
     }
 }

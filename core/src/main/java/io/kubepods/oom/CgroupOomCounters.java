@@ -123,6 +123,16 @@ final class CgroupOomCounters {
         return container != null && named == null && container.isSandbox();
     }
 
+    /**
+     * Returns true for a container that ends before its pod's others start. If a state had only this one, it would get the kills of the
+     * others after a crash of the agent.
+     */
+    boolean isInitContainer() {
+        return pod != null
+                && pod.spec.initContainers().stream()
+                        .anyMatch(each -> !each.sidecar() && each.name().equals(named));
+    }
+
     /** Returns the container's id; "" if it is not known, and for a pod or slice. */
     String containerId() {
         return Objects.requireNonNullElse(cgroup.name().containerId(), "");

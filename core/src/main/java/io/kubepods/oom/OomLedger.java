@@ -7,6 +7,7 @@ import io.kubepods.cgroup.NestedCgroups;
 import io.kubepods.cgroup.Value;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.node.ContainerState;
+import io.kubepods.node.PodState;
 import io.kubepods.node.SliceState;
 import io.kubepods.oom.OomHistory.Report;
 import io.kubepods.procfs.InitProcess;
@@ -33,7 +34,7 @@ public final class OomLedger {
     /** The id of a removed cgroup that was never read. Real ones are lower. */
     private static final long NEVER_READ = Long.MAX_VALUE;
 
-    /** After this many ticks without a new count, or a cgroup that was created or removed, everything is recorded. */
+    /** After this many ticks without a new count, or a cgroup that was created or removed, everything in a pod is recorded. */
     private static final int TICKS_TO_REST = 9;
 
     /** A container may look like a sandbox in its first ticks. */
@@ -49,6 +50,9 @@ public final class OomLedger {
     /** Slices, pods and containers, parents first. */
     private final List<CgroupOomCounters> all = new ArrayList<>();
 
+    /** The slices, and the cgroups of pods in which something has happened lately. Only these are updated. In the order of {@link #all}. */
+    private final List<CgroupOomCounters> awake = new ArrayList<>();
+
     private final OomTotals totals = new OomTotals();
     private final OomHistory history;
     private final NestedCgroups nested;
@@ -60,7 +64,7 @@ public final class OomLedger {
 
     private List<Long> savedPartlyRead = List.of();
 
-    /** True if the state has changed since it was last saved. */
+    /** True if a count has changed since the state was last saved. Cgroups without OOMs come and go without a save. */
     private boolean isUnsaved;
     /** True if other series may have to be exported. */
     private boolean seriesChanged;
@@ -68,7 +72,9 @@ public final class OomLedger {
     /** The number of completed ticks. */
     private long ticks;
 
-    private int quietTicks;
+    /** The last tick in which any cgroup is awake. */
+    private long awakeUntil = TICKS_TO_REST;
+
     private long now;
 
     public OomLedger(OomHistory history, NestedCgroups nested, PodSource source) {
@@ -78,16 +84,27 @@ public final class OomLedger {
         attribution = new OomAttribution(history, this::addNeverRead);
     }
 
-    /** Returns the counts to export, as of the last {@link #updateSeries}. */
-    public OomTotals totals() {
+    /** Returns the counts to export. */
+    public OomTotals totals(List<SliceState> shownSlices) {
+        if (seriesChanged) {
+            seriesChanged = false;
+            totals.updateSeries(shownSlices, all);
+        }
         return totals;
     }
 
-    /** @param renamed true if pods, containers or slices have other names */
-    public void updateSeries(boolean renamed, List<SliceState> shownSlices) {
-        if (seriesChanged || renamed) {
-            seriesChanged = false;
-            totals.updateSeries(shownSlices, all);
+    /** Call if memory.events of a cgroup has risen, or could not be read. */
+    public void eventsChanged(Cgroup cgroup) {
+        CgroupOomCounters counters = countersOf.get(cgroup.role() == CgroupName.Role.INNER ? cgroup.parent() : cgroup);
+        if (counters != null) {
+            wake(counters);
+        }
+    }
+
+    private void wake(CgroupOomCounters counters) {
+        awakeUntil = ticks + TICKS_TO_REST;
+        if (counters.pod != null) {
+            counters.pod.awakeUntil = awakeUntil;
         }
     }
 
@@ -133,17 +150,19 @@ public final class OomLedger {
             counters.counts = totals.sliceAdded(cgroup.path());
         }
         all.add(counters);
+        isUnsaved |= counters.pod == null && counters.isParent();
         seriesChanged = true;
-        isUnsaved = true;
-        quietTicks = 0;
+        wake(counters);
         return counters;
     }
 
     private CgroupOomCounters addNeverRead(CgroupOomCounters parent, String name) {
         CgroupOomCounters counters = addRemoved(parent, name, NEVER_READ);
-        if (counters.isParent()) {
-            totals.updateNames(source);
+        PodOoms pod = counters.pod;
+        if (counters.isParent() && pod != null) {
+            totals.updateName(pod.uid, source);
         }
+        awake.add(counters);
         return counters;
     }
 
@@ -152,6 +171,7 @@ public final class OomLedger {
         CgroupOomCounters counters = add(parent.cgroup.child(name, id), parent);
         if (counters.pod == null && parent.pod != null) { // an unknown container
             counters.pod = totals.cgroupAdded(parent.pod.uid);
+            wake(counters);
         }
         counters.removed();
         return counters;
@@ -190,14 +210,14 @@ public final class OomLedger {
         if (counters != null) {
             counters.removed();
             seriesChanged = true;
-            quietTicks = 0;
+            wake(counters);
         }
     }
 
     /** Continues the counts of a saved state. Call before the first tick. */
     public void restore(OomState state, long nanos) {
         saved = new LinkedHashMap<>();
-        for (OomState.Account account : state.accounts()) {
+        for (OomState.Account account : state.allAccounts()) {
             saved.put(new OomState.Identity(account.id(), account.podUid(), account.containerId()), account);
         }
         savedPartlyRead = Objects.requireNonNullElse(state.partlyRead(), List.of());
@@ -212,7 +232,16 @@ public final class OomLedger {
             return null;
         }
         isUnsaved = false;
-        List<OomState.Account> accounts = all.stream().map(OomState.Account::of).toList();
+        List<OomState.Account> accounts = new ArrayList<>();
+        List<OomState.Quiet> quiet = new ArrayList<>();
+        for (CgroupOomCounters counters : all) {
+            OomState.Account account = OomState.Account.of(counters);
+            if (counters.pod == null || !account.isZero()) {
+                accounts.add(account);
+            } else if (!counters.isSandbox() && !counters.isInitContainer()) {
+                quiet.add(OomState.Quiet.of(account));
+            }
+        }
         List<Long> partlyRead = all.stream()
                 .map(each -> each.cgroup)
                 .filter(Cgroup::hasLeftOutChildren)
@@ -227,7 +256,8 @@ public final class OomLedger {
                 history.incidents(),
                 history.saveClock(),
                 partlyRead,
-                history.gaps().all());
+                history.gaps().all(),
+                quiet);
     }
 
     public boolean isUnsaved() {
@@ -244,14 +274,10 @@ public final class OomLedger {
         return ticks > 0;
     }
 
-    /**
-     * Records the kills. Call after each memory.events was read, parents before children.
-     *
-     * @param hasNewEvents true if a memory.events has risen, or could not be read
-     */
-    public void endTick(CgroupReader reader, long nanos, boolean hasNewEvents) {
+    /** Records the kills. Call after each memory.events was read, parents before children. */
+    public void endTick(CgroupReader reader, long nanos) {
         now = nanos;
-        quietTicks = hasNewEvents ? 0 : quietTicks + 1;
+
         if (!hasStarted()) {
             isUnsaved = true;
             if (saved != null) {
@@ -259,32 +285,47 @@ public final class OomLedger {
                 saved.clear();
             }
         }
-        if (quietTicks <= TICKS_TO_REST) {
+        if (ticks <= awakeUntil) {
+            findAwake();
             updateCounters(reader);
             recordKills();
             forgetRemoved();
+            awake.clear();
         }
         history.endTick(now);
         isUnsaved |= history.updateNames(source);
+        int pods = totals.podCount();
         boolean changed = totals.endTick(source, now);
-        seriesChanged |= changed;
+        seriesChanged |= changed || totals.podCount() != pods;
         isUnsaved |= changed;
         ticks++;
     }
 
-    private void updateCounters(CgroupReader reader) {
-        for (int i = all.size() - 1; i >= 0; i--) { // children first
-            all.get(i).update(reader, now);
-            all.get(i).updateInnerLimit(nested, now);
+    private void findAwake() {
+        for (int i = 0; i < all.size(); i++) {
+            CgroupOomCounters counters = all.get(i);
+            if (counters.pod == null || ticks <= counters.pod.awakeUntil || counters.isRemoved) {
+                awake.add(counters);
+            }
         }
-        for (int i = all.size() - 1; i >= 0; i--) {
-            all.get(i).start();
+    }
+
+    private void updateCounters(CgroupReader reader) {
+        for (int i = awake.size() - 1; i >= 0; i--) { // children first
+            awake.get(i).update(reader, now);
+            awake.get(i).updateInnerLimit(nested, now);
+        }
+        for (int i = awake.size() - 1; i >= 0; i--) {
+            CgroupOomCounters counters = awake.get(i);
+            boolean hadStarted = counters.hasStarted;
+            counters.start();
+            isUnsaved |= counters.hasStarted != hadStarted && counters.kills.now > 0;
         }
     }
 
     private void recordKills() {
-        for (int i = 0; i < all.size(); i++) { // may add removed containers
-            CgroupOomCounters counters = all.get(i);
+        for (int i = 0; i < awake.size(); i++) { // may add removed containers
+            CgroupOomCounters counters = awake.get(i);
             counters.updateComplete();
             if (!counters.isParent()) {
                 if (counters.isComplete || counters.isEachKillAnOom()) {
@@ -366,11 +407,23 @@ public final class OomLedger {
         return null;
     }
 
-    /** Looks up all names again, and moves the counts of containers to their names. */
-    public void updateNames() {
-        totals.updateNames(source);
+    /** Looks up the names of pods that have changed, and moves the counts of their containers to their names. */
+    public void updateNames(List<PodState> changed) {
+        seriesChanged = true;
+        for (PodState pod : changed) {
+            totals.updateName(pod.uid(), source);
+            for (ContainerState container : pod.containers()) {
+                CgroupOomCounters counters = countersOf.get(container.cgroup());
+                if (counters != null) {
+                    updateName(counters);
+                }
+            }
+        }
+        totals.updateNamesOfDeleted(source);
         for (int i = 0; i < all.size(); i++) {
-            updateName(all.get(i));
+            if (all.get(i).isRemoved) {
+                updateName(all.get(i));
+            }
         }
     }
 
@@ -389,10 +442,10 @@ public final class OomLedger {
                 : counters.isRemoved ? pod.nameOf(counters.containerId(), source) : null;
         if (name != null) {
             counters.named = name;
+            isUnsaved |= !counters.counts.isZero();
             pod.container(name).add(counters.counts);
             counters.counts = new OomTotals.Counts();
             seriesChanged = true;
-            isUnsaved = true;
         }
     }
 
@@ -406,12 +459,12 @@ public final class OomLedger {
 
     /** Forgets removed cgroups, whose kills are all recorded when they are complete. */
     private void forgetRemoved() {
-        for (int i = all.size() - 1; i >= 0; i--) {
-            CgroupOomCounters counters = all.get(i);
+        for (int i = awake.size() - 1; i >= 0; i--) {
+            CgroupOomCounters counters = awake.get(i);
             if (counters.isRemoved && counters.isComplete) {
-                all.remove(i);
+                all.remove(counters);
                 counters.close();
-                isUnsaved = true;
+                isUnsaved |= counters.kills.now > 0;
                 PodOoms pod = counters.pod;
                 if (pod == null) {
                     if (counters.isParent()) {

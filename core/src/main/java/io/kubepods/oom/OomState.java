@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param clock null in the state of a version that did not save it, like partlyRead and gaps
  * @param partlyRead the ids of pods with containers that were left out, and have no account
  * @param gaps whose incidents were dropped
+ * @param quiet the pods and containers whose counters are all zero; null if they are among the accounts
  */
 public record OomState(
         String bootId,
@@ -28,7 +30,8 @@ public record OomState(
         List<OomIncident> incidents,
         @Nullable Clock clock,
         @Nullable List<Long> partlyRead,
-        @Nullable List<Gap> gaps) {
+        @Nullable List<Gap> gaps,
+        @Nullable List<Quiet> quiet) {
     public OomState {
         accounts = List.copyOf(accounts);
         pods = List.copyOf(pods);
@@ -37,6 +40,13 @@ public record OomState(
         if (pods.stream().map(Pod::uid).distinct().count() < pods.size()) {
             throw new IllegalArgumentException("duplicate pod uid");
         }
+    }
+
+    List<Account> allAccounts() {
+        return quiet == null
+                ? accounts
+                : Stream.concat(accounts.stream(), quiet.stream().map(Quiet::toAccount))
+                        .toList();
     }
 
     private static void notNegative(long... numbers) {
@@ -96,6 +106,10 @@ public record OomState(
                     cgroup.isParent() || cgroup.named != null ? Counts.NONE : cgroup.counts.save());
         }
 
+        boolean isZero() {
+            return equals(Quiet.of(this).toAccount());
+        }
+
         /** Continues these counts. The opposite of {@link #of}. */
         void restore(CgroupOomCounters cgroup) {
             cgroup.hasStarted = true;
@@ -107,6 +121,21 @@ public record OomState(
                 cgroup.counts.restore(counts);
                 cgroup.named = name.isEmpty() ? null : name;
             }
+        }
+    }
+
+    /** An {@link Account} without its zeros. It names a cgroup that is killed and removed while the agent is down. */
+    public record Quiet(long id, long parent, String podUid, String containerId, String name) {
+        public Quiet {
+            notNegative(id, parent);
+        }
+
+        static Quiet of(Account account) {
+            return new Quiet(account.id, account.parent, account.podUid, account.containerId, account.name);
+        }
+
+        Account toAccount() {
+            return new Account(id, parent, podUid, containerId, name, 0, 0, 0, 0, 0, 0, 0, Counts.NONE);
         }
     }
 

@@ -25,6 +25,7 @@ public final class OomTotals {
     private static final long KEPT_NANOS = 300_000_000_000L;
 
     private final List<PodOoms> allPods = new ArrayList<>();
+    private final Map<String, PodOoms> podsByUid = new HashMap<>();
 
     private final Map<String, Counts> slicesByPath = new HashMap<>();
     private final Map<String, Long> sliceRemovedAt = new HashMap<>();
@@ -213,14 +214,17 @@ public final class OomTotals {
 
     /** Returns the counts of a pod, new ones if there are none. */
     private PodOoms pod(String uid) {
-        for (PodOoms known : allPods) {
-            if (known.uid.equals(uid)) {
-                return known;
-            }
+        PodOoms pod = podsByUid.get(uid);
+        if (pod == null) {
+            pod = new PodOoms(uid);
+            podsByUid.put(uid, pod);
+            allPods.add(pod);
         }
-        PodOoms pod = new PodOoms(uid);
-        allPods.add(pod);
         return pod;
+    }
+
+    int podCount() {
+        return allPods.size();
     }
 
     private Counts slice(String path) {
@@ -244,15 +248,24 @@ public final class OomTotals {
         sliceRemovedAt.put(path, now);
     }
 
-    void updateNames(PodSource source) {
-        for (int i = 0; i < allPods.size(); i++) {
-            allPods.get(i).updateName(source, allPods);
+    void updateName(String uid, PodSource source) {
+        PodOoms pod = podsByUid.get(uid);
+        if (pod != null) {
+            pod.updateName(source, allPods);
+        }
+    }
+
+    void updateNamesOfDeleted(PodSource source) {
+        for (PodOoms pod : allPods) {
+            if (pod.cgroups == 0) {
+                pod.updateName(source, allPods);
+            }
         }
     }
 
     /**
      * Assigns waiting counts to containers that have a name now. Forgets deleted pods and slices after 5 minutes, and pods without OOMs at
-     * once. Returns true if anything has changed.
+     * once. Returns true if a count has moved or was forgotten.
      */
     boolean endTick(PodSource source, long now) {
         boolean changed = false;
@@ -260,8 +273,8 @@ public final class OomTotals {
             PodOoms pod = allPods.get(i);
             changed |= pod.assignNameless(source, now);
             if (pod.cgroups == 0 && (now - pod.deletedAt >= KEPT_NANOS || pod.isZero())) {
-                allPods.remove(i);
-                changed = true;
+                podsByUid.remove(allPods.remove(i).uid);
+                changed |= !pod.isZero();
             }
         }
         changed |= !sliceRemovedAt.isEmpty() && forgetSlices(now);

@@ -41,6 +41,9 @@ final class PodOoms {
     /** When the last of them was removed, in nanoseconds. */
     long deletedAt;
 
+    /** The last tick in which the ledger updates the counters of its cgroups. */
+    long awakeUntil;
+
     /** Kills in these counts that the counters of a returned cgroup have too. */
     private long killsBeforeReturn;
 
@@ -150,6 +153,7 @@ final class PodOoms {
         Map<String, OomState.Counts> containers = new LinkedHashMap<>();
         if (isFirst) {
             byName.forEach((container, counts) -> containers.put(container, counts.save()));
+            containers.values().removeIf(OomState.Counts.NONE::equals);
         }
         Map<String, OomState.Counts> left = new LinkedHashMap<>();
         nameless.forEach((id, one) -> left.put(id, one.counts.save()));

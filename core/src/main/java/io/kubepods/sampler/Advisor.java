@@ -10,8 +10,8 @@ import io.kubepods.advice.PodSizer;
 import io.kubepods.advice.Resource;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupReader;
-import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.ContainerSpec;
+import io.kubepods.kubelet.NodeStatus;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.kubelet.PodSpec;
@@ -22,15 +22,18 @@ import io.kubepods.node.NodeState;
 import io.kubepods.node.PodState;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.procfs.RuntimeFinder;
+import io.kubepods.sampler.EndedInstances.Ended;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,45 +45,39 @@ public final class Advisor {
     /** How long a replica that ended early keeps its series: a few scrapes, because Prometheus remembers the highest value. */
     private static final long EXPORT_NANOS = 5 * Advice.MINUTE_NANOS;
 
-    private static final int MAX_ENDED = 128;
-
     private final NodeModel model;
     private final PodSource source;
     private final NeedsReader reader;
 
-    /** Instances that ended in the last hour, the newest first. */
-    private final List<Ended> ended = new ArrayList<>();
-
+    private final EndedInstances ended = new EndedInstances();
     private final KnownKills kills;
-    private List<ContainerState> shown = List.of();
-    private List<ContainerState> jobs = List.of();
+
+    /** The running containers of jobs. */
+    private final List<ContainerState> jobs = new ArrayList<>();
+
     private List<OomIncident> ooms = List.of();
+    private List<Pod> daemons = List.of();
+    private NodeStatus status = NodeStatus.UNKNOWN;
     private List<PodRecommendation> recommendations = List.of();
+
+    /** By the pod's uid. */
+    private Map<String, Result> results = Map.of();
+
     private long generation;
     private int observed;
     private long updatedAt;
     private boolean isOutdated = true;
 
-    private record Ended(Pod pod, String name, String id, Needs needs, long time, boolean isSeenFromBirth) {
-        /** True if it may not have come to its work. A job's whole run counts, unless it failed. */
-        boolean isShort() {
-            Pod.Container status = pod.containers().get(id);
-            ContainerExit exit = status == null ? null : status.exit();
-            boolean hasFailed = exit != null
-                    && exit.code() != 0
-                    && !pod.info().spec().container(name).sidecar();
-            return needs.observed().compareTo(Advice.ENOUGH) < 0 && (!isJob(pod) || !isSeenFromBirth || hasFailed);
-        }
+    /**
+     * What a pod's recommendation is made of, besides its measurements and the node.
+     *
+     * @param observed the number of running containers that were observed long enough
+     * @param ended of its workload, like killedRuns
+     */
+    private record Inputs(
+            Pod pod, List<ContainerState> running, int observed, List<Ended> ended, List<Pod> killedRuns) {}
 
-        boolean isLike(Pod other, String container) {
-            return name.equals(container)
-                    && isSameWorkload(pod, other)
-                    && pod.info()
-                            .spec()
-                            .container(name)
-                            .equals(other.info().spec().container(name));
-        }
-    }
+    private record Result(Inputs inputs, @Nullable PodRecommendation recommendation) {}
 
     Advisor(NodeModel model, PodSource source, CgroupReader reader, RuntimeFinder runtimes) {
         this.model = model;
@@ -99,33 +96,37 @@ public final class Advisor {
         return recommendations;
     }
 
+    /** The ended containers that were forgotten early, because there were too many. Any thread may call it. */
+    public long droppedInstances() {
+        return ended.dropped();
+    }
+
     void tick(long now) {
-        findJobs();
         for (int i = 0; i < jobs.size(); i++) {
             reader.watchJob(jobs.get(i), now);
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // the model makes a new list after each change
-    private void findJobs() {
-        if (shown != model.shownContainers()) {
-            shown = model.shownContainers();
-            jobs = shown.stream().filter(each -> isJob(each.pod().pod())).toList();
+    void changed(List<PodState> pods) {
+        for (PodState pod : pods) {
             isOutdated = true;
+            jobs.removeIf(job -> job.pod() == pod);
+            if (isJob(pod.pod())) {
+                jobs.addAll(model.shownContainersOf(pod));
+            }
         }
     }
 
-    private static boolean isJob(@Nullable Pod pod) {
+    static boolean isJob(@Nullable Pod pod) {
         return pod != null && pod.info().workload().runsToCompletion();
     }
 
     /** Call before the model forgets the cgroup. */
     void removed(Cgroup cgroup, long now) {
-        for (ContainerState container : model.shownContainers()) {
-            Pod pod = container.pod().pod();
-            if (container.cgroup() == cgroup && pod != null && container.isNamed()) {
-                end(container, pod, now);
-            }
+        ContainerState container = model.containerOf(cgroup);
+        Pod pod = container == null ? null : container.pod().pod();
+        if (container != null && pod != null && container.isShown() && container.isNamed()) {
+            end(container, pod, now);
         }
     }
 
@@ -138,55 +139,45 @@ public final class Advisor {
         }
         Needs needs = reader.ofEnded(container, isJob(pod), now);
         boolean isSeenFromBirth = container.cgroup().isSeenFromBirth();
-        ended.add(0, new Ended(pod, container.name(), container.id(), needs, now, isSeenFromBirth));
-        if (ended.size() > MAX_ENDED) {
-            // Crash loops must not push out what matters.
-            ended.remove(ended.stream()
-                    .filter(Ended::isShort)
-                    .min(Comparator.comparingLong(
-                            each -> each.needs.memoryLimit().amount()))
-                    .orElse(ended.get(MAX_ENDED)));
-        }
+        ended.add(new Ended(pod, container.name(), container.id(), needs, now, isSeenFromBirth));
     }
 
-    /** Computes the values once a minute, and at once after a kill or a change of pods. */
+    /** Computes all values once a minute and after a kill. In between, it computes those of the pods that have changed. */
     void update(List<OomIncident> incidents, long now) {
-        findJobs();
-        int enough =
-                (int) shown.stream().filter(each -> each.advice().isEnough()).count();
-        boolean isSame =
-                !isOutdated && enough == observed && generation == source.generation() && incidents.equals(ooms);
-        if (isSame && now - updatedAt < Advice.MINUTE_NANOS) {
+        int enough = countObserved(model.shownContainers());
+        boolean isDue = now - updatedAt >= Advice.MINUTE_NANOS || !incidents.equals(ooms);
+        if (!isDue && !isOutdated && enough == observed && generation == source.generation()) {
             return;
         }
         isOutdated = false;
         observed = enough;
         generation = source.generation();
-        ooms = incidents;
-        updatedAt = now;
-        kills.update(incidents);
-        ended.replaceAll(this::withStatus);
-        ended.removeIf(each -> now - each.time > Advice.WINDOW.toNanos() || isUseless(each));
-        List<PodRecommendation> all = recommendAll(now);
+        ended.update(source, now);
+        List<Pod> newDaemons = findDaemons();
+        NodeStatus newStatus = model.node().get(0).status();
+        boolean isOfAll = isDue || results.isEmpty() || !newDaemons.equals(daemons) || !newStatus.equals(status);
+        if (isOfAll) {
+            ooms = incidents;
+            daemons = newDaemons;
+            status = newStatus;
+            updatedAt = now;
+            kills.update(incidents);
+        }
+        List<PodRecommendation> all = new Round(isOfAll, now).recommendAll();
         recommendations = all.equals(recommendations) ? recommendations : all;
     }
 
-    /** The API reports the exit after the cgroup is gone. */
-    private Ended withStatus(Ended instance) {
-        Pod pod = source.find(instance.pod.uid());
-        return pod == null || !isJob(pod)
-                ? instance
-                : new Ended(pod, instance.name, instance.id, instance.needs, instance.time, instance.isSeenFromBirth);
-    }
-
-    /** A replica that ran long enough has exported its needs. */
-    private boolean isUseless(Ended instance) {
-        return !isJob(instance.pod) && !instance.isShort() && source.find(instance.pod.uid()) == null;
+    private static int countObserved(List<ContainerState> containers) {
+        int count = 0;
+        for (int i = 0; i < containers.size(); i++) {
+            count += containers.get(i).advice().isEnough() ? 1 : 0;
+        }
+        return count;
     }
 
     /** Pods of jobs with a kill, on any node, the newest first. */
-    private List<Pod> killedRuns() {
-        return Stream.concat(ended.stream().map(Ended::pod), source.all().stream())
+    private List<Pod> findKilledRuns() {
+        return Stream.concat(ended.all().stream().map(Ended::pod), source.all().stream())
                 .filter(pod -> isJob(pod) && kills.hasAny(pod))
                 .sorted(Comparator.comparing((Pod pod) -> pod.lastExit().orElse(Instant.MAX))
                         .reversed())
@@ -194,7 +185,7 @@ public final class Advisor {
     }
 
     /** Pods that every node like this one has. */
-    private List<Pod> daemons() {
+    private List<Pod> findDaemons() {
         Stream<Pod> here = source.hasOtherNodes()
                 ? model.shownPods().stream().flatMap(each -> Stream.ofNullable(each.pod()))
                 : source.all().stream();
@@ -203,8 +194,8 @@ public final class Advisor {
                 .toList();
     }
 
-    private long room(Resource resource, Pod pod, List<Pod> daemons) {
-        long allocatable = resource.in(model.node().get(0).status().allocatable());
+    private long room(Resource resource, Pod pod) {
+        long allocatable = resource.in(status.allocatable());
         long taken = daemons.stream()
                 .filter(each -> !isSameWorkload(each, pod))
                 .mapToLong(
@@ -213,51 +204,85 @@ public final class Advisor {
         return allocatable <= 0 ? allocatable : Math.max(1, allocatable - taken);
     }
 
-    private List<PodRecommendation> recommendAll(long now) {
-        Map<PodState, List<ContainerState>> running = new LinkedHashMap<>();
-        model.shownPods().forEach(pod -> running.put(pod, new ArrayList<>()));
-        shown.forEach(each ->
-                running.computeIfAbsent(each.pod(), pod -> new ArrayList<>()).add(each));
-        Map<String, PodRecommendation> byName = new LinkedHashMap<>();
-        List<Pod> killedRuns = killedRuns();
-        List<Pod> daemons = daemons();
-        List<Pod> advised = new ArrayList<>();
-        running.forEach((state, containers) -> {
-            Pod pod = Objects.requireNonNullElseGet(
-                    state.pod(), () -> new Pod(state.uid(), "", state.name(), Map.of(), Pod.Info.UNKNOWN));
-            PodRecommendation found = recommend(pod, containers, killedRuns, daemons, now);
-            state.setRecommendations(
-                    found == null
-                            ? List.of()
-                            : found.containers().stream()
-                                    .filter(each -> !each.isOfShortRuns())
-                                    .toList());
-            byName.putIfAbsent(state.toString(), found);
-            advised.add(pod);
-        });
-        // Pods without a cgroup: the last run of each job, and those that were killed or ended early.
-        List<Pod> gone = new ArrayList<>();
-        ended.stream().map(Ended::pod).filter(Advisor::isJob).forEach(gone::add);
-        ooms.stream()
-                .flatMap(oom -> Stream.ofNullable(source.find(oom.podUid())))
-                .forEach(gone::add);
-        gone.addAll(source.hasOtherNodes() ? List.of() : killedRuns);
-        for (Ended each : ended) {
-            if (each.isShort()
-                    && (now - each.time < EXPORT_NANOS || kills.hasAny(each.pod))
-                    && Stream.concat(advised.stream(), gone.stream()).noneMatch(pod -> each.isLike(pod, each.name))) {
-                gone.add(each.pod);
-            }
+    /** One pass over all pods. */
+    private final class Round {
+        private final boolean isOfAll;
+        private final long now;
+        private final Map<String, Result> before = results;
+        private final Map<WorkloadId, List<Ended>> endedOf = ended.byWorkload();
+        private final List<Pod> killedRuns = findKilledRuns();
+        private final Map<WorkloadId, List<Pod>> killedRunsOf =
+                killedRuns.stream().collect(Collectors.groupingBy(WorkloadId::of));
+        private final Map<WorkloadId, List<Pod>> advised = new HashMap<>();
+        private final Map<String, PodRecommendation> byName = new LinkedHashMap<>();
+
+        /** @param isOfAll false to keep the results of pods whose inputs are unchanged */
+        Round(boolean isOfAll, long now) {
+            this.isOfAll = isOfAll;
+            this.now = now;
         }
-        for (Pod pod : gone) {
-            if (advised.stream()
-                    .noneMatch(other -> isSameWork(pod, other) && names(pod).equals(names(other)))) {
-                advised.add(pod);
-                byName.putIfAbsent(
-                        pod.namespace() + "/" + pod.name(), recommend(pod, List.of(), killedRuns, daemons, now));
+
+        List<PodRecommendation> recommendAll() {
+            results = new HashMap<>();
+            Map<PodState, List<ContainerState>> running = new LinkedHashMap<>();
+            model.shownPods().forEach(pod -> running.put(pod, new ArrayList<>()));
+            model.shownContainers()
+                    .forEach(each -> running.computeIfAbsent(each.pod(), pod -> new ArrayList<>())
+                            .add(each));
+            running.forEach((state, containers) -> state.setRecommendation(add(
+                    Objects.requireNonNullElseGet(
+                            state.pod(), () -> new Pod(state.uid(), "", state.name(), Map.of(), Pod.Info.UNKNOWN)),
+                    containers)));
+            for (Pod pod : withoutCgroup()) {
+                if (advisedLike(pod)
+                        .noneMatch(other -> isSameWork(pod, other) && names(pod).equals(names(other)))) {
+                    add(pod, List.of());
+                }
             }
+            return byName.values().stream().filter(Objects::nonNull).toList();
         }
-        return byName.values().stream().filter(Objects::nonNull).toList();
+
+        /** The last run of each job, and pods that were killed or ended early. */
+        private List<Pod> withoutCgroup() {
+            List<Pod> gone = new ArrayList<>();
+            ended.all().stream().map(Ended::pod).filter(Advisor::isJob).forEach(gone::add);
+            ooms.stream()
+                    .flatMap(oom -> Stream.ofNullable(source.find(oom.podUid())))
+                    .forEach(gone::add);
+            gone.addAll(source.hasOtherNodes() ? List.of() : killedRuns);
+            for (Ended each : ended.all()) {
+                if (each.isShort()
+                        && (now - each.time() < EXPORT_NANOS || kills.hasAny(each.pod()))
+                        && Stream.concat(advisedLike(each.pod()), gone.stream())
+                                .noneMatch(pod -> each.isLike(pod, each.name()))) {
+                    gone.add(each.pod());
+                }
+            }
+            return gone;
+        }
+
+        private Stream<Pod> advisedLike(Pod pod) {
+            return advised.getOrDefault(WorkloadId.of(pod), List.of()).stream();
+        }
+
+        private @Nullable PodRecommendation add(Pod pod, List<ContainerState> running) {
+            WorkloadId workload = WorkloadId.of(pod);
+            Inputs inputs = new Inputs(
+                    pod,
+                    running,
+                    countObserved(running),
+                    endedOf.getOrDefault(workload, List.of()),
+                    killedRunsOf.getOrDefault(workload, List.of()));
+            Result result = before.get(pod.uid());
+            if (result == null || isOfAll || !result.inputs.equals(inputs)) {
+                Result computed = new Result(inputs, recommend(inputs, now));
+                result = computed.equals(result) ? result : computed; // the new one dies young
+            }
+            results.put(pod.uid(), result);
+            advised.computeIfAbsent(workload, unused -> new ArrayList<>()).add(pod);
+            byName.putIfAbsent(pod.namespace() + "/" + pod.name(), result.recommendation);
+            return result.recommendation;
+        }
     }
 
     /** Pods of one job may differ, like Spark's driver and executors. */
@@ -270,11 +295,12 @@ public final class Advisor {
     }
 
     private static boolean isSameWorkload(Pod one, Pod other) {
-        return one.namespace().equals(other.namespace()) && one.workload().equals(other.workload());
+        return WorkloadId.of(one).equals(WorkloadId.of(other));
     }
 
-    private @Nullable PodRecommendation recommend(
-            Pod pod, List<ContainerState> running, List<Pod> killedRuns, List<Pod> daemons, long now) {
+    private @Nullable PodRecommendation recommend(Inputs inputs, long now) {
+        Pod pod = inputs.pod;
+        List<ContainerState> running = inputs.running;
         PodSpec spec = pod.info().spec();
         if (spec.isTooLarge()) {
             return null;
@@ -295,11 +321,9 @@ public final class Advisor {
                     heldByPod.add(Resource.CPU);
                 }
             }
-            needs = kills.addTo(withEnded(needs, pod, name, container, now), spec, pod, name, container, heldByPod);
-            for (Pod run : killedRuns) {
-                if (isSameWorkload(pod, run)
-                        && !run.uid().equals(pod.uid())
-                        && names(run).contains(name)) {
+            needs = kills.addTo(withEnded(needs, inputs, name, container, now), spec, pod, name, container, heldByPod);
+            for (Pod run : inputs.killedRuns) {
+                if (!run.uid().equals(pod.uid()) && names(run).contains(name)) {
                     needs = kills.addTo(needs, spec, run, name, null, heldByPod);
                 }
             }
@@ -307,11 +331,11 @@ public final class Advisor {
             if (needs.equals(Needs.UNKNOWN) && isNew && pod.restarts(name) >= CRASH_LOOP) {
                 needs = reader.ofRunning(Objects.requireNonNull(container), now).inCrashLoop();
             }
-            for (Ended each : ended) {
+            for (Ended each : inputs.ended) {
                 if (each.isLike(pod, name)
                         && each.isShort()
-                        && each.needs.memoryLimit().amount() != ABSENT) {
-                    needs = needs.andShortRun(each.needs);
+                        && each.needs().memoryLimit().amount() != ABSENT) {
+                    needs = needs.andShortRun(each.needs());
                 }
             }
             if (!needs.equals(Needs.UNKNOWN)) {
@@ -319,7 +343,7 @@ public final class Advisor {
                         ? sizer
                         : new PodSizer(
                                 spec,
-                                new Quantities(room(Resource.CPU, pod, daemons), room(Resource.MEMORY, pod, daemons)),
+                                new Quantities(room(Resource.CPU, pod), room(Resource.MEMORY, pod)),
                                 node.memory().total());
                 sizer.add(
                         name,
@@ -339,11 +363,11 @@ public final class Advisor {
     }
 
     /** Adds earlier instances with the same resources. Their page cache may still serve this one, without being charged to it. */
-    private Needs withEnded(Needs own, Pod pod, String name, @Nullable ContainerState container, long now) {
+    private Needs withEnded(Needs own, Inputs inputs, String name, @Nullable ContainerState container, long now) {
         Needs needs = own;
-        for (Ended each : ended) {
-            if (each.isLike(pod, name) && isSameWork(pod, each.pod) && !each.isShort()) {
-                needs = needs.and(each.needs);
+        for (Ended each : inputs.ended) {
+            if (each.isLike(inputs.pod, name) && isSameWork(inputs.pod, each.pod()) && !each.isShort()) {
+                needs = needs.and(each.needs());
             }
         }
         if (container != null && !container.advice().isEnough() && !needs.equals(own)) {

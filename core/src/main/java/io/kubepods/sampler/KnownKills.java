@@ -34,7 +34,7 @@ final class KnownKills {
         this.model = model;
     }
 
-    /** Call before each round of recommendations. */
+    /** Call before a round that computes all recommendations. */
     void update(List<OomIncident> incidents) {
         ooms = incidents;
         limitsBefore = limitsAtKills;
@@ -88,8 +88,8 @@ final class KnownKills {
             }
         }
         for (String id : killed) { // without a known cause, the nearest limit is the likeliest one
-            long then = limitsBefore.getOrDefault(id, limit == ABSENT ? podLimit : limit);
-            limitsAtKills.put(id, then);
+            long then = limitsAtKills.computeIfAbsent(
+                    id, unused -> limitsBefore.getOrDefault(id, limit == ABSENT ? podLimit : limit));
             killedAt = limit == ABSENT ? killedAt : Math.max(killedAt, then);
             podKilledAt = limit == ABSENT ? Math.max(podKilledAt, then) : podKilledAt;
         }

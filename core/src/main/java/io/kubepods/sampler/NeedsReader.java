@@ -105,7 +105,8 @@ final class NeedsReader {
         AdviceSettings own = spec.resources() == null
                 ? settings
                 : new AdviceSettings(settings.cpuMargin(), settings.memoryMargin(), 0, 0);
-        Needs needs = advice.needs(withPodsMemoryLimit(spec, container.name()), own, isCacheUseKnown);
+        Needs needs = advice.needs(
+                withPodsMemoryLimit(spec, container.name()), container.throttledAt(), own, isCacheUseKnown);
         return hasLeftovers(container, ofPod) ? needs.withMemoryDoubted(Basis.Kind.TMPFS_LEFT_BEHIND) : needs;
     }
 

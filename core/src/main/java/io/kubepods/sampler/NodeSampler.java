@@ -21,6 +21,7 @@ import io.kubepods.node.ContainerState;
 import io.kubepods.node.Extra;
 import io.kubepods.node.NodeModel;
 import io.kubepods.node.NodeReader;
+import io.kubepods.node.PodState;
 import io.kubepods.oom.OomHistory;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.OomLedger;
@@ -109,6 +110,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         terminations = new Terminations(model, reader.cgroups(), pods);
         oomHistory = new OomHistory(clock, () -> wallMillis.getAsLong(), terminations::add);
         oomLedger = new OomLedger(oomHistory, new NestedCgroups(directories, reader.cgroups()), pods);
+        reader.cgroups().onNewEvents(oomLedger::eventsChanged);
         namespaces = new NamespaceCheck(cgroupfs, tree, reader.processes());
         RuntimeFinder runtimes = new RuntimeFinder(new ValueReader(files, readErrors, malformed), procfs);
         advisor = new Advisor(model, pods, reader.cgroups(), runtimes);
@@ -141,7 +143,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
 
     /** Returns the OOM counts to export. Call within {@link #sample}. */
     public synchronized OomTotals oomTotals() {
-        return oomLedger.totals();
+        return oomLedger.totals(model.shownSlices());
     }
 
     /** Returns the last OOM incidents, the newest first. */
@@ -245,7 +247,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         }
         reader.tick(now);
         oomHistory.readLog(now); // after memory.events, whose kills are then in the log by the next tick
-        oomLedger.endTick(reader.cgroups(), now, reader.cgroups().takeEventsRose());
+        oomLedger.endTick(reader.cgroups(), now);
         terminations.tick(oomHistory, now, wallMillis.getAsLong());
         rename();
         advisor.tick(now);
@@ -317,12 +319,11 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     }
 
     private void rename() {
-        boolean renamed = false;
         if (model.mayNeedNames(pods)) {
-            renamed = model.rename(pods);
-            oomLedger.updateNames();
+            List<PodState> changed = model.rename(pods);
+            oomLedger.updateNames(changed);
+            advisor.changed(changed);
         }
-        oomLedger.updateSeries(renamed, model.shownSlices());
     }
 
     private void walk(long now) {

@@ -68,6 +68,11 @@ public final class ThrottleWindow {
     /** True if the last tick had throttled periods, here or in a parent. The time of the last one may be added in the next tick. */
     private boolean hadStops;
 
+    private boolean wasJustThrottled;
+
+    /** The ticks in a row whose periods were estimated. */
+    private int estimatedTicks;
+
     private final TickHistogram histogram = new TickHistogram();
 
     /** Call if there was no quota until this time: nothing was counted. */
@@ -75,6 +80,18 @@ public final class ThrottleWindow {
         if (time - lastTime > 0) {
             lastTime = time;
         }
+    }
+
+    /** Adds a tick in which the counters were not read, because the cgroup can hardly have been throttled. */
+    public void estimate(long now, long periods, long periodMicros) {
+        int before = estimatedTicks;
+        estimatedTicks = 0;
+        tick(now, lastPeriods + periods, lastThrottled, lastMicros, periodMicros, 0);
+        estimatedTicks = before + 1;
+    }
+
+    public int estimatedTicks() {
+        return estimatedTicks;
     }
 
     /**
@@ -88,19 +105,25 @@ public final class ThrottleWindow {
     public void tick(
             long now, long nrPeriods, long nrThrottled, long throttledMicros, long periodMicros, int stopsAbove) {
         dropOlderThan(now - LENGTH_NANOS);
-        long morePeriods = difference(lastPeriods, nrPeriods);
-        long moreThrottled = difference(lastThrottled, nrThrottled);
-        long moreMicros = difference(lastMicros, throttledMicros);
-        boolean isDifference = lastPeriods != Value.ABSENT
-                && now - lastTime <= MAX_TICK_NANOS
-                && (morePeriods | moreThrottled | moreMicros) >= 0;
         // Rounded, because ticks are never exactly a second long.
         long possiblePeriods = Math.round(
                 (now - lastTime) / NANOS_PER_MICRO / (periodMicros > 0 ? periodMicros : DEFAULT_PERIOD_MICROS));
+        long morePeriods = difference(lastPeriods, nrPeriods);
+        long moreThrottled = difference(lastThrottled, nrThrottled);
+        long moreMicros = difference(lastMicros, throttledMicros);
+        if (estimatedTicks > 0) { // their error must not count in this tick
+            morePeriods = Math.max(moreThrottled, Math.min(morePeriods, possiblePeriods));
+            estimatedTicks = 0;
+        }
+        boolean isDifference = lastPeriods != Value.ABSENT
+                && now - lastTime <= MAX_TICK_NANOS
+                && (morePeriods | moreThrottled | moreMicros) >= 0;
+
         lastTime = now;
         lastPeriods = nrPeriods;
         lastThrottled = nrThrottled;
         lastMicros = throttledMicros;
+        wasJustThrottled = (moreThrottled | moreMicros) != 0;
         boolean mayBeLate = hadStops;
         newStops = 0;
         hadStops = false;
@@ -138,6 +161,16 @@ public final class ThrottleWindow {
     /** True if the window has values, or will get some because this counter of periods has changed. */
     public boolean isActive(long nrPeriods) {
         return size > 0 || nrPeriods != lastPeriods;
+    }
+
+    /** True if the window has throttled periods or throttled time. */
+    public boolean hasThrottling() {
+        return sumThrottled > 0 || sumMicros > 0;
+    }
+
+    /** True if the last tick has counted throttled periods or throttled time. */
+    public boolean wasJustThrottled() {
+        return wasJustThrottled;
     }
 
     /** True if no period was counted in the last minute. */

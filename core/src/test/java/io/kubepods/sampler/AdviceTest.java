@@ -164,7 +164,7 @@ class AdviceTest {
     }
 
     private Needs needs() {
-        return advice.needs(Resources.NONE, AdviceSettings.DEFAULT, true);
+        return advice.needs(Resources.NONE, 0, AdviceSettings.DEFAULT, true);
     }
 
     @Test

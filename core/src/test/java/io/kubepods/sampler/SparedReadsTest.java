@@ -268,8 +268,8 @@ class SparedReadsTest {
                 node.shown();
             }
         }
-        assertTrue(reads(node, "cpu.max") >= 20);
-        assertTrue(reads(node, "cpu.max.burst") >= 20, "the kernel lengthens it too");
+        assertTrue(reads(node, "cpu.max") >= 5, "once a minute");
+        assertTrue(reads(node, "cpu.max.burst") >= 5, "the kernel lengthens it too");
         assertEquals(1, reads(node, "memory.max"), "like for any container");
     }
 

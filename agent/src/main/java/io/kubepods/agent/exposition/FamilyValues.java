@@ -9,6 +9,7 @@ import java.lang.ref.SoftReference;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -22,19 +23,25 @@ final class FamilyValues {
     private static final Reference<double[]> NONE = new SoftReference<>(null);
     private static final double[] WRITTEN = {};
 
+    private static final long HASH_SEED = ThreadLocalRandom.current().nextLong();
+
     /** Shorter families are not repeated. They compress better together with their neighbours. */
     private static final int MIN_REPEATED = 256;
+
+    /** Arrays have room for a multiple of this many rows, so that they still fit after pods have come and gone. */
+    private static final int ROWS_PER_STEP = 32;
 
     /**
      * What was written last. Between two scrapes, most families do not change, so that their compressed form can be repeated.
      *
+     * @param hash of the values. Keeping the values would take a new array in each scrape
      * @param parts has a format after the values were the same in two scrapes
      */
     @SuppressWarnings("ArrayRecordComponent") // not compared
     private record Latest(
             EncodedLabels[] subjects,
             EncodedLabels @Nullable [] sparsePoints,
-            double[] values,
+            long hash,
             Map<Format, Reference<GzipBody.Part>> parts) {}
 
     /** The parts of a family that are the same in every scrape. */
@@ -67,9 +74,11 @@ final class FamilyValues {
 
         /** Returns an array with any content. */
         private double[] takeArray(int rows) {
-            int length = rows * columns.length;
+            int length = (rows / ROWS_PER_STEP + 1) * ROWS_PER_STEP * columns.length;
             double[] values = spare.getAndSet(NONE).get();
-            return values != null && values.length == length ? values : new double[length];
+            return values != null && values.length >= length && values.length <= 2 * length
+                    ? values
+                    : new double[length];
         }
     }
 
@@ -77,9 +86,6 @@ final class FamilyValues {
     private final EncodedLabels[] subjects;
     private final EncodedLabels @Nullable [] sparsePoints;
     private final int columns;
-    /** What was written last, as long as the values are the same; else null. Then {@link #values} is its array. */
-    private @Nullable Latest latest;
-
     private double[] values;
     private @Nullable Exemplar @Nullable [] exemplars;
     private @Nullable ProtobufMessage @Nullable [] histograms;
@@ -93,29 +99,14 @@ final class FamilyValues {
     FamilyValues(Template template, EncodedLabels[] subjects, EncodedLabels @Nullable [] sparsePoints) {
         this.template = template;
         columns = template.columns.length;
-        Latest before = template.latest.get();
-        if (before != null
-                && Arrays.equals(before.subjects, subjects)
-                && Arrays.equals(before.sparsePoints, sparsePoints)) {
-            latest = before;
-        }
-        this.subjects = latest == null ? subjects : latest.subjects;
-        this.sparsePoints = latest == null ? sparsePoints : latest.sparsePoints;
-        values = latest == null ? template.takeArray(subjects.length) : latest.values;
+        this.subjects = subjects;
+        this.sparsePoints = sparsePoints;
+        values = template.takeArray(subjects.length);
     }
 
     /** Adds the next value, row by row. */
     void add(double value) {
-        if (latest != null && Double.doubleToRawLongBits(value) != Double.doubleToRawLongBits(values[count])) {
-            latest = null;
-            double[] changed = template.takeArray(subjects.length);
-            System.arraycopy(values, 0, changed, 0, count);
-            values = changed;
-        }
-        if (latest == null) {
-            values[count] = value;
-        }
-        count++;
+        values[count++] = value;
         hasValues |= !Double.isNaN(value);
     }
 
@@ -145,9 +136,8 @@ final class FamilyValues {
     }
 
     private void freeArray() {
-        if (latest == null) {
-            template.spare.set(new SoftReference<>(values));
-        }
+        template.spare.set(new SoftReference<>(values));
+        values = WRITTEN;
     }
 
     String name() {
@@ -192,18 +182,38 @@ final class FamilyValues {
         }
         GzipBody body = buffer.compressed();
         // An exemplar can change without its counter, because the kernel log may be read later.
-        if (latest != null && body != null && exemplars == null) {
-            repeat(latest, buffer, body, format);
+        Latest same = body == null || exemplars != null || count < MIN_REPEATED ? null : updateLatest();
+        if (same != null && body != null) {
+            repeat(same, buffer, body, format);
         } else {
             encode(buffer, format);
-            if (latest == null && body != null && values.length >= MIN_REPEATED) {
-                template.latest =
-                        new SoftReference<>(new Latest(subjects, sparsePoints, values, new ConcurrentHashMap<>()));
-            } else {
-                freeArray();
-            }
         }
-        values = WRITTEN;
+        freeArray();
+    }
+
+    /** Returns what was written last if this is the same. Otherwise remembers this, and returns null. */
+    private @Nullable Latest updateLatest() {
+        long hash = hash();
+        Latest before = template.latest.get();
+        if (before != null
+                && before.hash == hash
+                && Arrays.equals(before.subjects, subjects)
+                && Arrays.equals(before.sparsePoints, sparsePoints)) {
+            return before;
+        }
+        template.latest = new SoftReference<>(new Latest(subjects, sparsePoints, hash, new ConcurrentHashMap<>()));
+        return null;
+    }
+
+    /** Each step is reversible, so one changed value always changes the result. Several do, except once in 2^64. */
+    private long hash() {
+        long hash = HASH_SEED;
+        for (int i = 0; i < count; i++) {
+            hash ^= Double.doubleToRawLongBits(values[i]);
+            hash = (hash ^ (hash >>> 32)) * 0x9E37_79B9_7F4A_7C15L;
+            hash = (hash ^ (hash >>> 29)) * 0xBF58_476D_1CE4_E5B9L;
+        }
+        return hash;
     }
 
     private void repeat(Latest latest, OutputBuffer buffer, GzipBody body, Format format) throws IOException {

@@ -5,7 +5,6 @@ import io.prometheus.metrics.model.snapshots.Exemplar;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ObjDoubleConsumer;
@@ -13,7 +12,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All families of one kind of subject. A subject's labels are built once and kept until its name changes.
+ * All families of one kind of subject. A subject's labels are built once and kept until its key changes.
  *
  * <p>Used only by the thread that holds the sampler's lock.
  */
@@ -21,31 +20,20 @@ public final class Table<T> {
     private final List<Family<T>> families;
     private final List<FamilyValues.Template> templates;
     private final Function<T, Labels> labelsOf;
+    private final Function<T, Object> keyOf;
 
     /** A soft reference, because it holds containers that may be deleted before the next scrape, and there may be no next scrape. */
-    private SoftReference<Subjects<T>> latest = new SoftReference<>(null);
+    private SoftReference<LabelledSubjects<T>> latest = new SoftReference<>(null);
 
-    private record Labelled<T>(T subject, Labels labels) {}
-
-    /** The subjects of the latest scrape with their labels. */
-    private static final class Subjects<T> {
-        final List<T> source;
-        final List<T> byName;
-        /** One element for each info family, which has its own labels, and a last one for all other families. Created when needed. */
-        final EncodedLabels[] @Nullable [] texts;
-
-        Subjects(List<T> source, Function<T, Labels> labelsOf, int families) {
-            this.source = source;
-            byName = source.stream()
-                    .map(subject -> new Labelled<>(subject, labelsOf.apply(subject)))
-                    .sorted(Comparator.comparing(Labelled::labels))
-                    .map(Labelled::subject)
-                    .toList();
-            texts = new EncodedLabels[families + 1][];
-        }
+    /** For a few subjects, which all get new labels after a change. */
+    public Table(List<Family<T>> families, Function<T, Labels> labelsOf) {
+        this(families, labelsOf, subject -> new Object());
     }
 
-    public Table(List<Family<T>> families, Function<T, Labels> labelsOf) {
+    /** @param keyOf returns equal values only for subjects whose labels, also those of info families, are the same */
+    public Table(List<Family<T>> families, Function<T, Labels> labelsOf, Function<T, Object> keyOf) {
+        this.keyOf = keyOf;
+
         this.families = families;
         this.templates = families.stream().map(FamilyValues.Template::new).toList();
         this.labelsOf = labelsOf;
@@ -78,9 +66,9 @@ public final class Table<T> {
         if (families.isEmpty()) {
             return;
         }
-        Subjects<T> labelled = latest.get();
+        LabelledSubjects<T> labelled = latest.get();
         if (labelled == null || labelled.source != subjects) {
-            labelled = new Subjects<>(subjects, labelsOf, families.size());
+            labelled = new LabelledSubjects<>(subjects, labelled, labelsOf, keyOf);
             latest = new SoftReference<>(labelled);
         }
         for (int i = 0; i < families.size(); i++) {
@@ -90,11 +78,11 @@ public final class Table<T> {
                 continue;
             }
             if (family.sparse() != null) {
-                sparse(family.sparse(), template, labelled.byName, texts(i, labelled))
+                sparse(family.sparse(), template, labelled.byName, labelled.labels(family))
                         .addTo(scrape);
                 continue;
             }
-            FamilyValues values = new FamilyValues(template, texts(i, labelled), null);
+            FamilyValues values = new FamilyValues(template, labelled.labels(family), null);
             if (family.histogram() != null) {
                 addHistograms(family.histogram(), labelled.byName, scrape.format, values);
             } else {
@@ -150,29 +138,5 @@ public final class Table<T> {
         ObjDoubleConsumer<EncodedLabels> addValue = (point, value) -> values.add(value);
         subjects.forEach(subject -> family.series(subject, addValue));
         return values;
-    }
-
-    private EncodedLabels[] texts(int index, Subjects<T> labelled) {
-        Family<T> family = families.get(index);
-        int place = family.texts().isEmpty() ? families.size() : index;
-        EncodedLabels[] texts = labelled.texts[place];
-        if (texts == null) {
-            texts = new EncodedLabels[labelled.byName.size()];
-            for (int i = 0; i < texts.length; i++) {
-                Labels labels = withTexts(family, labelled.byName.get(i));
-                texts[i] = EncodedLabels.of(labels, i == 0 ? null : texts[i - 1]);
-            }
-            labelled.texts[place] = texts;
-        }
-        return texts;
-    }
-
-    private Labels withTexts(Family<T> family, T subject) {
-        Labels all = labelsOf.apply(subject);
-        for (Family.Text<T> text : family.texts()) {
-            String value = text.value().apply(subject);
-            all = value.isEmpty() ? all : all.add(text.label(), value);
-        }
-        return all;
     }
 }

@@ -44,8 +44,12 @@ final class AdviceFamilies {
         containers = settings.table(
                 CONTAINERS,
                 row -> Labels.of(
-                        "container", row.advice.container(), "namespace", row.pod.namespace(), "pod", row.pod.pod()));
-        pods = settings.table(PODS, pod -> Labels.of("namespace", pod.namespace(), "pod", pod.pod()));
+                        "container", row.advice.container(), "namespace", row.pod.namespace(), "pod", row.pod.pod()),
+                row -> List.of(row.pod.namespace(), row.pod.pod(), row.advice.container()));
+        pods = settings.table(
+                PODS,
+                pod -> Labels.of("namespace", pod.namespace(), "pod", pod.pod()),
+                pod -> List.of(pod.namespace(), pod.pod(), pod.workload()));
     }
 
     void collect(List<PodRecommendation> all, Scrape scrape) {

@@ -54,8 +54,9 @@ public final class CadvisorMetrics implements MetricSource {
         this.sampler = sampler;
         List<Family<CadvisorRow>> families = CadvisorFamilies.rows(clock, disks);
         Predicate<Family<?>> hasPods = family -> settings.profile().hasAllOf(family.name());
-        table = settings.table(families.stream().filter(hasPods).toList(), CadvisorRow::labels);
-        withoutPods = settings.table(families.stream().filter(hasPods.negate()).toList(), CadvisorRow::labels);
+        table = settings.table(families.stream().filter(hasPods).toList(), CadvisorRow::labels, CadvisorRow::labels);
+        withoutPods = settings.table(
+                families.stream().filter(hasPods.negate()).toList(), CadvisorRow::labels, CadvisorRow::labels);
         oomTable = settings.table(CadvisorFamilies.OOMS, CadvisorOoms::labels);
         machine = settings.table(CadvisorFamilies.MACHINE, CadvisorMetrics::machineLabels);
         interfaces = settings.table(CadvisorFamilies.INTERFACES, CadvisorFamilies::interfaceLabels);

@@ -30,7 +30,7 @@ final class CadvisorOoms {
     /** Softly, because the pods may be deleted before the next scrape, and there may be none. */
     private SoftReference<Latest> latest = new SoftReference<>(null);
 
-    /** @param stateChanged is called if a series got its first instance */
+    /** @param stateChanged is called if a series with kills got its first instance. Other series are saved with the next change */
     CadvisorOoms(Runnable stateChanged) {
         this.stateChanged = stateChanged;
     }
@@ -45,7 +45,9 @@ final class CadvisorOoms {
                 Instance instance = current.get(new Name(series.namespace(), series.pod(), series.container()));
                 if (series.counts().first() == null && instance != null) {
                     series.counts().setFirst(instance);
-                    stateChanged.run();
+                    if (series.counts().kills() > 0) {
+                        stateChanged.run();
+                    }
                 }
             }
             known = new Latest(all, model.shownPods(), new ArrayList<>(all));

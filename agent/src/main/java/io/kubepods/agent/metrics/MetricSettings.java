@@ -39,4 +39,9 @@ public record MetricSettings(
     <T> Table<T> table(List<Family<T>> families, Function<T, Labels> labels) {
         return new Table<>(select(families), labels);
     }
+
+    /** For many subjects. See {@link Table#Table(List, Function, Function)}. */
+    <T> Table<T> table(List<Family<T>> families, Function<T, Labels> labels, Function<T, Object> key) {
+        return new Table<>(select(families), labels, key);
+    }
 }

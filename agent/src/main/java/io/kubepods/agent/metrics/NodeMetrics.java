@@ -44,6 +44,8 @@ public final class NodeMetrics implements MetricSource {
     private final Table<NodeState> node;
     private final MetricSettings settings;
 
+    private record Revision(Object subject, int number) {}
+
     public NodeMetrics(NodeSampler sampler) {
         this(sampler, MetricSettings.DEFAULT);
     }
@@ -60,21 +62,26 @@ public final class NodeMetrics implements MetricSource {
                         "namespace",
                         container.pod().namespace(),
                         "pod",
-                        container.pod().name()));
+                        container.pod().name()),
+                container -> new Revision(container, container.pod().revision()));
         slices = settings.table(SliceFamilies.ALL, slice -> Labels.of("slice", slice.label()));
         containerOoms = settings.table(
                 OomFamilies.CONTAINERS,
-                ooms -> Labels.of("container", ooms.container(), "namespace", ooms.namespace(), "pod", ooms.pod()));
-        podOoms = settings.table(OomFamilies.PODS, ooms -> Labels.of("namespace", ooms.namespace(), "pod", ooms.pod()));
+                ooms -> Labels.of("container", ooms.container(), "namespace", ooms.namespace(), "pod", ooms.pod()),
+                ooms -> ooms);
+        podOoms = settings.table(
+                OomFamilies.PODS, ooms -> Labels.of("namespace", ooms.namespace(), "pod", ooms.pod()), ooms -> ooms);
         sliceOoms = settings.table(OomFamilies.SLICES, slice -> Labels.of("slice", slice.label()));
-        terminations = settings.table(TerminationFamilies.CONTAINERS, TerminationFamilies::labels);
+        terminations =
+                settings.table(TerminationFamilies.CONTAINERS, TerminationFamilies::labels, TerminationCount::key);
         evictions = settings.table(TerminationFamilies.PODS, TerminationFamilies::labels);
         node = settings.table(NodeFamilies.ALL, state -> Labels.EMPTY);
         pods = settings.table(
                 Stream.of(PodFamilies.ALL, PodFamilies.labels(settings.podLabels()))
                         .flatMap(List::stream)
                         .toList(),
-                pod -> Labels.of("namespace", pod.namespace(), "pod", pod.name()));
+                pod -> Labels.of("namespace", pod.namespace(), "pod", pod.name()),
+                pod -> new Revision(pod, pod.revision()));
     }
 
     @Override

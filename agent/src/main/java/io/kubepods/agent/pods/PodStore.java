@@ -1,5 +1,6 @@
 package io.kubepods.agent.pods;
 
+import io.kubepods.fairness.FairShare;
 import io.kubepods.kubelet.NodeStatus;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSource;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,12 @@ class PodStore implements PodSource {
 
     /** The API keeps the pods of finished Jobs until they are deleted, by default up to 12,500 (--terminated-pod-gc-threshold). */
     static final int MAX_ENDED = 500;
+
+    /** Choosing takes as long for one as for many. */
+    private static final int DROPPED_AT_ONCE = 50;
+
+    private static final FairShare<Claim> FAIR =
+            FairShare.byNamespace(claim -> claim.pod().namespace());
 
     private static final int REMEMBERED_CHANGES = 256;
 
@@ -69,6 +77,7 @@ class PodStore implements PodSource {
     private final @Nullable String[] changes = new String[REMEMBERED_CHANGES];
 
     private int ended;
+    private long dropped;
 
     private volatile NodeStatus node = NodeStatus.UNKNOWN;
     private final AtomicLong generation = new AtomicLong();
@@ -82,6 +91,11 @@ class PodStore implements PodSource {
 
         boolean isOver() {
             return isDeleted() || pod.info().hasEnded();
+        }
+
+        /** A pod that was deleted while it ran may still have its cgroup, so it counts as new. */
+        Instant endedAt() {
+            return pod.lastExit().orElse(pod.info().hasEnded() ? Instant.MIN : Instant.MAX);
         }
 
         boolean isExpired(long now) {
@@ -179,18 +193,26 @@ class PodStore implements PodSource {
         return claim == null ? null : claim.beforeDeletion;
     }
 
-    /** Removes the pods that ended first, if there are too many. */
+    /** If too many pods have ended, the namespace with the most loses those that ended first. */
     private void limitEnded() {
         if (ended <= MAX_ENDED) {
             return;
         }
-        byApiUid.values().stream()
+        List<Claim> newestFirst = byApiUid.values().stream()
                 .filter(Claim::isOver)
-                .map(claim -> Map.entry(claim, claim.pod().lastExit().orElse(Instant.MIN)))
+                .map(claim -> Map.entry(claim, claim.endedAt()))
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-                .skip(MAX_ENDED)
-                .toList()
-                .forEach(old -> drop(old.getKey()));
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toCollection(ArrayList::new));
+        for (Claim claim : FAIR.trim(newestFirst, MAX_ENDED - DROPPED_AT_ONCE)) {
+            drop(claim);
+            dropped++;
+        }
+    }
+
+    /** The number of ended or deleted pods that were forgotten early. */
+    public synchronized long dropped() {
+        return dropped;
     }
 
     /** Replaces all pods. Known pods that are not in the list are marked as deleted. */

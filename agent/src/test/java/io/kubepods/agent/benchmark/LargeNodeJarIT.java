@@ -41,11 +41,13 @@ class LargeNodeJarIT {
     void servesEverythingInEachFormatWithAndWithoutGzip() throws Exception {
         String jvm = (ImageJvm.THIS.options() + " " + System.getProperty("benchmark.jvm", "")).strip();
         try (BenchmarkNode node = BenchmarkNode.withVolumes(directory.resolve("node"), PODS);
- ApiServerProcess api = new ApiServerProcess(node);
- RunningJar jar = RunningJar.startWith(jvm, api.flags(directory.resolve("state")).split(" ", -1))) {
-   ApiServerProcess.awaitNames(jar);
-   assertServed(jar);
- } }
+                ApiServerProcess api = new ApiServerProcess(node);
+                RunningJar jar = RunningJar.startWith(
+                        jvm, api.flags(directory.resolve("state")).split(" ", -1))) {
+            ApiServerProcess.awaitNames(jar);
+            assertServed(jar);
+        }
+    }
 
     private static void assertServed(RunningJar jar) throws IOException {
         for (int round = 0; round < Integer.getInteger("large.rounds", 1); round++) {

@@ -184,12 +184,10 @@ final class MeasuredAgent implements AutoCloseable {
     String row() throws IOException {
         int from = (minutes.size() - 1) / 3;
         Minute last = minutes.get(minutes.size() - 1);
-        List<Double> millis = scrapeMillis.stream()
-                .skip(scrapeMillis.size() / 3)
-                .sorted()
-                .toList();
-        StringBuilder row = new StringBuilder(
-                String.format(Locale.ROOT, "| %s | %.1f |", name, millicores(from, Minute::cpu)));
+        List<Double> millis =
+                scrapeMillis.stream().skip(scrapeMillis.size() / 3).sorted().toList();
+        StringBuilder row =
+                new StringBuilder(String.format(Locale.ROOT, "| %s | %.1f |", name, millicores(from, Minute::cpu)));
         for (Work work : Work.values()) {
             row.append(String.format(
                     Locale.ROOT, " %.1f |", millicores(from, minute -> minute.cpuBy.getOrDefault(work, 0.0))));

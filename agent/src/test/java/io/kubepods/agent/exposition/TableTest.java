@@ -29,9 +29,11 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -147,6 +149,35 @@ class TableTest {
             Scrape scrape = new Scrape(format, Set.of());
             snapshots.forEach(scrape::add);
             assertEquals(text(format, format.library, snapshots), written(scrape));
+        }
+    }
+
+    @Test
+    void labelsOnlyNewSubjectsAndKeepsTheOrder() throws IOException {
+        Families<Integer> all = new Families<>("a_");
+        all.add("value", number -> number).help("A value.");
+        all.add("info", number -> 1).help("Always 1.").text("text", number -> "t" + number);
+        Function<Integer, Labels> labels = number -> Labels.of("pod", "p" + number);
+        Set<Integer> labelled = new HashSet<>();
+        Table<Integer> table = new Table<>(
+                all.toList(),
+                number -> {
+                    labelled.add(number);
+                    return labels.apply(number);
+                },
+                number -> number);
+        Random random = Seed.random(TableTest.class);
+        List<Integer> subjects = new ArrayList<>(IntStream.range(0, 500).boxed().toList());
+        for (int next = 500; next < 600; next++) {
+            Scrape kept = new Scrape(Format.TEXT, Set.of());
+            table.collect(List.copyOf(subjects), kept);
+            assertTrue(next == 500 || labelled.size() <= 10, "the new one and those of a binary search: " + labelled);
+            labelled.clear();
+
+            Scrape fresh = new Scrape(Format.TEXT, Set.of());
+            new Table<>(all.toList(), labels).collect(subjects, fresh);
+            assertEquals(written(fresh), written(kept));
+            subjects.set(random.nextInt(subjects.size()), next);
         }
     }
 

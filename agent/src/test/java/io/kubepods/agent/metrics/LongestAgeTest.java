@@ -81,7 +81,14 @@ class LongestAgeTest {
                 run(running, longestAgeSeconds);
                 try (NodeSampler started = start(node)) {
                     Map<String, Double> expected = scrape(started);
-                    assertEquals("", differences(expected, scrape(running)));
+                    Map<String, Double> actual = scrape(running);
+                    if (longestAgeSeconds
+                            == 1) { // it includes memory.stat of sleeping sandboxes, which may be five minutes old
+                        Stream.of(expected, actual)
+                                .forEach(all ->
+                                        all.keySet().removeIf(series -> series.contains("_unattributed_memory_")));
+                    }
+                    assertEquals("", differences(expected, actual));
                 }
             }
             assertNotEquals(before, scrape(running));

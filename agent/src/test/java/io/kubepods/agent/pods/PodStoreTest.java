@@ -2,7 +2,9 @@ package io.kubepods.agent.pods;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodResources;
@@ -109,6 +111,18 @@ class PodStoreTest {
             store.put(new Pod("uid-" + i, "ci", "run-" + i, Map.of(), Pod.Info.UNKNOWN));
         }
         assertNull(store.changedSince(seen), "too many to remember");
+    }
+
+    @Test
+    void aFloodOfDeletedPodsLeavesOtherNamespacesAlone() {
+        store.remove(new Pod("db", "bank", "db", Map.of(), Pod.Info.UNKNOWN));
+        for (int i = 0; i < 2_000; i++) {
+            store.remove(new Pod("uid-" + i, "ci", "run-" + i, Map.of(), Pod.Info.UNKNOWN));
+        }
+
+        assertNotNull(store.find("db"));
+        assertTrue(store.all().size() <= PodStore.MAX_ENDED);
+        assertEquals(2_001, store.all().size() + store.dropped());
     }
 
     @Test

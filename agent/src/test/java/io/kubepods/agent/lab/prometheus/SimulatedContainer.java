@@ -74,6 +74,7 @@ final class SimulatedContainer {
     private final Settings settings;
     private final SplittableRandom random;
     private final Advice advice = new Advice();
+    private double throttledAt;
     private final MemoryUse memory = new MemoryUse();
     private final PeriodSamples samples = new PeriodSamples();
     private double usedMicros;
@@ -96,7 +97,7 @@ final class SimulatedContainer {
 
     Recommendation recommendation() {
         Resources resources = settings.resources();
-        Needs needs = advice.needs(resources, AdviceSettings.DEFAULT, true);
+        Needs needs = advice.needs(resources, throttledAt, AdviceSettings.DEFAULT, true);
         long limit = Resource.MEMORY.limit(resources);
         PodSizer sizer = new PodSizer(
                 new PodSpec(List.of(), List.of(new ContainerSpec("c", resources, false))), Quantities.NONE, 0);
@@ -120,7 +121,8 @@ final class SimulatedContainer {
         activePeriods += need.burst;
         throttledPeriods += isThrottled ? need.burst : 0;
         long now = second * SECOND;
-        advice.poll(now, (long) usedMicros, (long) missedMicros, isThrottled ? settings.cpuLimit : 0);
+        advice.poll(now, (long) usedMicros, (long) missedMicros);
+        throttledAt = isThrottled ? settings.cpuLimit : 0;
         if (second % SECONDS_BETWEEN_SAMPLES == 0) {
             samplePeriods(now, inBurst, isThrottled);
         }

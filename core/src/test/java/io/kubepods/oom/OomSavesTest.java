@@ -1,0 +1,102 @@
+package io.kubepods.oom;
+
+import static io.kubepods.PlainNode.containerPath;
+import static io.kubepods.PlainNode.id;
+import static io.kubepods.PlainNode.podPath;
+import static io.kubepods.PlainNode.uid;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+import io.kubepods.kubelet.PodText;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Pods without OOMs come and go without a save, and a crash of the agent after that still loses and doubles nothing. */
+class OomSavesTest {
+    @TempDir
+    Path directory;
+
+    private OomNode oom;
+
+    @BeforeEach
+    void makeNode() {
+        oom = new OomNode(directory);
+        oom.twoContainers("max");
+        oom.ownLimit(containerPath(1, 1), 1);
+        oom.ticks(12);
+    }
+
+    private String startJob(int run) {
+        String path = oom.container(run, run, "max", "20971520");
+        oom.node.onlyContainer(uid(run), "job-" + run, id(run), "main");
+        oom.ticks(2);
+        return path;
+    }
+
+    private void churn() {
+        for (int run = 10; run < 30; run++) {
+            startJob(run);
+            oom.remove(podPath(run));
+        }
+        oom.ticks(12);
+    }
+
+    @Test
+    void savesNothingWhilePodsComeAndGo() {
+        OomState before = oom.kept;
+        churn();
+        assertSame(before, oom.kept);
+    }
+
+    @Test
+    void savesOnlyTheIdentityOfCgroupsWithoutCounts() {
+        OomState state = Objects.requireNonNull(oom.kept);
+
+        assertEquals(
+                List.of("log"),
+                Objects.requireNonNull(state.quiet()).stream()
+                        .map(OomState.Quiet::name)
+                        .toList());
+        assertEquals(4, state.accounts().size(), "two slices, the pod and api");
+        assertEquals(
+                List.of("api"), List.copyOf(state.pods().get(0).containers().keySet()));
+    }
+
+    @Test
+    void countsAKillOnceInAPodThatWasNeverSaved() {
+        churn();
+        oom.ownLimit(startJob(30), 1);
+
+        for (int crash = 0; crash < 2; crash++) {
+            oom.restart();
+            oom.settle();
+            assertEquals("2 container_limit=1", oom.shown().get("job-30/main"));
+            assertEquals("2 container_limit=1", oom.shown().get("shop-0/api"));
+            assertEquals("4 container_limit=2", oom.shown().get("kubepods"));
+        }
+    }
+
+    @Test
+    void anInitContainerDoesNotGetTheKillOfALaterOne() {
+        String init = oom.container(2, 3, "max", "20971520");
+        oom.node.spec(uid(2), "db-0", PodText.pod("-migrate; db; backup"), Map.of(id(3), "migrate"));
+        oom.settle();
+        oom.ownLimit(containerPath(1, 2), 1); // causes a save
+        oom.settle();
+        oom.remove(init);
+        String later = oom.container(2, 4, "max", "20971520");
+        oom.ticks(12);
+
+        oom.ownLimit(later, 1);
+        oom.remove(later);
+        oom.restart();
+        oom.settle();
+
+        assertEquals("2 container_limit=1", oom.shown().get("db-0"));
+    }
+}

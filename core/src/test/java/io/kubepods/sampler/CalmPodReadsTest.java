@@ -1,0 +1,128 @@
+package io.kubepods.sampler;
+
+import static io.kubepods.PlainNode.containerPath;
+import static io.kubepods.PlainNode.id;
+import static io.kubepods.PlainNode.podPath;
+import static io.kubepods.PlainNode.uid;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kubepods.PlainNode;
+import io.kubepods.throttling.ThrottleWindow;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A pod and its container have a quota of 50 ms, and use 2 ms in each second. */
+class CalmPodReadsTest {
+    private static final String POD = podPath(1);
+    private static final String API = containerPath(1, 1);
+
+    @TempDir
+    Path directory;
+
+    private SampledNode node;
+    private long usage = 1_000;
+    private long periods;
+    private long throttled;
+    private long podThrottled;
+
+    @BeforeEach
+    void makeNode() {
+        node = new SampledNode(directory);
+        node.files.cgroup(API);
+        node.name(uid(1), "shop-0", Map.of(id(1), "api"));
+        node.files.write(POD, "cpu.max", "50000 100000\n");
+        node.files.write(API, "cpu.max", "50000 100000\n");
+        calm(10);
+    }
+
+    private void calm(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            second(2_000, 4, 0, 0);
+        }
+    }
+
+    private void second(long micros, int morePeriods, int ofContainer, int ofPod) {
+        usage += micros;
+        periods += morePeriods;
+        throttled += ofContainer;
+        podThrottled += ofPod;
+        node.files.write(API, "cpu.stat", PlainNode.cpuStat(usage, periods, throttled, 30_000 * throttled));
+        node.files.write(POD, "cpu.stat", PlainNode.cpuStat(usage, periods, podThrottled, 30_000 * podThrottled));
+        node.files.write(API, "cpu.stat.local", "throttled_usec " + 30_000 * Math.max(throttled, podThrottled) + "\n");
+        node.tick();
+    }
+
+    private long reads(String cgroup, String file) {
+        return node.reads.stream()
+                .filter(("cgroup/" + cgroup + "/" + file)::equals)
+                .count();
+    }
+
+    private ThrottleWindow podWindow() {
+        return node.only().pod().throttle();
+    }
+
+    @Test
+    void readsThePodInEachFifthTickAndNeverTheLocalFile() {
+        node.reads.clear();
+        calm(30);
+
+        assertEquals(30, reads(API, "cpu.stat"));
+        assertEquals(6, reads(POD, "cpu.stat"));
+        assertEquals(0, reads(API, "cpu.stat.local"));
+        assertEquals(
+                node.only().throttle().histogram().count(),
+                podWindow().histogram().count());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4})
+    void theFirstBurstIsTheWorstSecond(int moreCalmSeconds) {
+        calm(moreCalmSeconds);
+        node.reads.clear();
+        second(160_000, 5, 2, 3);
+        assertEquals(1, reads(API, "cpu.stat.local"));
+        calm(3);
+
+        assertEquals(0.4, node.only().throttle().worst(), 1e-9);
+        assertEquals(0.6, podWindow().worst(), 1e-9);
+        assertEquals(3.0 / periods, podWindow().ratio(), 0.01);
+        assertEquals(90_000, node.only().throttle().throttledMicros());
+    }
+
+    /** With equal quotas, the kernel may count a stop for the pod alone. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4})
+    void aBurstThatOnlyThePodCountsIsSeenAtOnce(int moreCalmSeconds) {
+        calm(moreCalmSeconds);
+        second(60_000, 4, 0, 1);
+
+        assertEquals(0.25, podWindow().worst(), 1e-9);
+        assertEquals(30_000, node.only().throttle().throttledMicros());
+    }
+
+    /** Threads on many CPUs can take the whole quota in slices without using it. */
+    @Test
+    void throttlingWithoutUsageIsCountedWithinFiveTicks() {
+        second(2_000, 4, 0, 2);
+        calm(4);
+
+        assertEquals(0.5, podWindow().worst(), 1e-9);
+        assertEquals(60_000, node.only().throttle().throttledMicros());
+    }
+
+    @Test
+    void aSharedLimitIsReadInEachTick() {
+        node.files.write(API, "cpu.max", "max 100000\n");
+        node.sample(model -> model);
+        node.reads.clear();
+        calm(10);
+
+        assertEquals(10, reads(POD, "cpu.stat"));
+    }
+}
