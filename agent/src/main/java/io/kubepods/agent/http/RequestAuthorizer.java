@@ -24,7 +24,7 @@ final class RequestAuthorizer {
     private static final Decision BUSY = new Decision(Router.BUSY);
     private static final Decision NOT_LOOPBACK = new Decision(Response.text(
             403,
-            "This agent serves pages and JSON only on loopback (--web.private-reports), so use kubectl kubepods or"
+            "This agent serves pages and JSON only on 127.0.0.1 and ::1 (--web.private-reports), so use kubectl kubepods or"
                     + " kubectl port-forward."));
     private static final int MAX_PENDING_PER_CLIENT = 8;
 

@@ -42,7 +42,7 @@ public final class NodeMetrics implements MetricSource {
     private final Table<TerminationCount> terminations;
     private final Table<TerminationCount> evictions;
     private final Table<NodeState> node;
-    private final MetricSettings settings;
+    private final MetricSettings settings; private final boolean namesProcesses;
 
     private record Revision(Object subject, int number) {}
 
@@ -51,6 +51,12 @@ public final class NodeMetrics implements MetricSource {
     }
 
     public NodeMetrics(NodeSampler sampler, MetricSettings settings) {
+        this(sampler, settings, true);
+    }
+
+    /** @param namesProcesses false to leave out exemplars, which name killed processes */
+    public NodeMetrics(NodeSampler sampler, MetricSettings settings, boolean namesProcesses) {
+        this.namesProcesses = namesProcesses;
         this.sampler = sampler;
         advice = new AdviceFamilies(settings);
         this.settings = settings;
@@ -87,7 +93,7 @@ public final class NodeMetrics implements MetricSource {
     @Override
     public void collect(Scrape scrape) {
         sampler.sample(extras(scrape), model -> {
-            OomExemplars found = new OomExemplars(sampler.ooms());
+            OomExemplars found = new OomExemplars(namesProcesses ? sampler.ooms() : List.of());
             Table.@Nullable Exemplars<OomSeries> exemplars = found.isEmpty() ? null : found::of;
             OomTotals ooms = sampler.oomTotals();
             containers.collect(model.shownContainers(), scrape);

@@ -1,5 +1,6 @@
 package io.kubepods.agent.http;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -75,8 +76,18 @@ class SharedAgentTest {
         return new Wire(new InetSocketAddress(to, port), new InetSocketAddress(from, 0));
     }
 
-    @Test
-    void scrapesAndProbesSucceedWhileManyClientsAskForPages() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void metricsNameKilledProcessesOnlyIfReportsAreOpen(boolean isPrivate) throws IOException {
+        assertEquals(0, run(Map.of(), "--demo --web.listen-address=127.0.0.1:0" + (isPrivate ? " " + PRIVATE : "")));
+        try (Wire wire = connect("127.0.0.1", "127.0.0.1", agents.get(0).address().getPort())) {
+            String metrics = wire.send("GET /metrics HTTP/1.1\nHost: localhost\nAccept: application/openmetrics-text\n\n").read().body();
+            assertTrue(metrics.contains("kubepods_container_oom_incidents_total{"));
+            assertEquals(!isPrivate, metrics.contains(" # {command="));
+        }
+    }
+
+    @Test void scrapesAndProbesSucceedWhileManyClientsAskForPages() throws IOException {
         int port = start(Map.of(), "--web.listen-address=127.0.0.1:0");
         List<Wire> crowd = new ArrayList<>();
         try (Wire scraper = connect("127.0.0.1", "127.0.0.1", port)) {
