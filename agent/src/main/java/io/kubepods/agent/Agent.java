@@ -59,7 +59,8 @@ public final class Agent implements AutoCloseable {
     private Map<String, Route> routes(Config config) {
         MetricSettings settings = config.metrics();
         String metricsPath = config.web().telemetryPath();
-        MetricSource nodeMetrics = new NodeMetrics(node.sampler, settings, !config.web().privateReports());
+        MetricSource nodeMetrics =
+                new NodeMetrics(node.sampler, settings, !config.web().privateReports());
         Probes probes = new Probes(loop, node);
 
         Map<String, Route> routes =

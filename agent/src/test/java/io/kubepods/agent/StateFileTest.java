@@ -79,7 +79,8 @@ class StateFileTest {
             new OomState.Clock(9_000, -20),
             List.of(60L),
             List.of(new Gap("ci", null, Instant.parse("2026-03-01T09:00:00Z"))),
-            List.of(new OomState.Quiet(71, 60, "uid", "other", "log")));
+            List.of(new OomState.Quiet(71, 60, "uid", "other", "log")),
+            List.of(60L));
 
     private static OomIncident incident(@Nullable OomKill victim) {
         return new OomIncident(

@@ -197,6 +197,8 @@ public final class NodeReader {
         PodState pod = model.podOf(cgroup);
         if (pod != null) {
             pod.read(reader, CgroupFile.oomLimits(), tickTime);
+            pod.read(
+                    reader, ThrottlingReader.LIMIT, tickTime); // both of crun's levels, or the quota would seem to move
             events.check(pod);
             throttling.update(pod);
         }

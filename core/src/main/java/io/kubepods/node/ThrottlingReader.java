@@ -32,7 +32,7 @@ final class ThrottlingReader {
     private static final int TICKS_PER_TURN = 5;
 
     private static final CgroupFile[] STAT = {CgroupFile.CPU_STAT};
-    private static final CgroupFile[] LIMIT = {CgroupFile.CPU_MAX, CgroupFile.CPU_MAX_BURST};
+    static final CgroupFile[] LIMIT = {CgroupFile.CPU_MAX, CgroupFile.CPU_MAX_BURST};
     private static final CgroupFile[] LOCAL = {CgroupFile.CPU_STAT_LOCAL};
     private static final CgroupFile[] PRESSURE = {CgroupFile.CPU_PRESSURE};
 
@@ -113,7 +113,7 @@ final class ThrottlingReader {
 
     /**
      * Reads cpu.stat of a pod's containers. If none was throttled, and in the whole tick they used less than the pod's quota of one period,
-     * the pod can hardly have been throttled. Then returns its periods, which are those of its busiest container; otherwise {@link
+     * the pod can hardly have been throttled. If only one container ran, it has the pod's periods. Returns these; otherwise {@link
      * Value#ABSENT}.
      */
     private long readContainers(PodState pod, Cgroup cgroup) {
@@ -129,7 +129,9 @@ final class ThrottlingReader {
                 // gVisor runs the pod in its sandbox, so that the containers' usage stays 0.
                 isCalm &= usageBefore > 0 && container.polledUsage >= usageBefore && !container.wasThrottled;
                 used += container.polledUsage - usageBefore;
-                periods = Math.max(periods, container.polledPeriods - periodsBefore);
+                long more = container.polledPeriods - periodsBefore;
+                isCalm &= more == 0 || periods <= 0;
+                periods = Math.max(periods, more);
             }
         }
         return isCalm && periods >= 0 && used < cgroup.sample().cpuMax().quotaMicros() ? periods : Value.ABSENT;

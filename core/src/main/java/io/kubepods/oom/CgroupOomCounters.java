@@ -123,14 +123,14 @@ final class CgroupOomCounters {
         return container != null && named == null && container.isSandbox();
     }
 
-    /**
-     * Returns true for a container that ends before its pod's others start. If a state had only this one, it would get the kills of the
-     * others after a crash of the agent.
-     */
-    boolean isInitContainer() {
+    /** Returns true for a pod of several containers, of which one that is no init container has no cgroup. */
+    boolean lacksContainers() {
         return pod != null
-                && pod.spec.initContainers().stream()
-                        .anyMatch(each -> !each.sidecar() && each.name().equals(named));
+                && isParent()
+                && pod.spec.allContainers().count() > 1
+                && pod.spec.containers().stream()
+                        .anyMatch(each ->
+                                children.stream().noneMatch(child -> each.name().equals(child.named)));
     }
 
     /** Returns the container's id; "" if it is not known, and for a pod or slice. */

@@ -36,9 +36,9 @@ final class OomAttribution {
      * Assigns what a pod or slice has counted but none of its children to a child that was removed: the one that the kernel log names, the
      * one whose OOM was read in part, or the only one. Otherwise it stays with the pod, without a container.
      *
-     * @param mayHaveUnseenPods true if the only pod that is known to be removed need not be the right one
+     * @param mayHaveUnseenChildren true if the only child that is known to be removed need not be the right one
      */
-    void assignToRemoved(CgroupOomCounters parent, PodSource source, boolean mayHaveUnseenPods) {
+    void assignToRemoved(CgroupOomCounters parent, PodSource source, boolean mayHaveUnseenChildren) {
         long ooms = Math.max(0, parent.unexplained(OOMS));
         if (parent.unexplained(KILLS) <= 0 && parent.unexplained(GROUP_KILLS) <= 0) {
             parent.ooms.removed += parent.ooms.hasRisen() ? 0 : ooms; // nothing was killed
@@ -61,7 +61,7 @@ final class OomAttribution {
         if (left[KILLS] > 0 || left[GROUP_KILLS] > 0) {
             CgroupOomCounters child = unfinished != null && left[GROUP_KILLS] == 0
                     ? unfinished
-                    : mayHaveUnseenPods
+                    : mayHaveUnseenChildren
                             ? addRemoved.apply(parent, "")
                             : removedChild(parent, source, parent.incidents(left[KILLS], left[GROUP_KILLS]));
             assign(left, child, left[KILLS], left[GROUP_KILLS], left[OOMS]);

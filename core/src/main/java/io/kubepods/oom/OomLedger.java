@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +64,7 @@ public final class OomLedger {
     private @Nullable Map<OomState.Identity, OomState.Account> saved;
 
     private List<Long> savedPartlyRead = List.of();
+    private List<Long> savedLackingContainers = List.of();
 
     /** True if a count has changed since the state was last saved. Cgroups without OOMs come and go without a save. */
     private boolean isUnsaved;
@@ -221,6 +223,7 @@ public final class OomLedger {
             saved.put(new OomState.Identity(account.id(), account.podUid(), account.containerId()), account);
         }
         savedPartlyRead = Objects.requireNonNullElse(state.partlyRead(), List.of());
+        savedLackingContainers = Objects.requireNonNullElse(state.lackingContainers(), List.of());
         totals.restore(state, nanos);
         history.restore(state, nanos);
     }
@@ -238,15 +241,11 @@ public final class OomLedger {
             OomState.Account account = OomState.Account.of(counters);
             if (counters.pod == null || !account.isZero()) {
                 accounts.add(account);
-            } else if (!counters.isSandbox() && !counters.isInitContainer()) {
+            } else if (!counters.isSandbox()) {
                 quiet.add(OomState.Quiet.of(account));
             }
         }
-        List<Long> partlyRead = all.stream()
-                .map(each -> each.cgroup)
-                .filter(Cgroup::hasLeftOutChildren)
-                .map(Cgroup::id)
-                .toList();
+
         return new OomState(
                 bootId,
                 history.logPosition(),
@@ -255,9 +254,14 @@ public final class OomLedger {
                 totals.saveSlices(),
                 history.incidents(),
                 history.saveClock(),
-                partlyRead,
+                idsOf(each -> each.cgroup.hasLeftOutChildren()),
                 history.gaps().all(),
-                quiet);
+                quiet,
+                idsOf(CgroupOomCounters::lacksContainers));
+    }
+
+    private List<Long> idsOf(Predicate<CgroupOomCounters> which) {
+        return all.stream().filter(which).map(each -> each.cgroup.id()).toList();
     }
 
     public boolean isUnsaved() {
@@ -341,7 +345,7 @@ public final class OomLedger {
                 counters.kills.recorded = counters.kills.now;
             }
             if (counters.isComplete) {
-                attribution.assignToRemoved(counters, source, mayHaveUnseenPods(counters));
+                attribution.assignToRemoved(counters, source, mayHaveUnseenChildren(counters));
             }
         }
     }
@@ -351,10 +355,15 @@ public final class OomLedger {
         return saved != null && ticks <= 1;
     }
 
-    private boolean mayHaveUnseenPods(CgroupOomCounters parent) {
+    /** True if a child may have come and gone since the state was saved. */
+    private boolean mayHaveUnseenChildren(CgroupOomCounters parent) {
+        if (!isAfterRestart()) {
+            return false;
+        }
+        boolean isLong = history.downtimeNanos() > SHORT_DOWNTIME_NANOS;
         return parent.pod == null
-                && isAfterRestart()
-                && (history.downtimeNanos() > SHORT_DOWNTIME_NANOS || parent.cgroup.hasAbandonedChildren());
+                ? isLong || parent.cgroup.hasAbandonedChildren()
+                : isLong && savedLackingContainers.contains(parent.cgroup.id());
     }
 
     private void recordKills(CgroupOomCounters container) {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param partlyRead the ids of pods with containers that were left out, and have no account
  * @param gaps whose incidents were dropped
  * @param quiet the pods and containers whose counters are all zero; null if they are among the accounts
+ * @param lackingContainers the ids of pods in which a container of another name may start without a new save
  */
 public record OomState(
         String bootId,
@@ -31,7 +32,8 @@ public record OomState(
         @Nullable Clock clock,
         @Nullable List<Long> partlyRead,
         @Nullable List<Gap> gaps,
-        @Nullable List<Quiet> quiet) {
+        @Nullable List<Quiet> quiet,
+        @Nullable List<Long> lackingContainers) {
     public OomState {
         accounts = List.copyOf(accounts);
         pods = List.copyOf(pods);

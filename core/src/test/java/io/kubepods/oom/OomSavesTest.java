@@ -15,6 +15,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pods without OOMs come and go without a save, and a crash of the agent after that still loses and doubles nothing. */
 class OomSavesTest {
@@ -81,22 +83,43 @@ class OomSavesTest {
         }
     }
 
-    @Test
-    void anInitContainerDoesNotGetTheKillOfALaterOne() {
-        String init = oom.container(2, 3, "max", "20971520");
-        oom.node.spec(uid(2), "db-0", PodText.pod("-migrate; db; backup"), Map.of(id(3), "migrate"));
-        oom.settle();
-        oom.ownLimit(containerPath(1, 2), 1); // causes a save
-        oom.settle();
-        oom.remove(init);
+    private void save() {
+        oom.ticks(12);
+        oom.node.sampler.markStateUnsaved();
+        oom.tick();
+    }
+
+    /** The API has not answered yet when the next agent counts the kill. */
+    @ParameterizedTest
+    @ValueSource(strings = {"-first; later; backup", "first; later"})
+    void anEndedContainerDoesNotGetTheKillOfALaterOne(String spec) {
+        String first = oom.container(2, 3, "max", "20971520");
+        oom.node.spec(uid(2), "db-0", PodText.pod(spec), Map.of(id(3), "first"));
+        save();
         String later = oom.container(2, 4, "max", "20971520");
+        oom.remove(first);
         oom.ticks(12);
 
         oom.ownLimit(later, 1);
         oom.remove(later);
         oom.restart();
+        oom.node.pods.clear();
         oom.settle();
 
         assertEquals("2 container_limit=1", oom.shown().get("db-0"));
+    }
+
+    @Test
+    void anInitContainerGetsItsKillInAShortRestart() {
+        String init = oom.container(2, 3, "max", "20971520");
+        oom.node.spec(uid(2), "db-0", PodText.pod("-migrate; db"), Map.of(id(3), "migrate"));
+        save();
+
+        oom.ownLimit(init, 1);
+        oom.remove(init);
+        oom.restart();
+        oom.settle();
+
+        assertEquals("2 container_limit=1", oom.shown().get("db-0/migrate"));
     }
 }

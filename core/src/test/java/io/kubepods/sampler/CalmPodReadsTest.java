@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.kubepods.PlainNode;
 import io.kubepods.throttling.ThrottleWindow;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -114,6 +115,44 @@ class CalmPodReadsTest {
 
         assertEquals(0.5, podWindow().worst(), 1e-9);
         assertEquals(60_000, node.only().throttle().throttledMicros());
+    }
+
+    /** Two containers run at different times, so the pod has more periods than each. */
+    @Test
+    void aPodWithTwoActiveContainersIsReadInEachTick() {
+        String log = containerPath(1, 2);
+        node.files.cgroup(log);
+        node.files.write(log, "cpu.max", "50000 100000\n");
+        node.files.write(POD, "cpu.max", "100000 100000\n");
+        node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log"));
+        for (int i = 0; i < 20; i++) {
+            if (i == 10) {
+                node.reads.clear();
+            }
+            node.files.write(log, "cpu.stat", PlainNode.cpuStat(usage, periods, 0, 0));
+            calm(1);
+        }
+
+        assertEquals(10, reads(POD, "cpu.stat"));
+    }
+
+    @Test
+    void seesABurstAfterBothLevelsOfCrunWereResized() {
+        String inner = API + "/container";
+        node.files.cgroup(inner);
+        node.files.write(inner, "cpu.max", "50000 100000\n");
+        node.files.write(inner, "cpu.stat", PlainNode.cpuStat(1_000, 10, 0, 0));
+        node.sample(model -> model);
+        calm(5);
+        for (String level : List.of(POD, API, inner)) {
+            node.files.write(level, "cpu.max", "20000 100000\n");
+        }
+        calm(2);
+
+        node.files.write(inner, "cpu.stat", PlainNode.cpuStat(200_000, 20, 8, 240_000));
+        second(200_000, 10, 0, 0);
+
+        assertEquals(0.8, node.only().throttle().worst(), 1e-9);
     }
 
     @Test

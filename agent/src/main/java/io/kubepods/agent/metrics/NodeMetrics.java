@@ -42,7 +42,8 @@ public final class NodeMetrics implements MetricSource {
     private final Table<TerminationCount> terminations;
     private final Table<TerminationCount> evictions;
     private final Table<NodeState> node;
-    private final MetricSettings settings; private final boolean namesProcesses;
+    private final MetricSettings settings;
+    private final boolean namesProcesses;
 
     private record Revision(Object subject, int number) {}
 

@@ -1,6 +1,5 @@
 package io.kubepods.agent.http;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -31,6 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.event.Level;
 
 /** What the tenants of a node can do with the port of a whole agent. Other addresses of 127.0.0.0/8 stand for their pods. */
@@ -80,14 +80,19 @@ class SharedAgentTest {
     @ValueSource(booleans = {false, true})
     void metricsNameKilledProcessesOnlyIfReportsAreOpen(boolean isPrivate) throws IOException {
         assertEquals(0, run(Map.of(), "--demo --web.listen-address=127.0.0.1:0" + (isPrivate ? " " + PRIVATE : "")));
-        try (Wire wire = connect("127.0.0.1", "127.0.0.1", agents.get(0).address().getPort())) {
-            String metrics = wire.send("GET /metrics HTTP/1.1\nHost: localhost\nAccept: application/openmetrics-text\n\n").read().body();
+        try (Wire wire =
+                connect("127.0.0.1", "127.0.0.1", agents.get(0).address().getPort())) {
+            String metrics = wire.send(
+                            "GET /metrics HTTP/1.1\nHost: localhost\nAccept: application/openmetrics-text\n\n")
+                    .read()
+                    .body();
             assertTrue(metrics.contains("kubepods_container_oom_incidents_total{"));
             assertEquals(!isPrivate, metrics.contains(" # {command="));
         }
     }
 
-    @Test void scrapesAndProbesSucceedWhileManyClientsAskForPages() throws IOException {
+    @Test
+    void scrapesAndProbesSucceedWhileManyClientsAskForPages() throws IOException {
         int port = start(Map.of(), "--web.listen-address=127.0.0.1:0");
         List<Wire> crowd = new ArrayList<>();
         try (Wire scraper = connect("127.0.0.1", "127.0.0.1", port)) {
