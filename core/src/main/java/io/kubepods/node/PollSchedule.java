@@ -3,7 +3,6 @@ package io.kubepods.node;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -15,7 +14,7 @@ final class PollSchedule<T> {
     private final Predicate<T> needsEveryTick;
     private final Consumer<T> poll;
 
-    private final Map<T, Entry<T>> entries = new IdentityHashMap<>();
+    private final IdentityHashMap<T, Entry<T>> entries = new IdentityHashMap<>();
     private final List<List<Entry<T>>> turns = new ArrayList<>();
     private final List<Entry<T>> everyTick = new ArrayList<>();
 

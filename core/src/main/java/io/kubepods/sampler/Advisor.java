@@ -276,7 +276,7 @@ public final class Advisor {
             Result result = before.get(pod.uid());
             if (result == null || isOfAll || !result.inputs.equals(inputs)) {
                 Result computed = new Result(inputs, recommend(inputs, now));
-                result = computed.equals(result) ? result : computed; // the new one dies young
+                result = result != null && result.equals(computed) ? result : computed; // the new one dies young
             }
             results.put(pod.uid(), result);
             advised.computeIfAbsent(workload, unused -> new ArrayList<>()).add(pod);

@@ -65,9 +65,10 @@ final class MeasuredAgent implements AutoCloseable {
             throws IOException, InterruptedException {
         this.name = name;
         this.format = format;
-        stateFile = Files.createTempDirectory(directory, "state").resolve("state.json");
+        Path stateDirectory = Files.createTempDirectory(directory, "state");
+        stateFile = stateDirectory.resolve("state.json");
         watcher = directory.getFileSystem().newWatchService();
-        stateWrites = stateFile.getParent().register(watcher, StandardWatchEventKinds.ENTRY_CREATE);
+        stateWrites = stateDirectory.register(watcher, StandardWatchEventKinds.ENTRY_CREATE);
         jar = RunningJar.of(ImageJvm.words(command + " " + api.flags(stateFile)));
         ApiServerProcess.awaitNames(jar);
     }
