@@ -5,7 +5,6 @@ import io.kubepods.kernel.OncePerHour;
 import io.kubepods.oom.OomState;
 import io.kubepods.termination.TerminationLog;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -16,7 +15,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -147,12 +145,10 @@ public final class StateFile {
     public boolean write(State state, long now) {
         Path written = file.resolveSibling(file.getFileName() + ".new");
         try {
-            try (OutputStream out = Files.newOutputStream(written)) {
-                StateJson.MAPPER.writeValue(
-                        out, Map.of("version", VERSION, "ooms", state.ooms, "terminations", state.terminations));
-            } catch (JacksonIOException e) {
-                throw e.getCause();
-            }
+            Files.write(
+                    written,
+                    StateJson.MAPPER.writeValueAsBytes(
+                            Map.of("version", VERSION, "ooms", state.ooms, "terminations", state.terminations)));
             Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             return true;
         } catch (IOException e) {

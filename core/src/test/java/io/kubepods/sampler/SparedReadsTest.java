@@ -12,6 +12,7 @@ import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.IoStat;
 import io.kubepods.cgroup.Value;
 import io.kubepods.kernel.Recheck;
+import io.kubepods.node.Extra;
 import io.kubepods.node.NodeModel;
 import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomNode;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -271,6 +273,23 @@ class SparedReadsTest {
         assertTrue(reads(node, "cpu.max") >= 5, "once a minute");
         assertTrue(reads(node, "cpu.max.burst") >= 5, "the kernel lengthens it too");
         assertEquals(1, reads(node, "memory.max"), "like for any container");
+    }
+
+    @Test
+    void memoryOfAPauseProcessIsReadEveryFiveMinutes() {
+        SampledNode node = new SampledNode(directory);
+        node.files.cgroup(CONTAINER);
+        node.files.init(CONTAINER, 200, "pause");
+        node.files.write(CONTAINER, "pids.current", "1\n");
+        node.files.write(CONTAINER, "memory.stat", "shmem 0\n");
+        node.shown();
+        node.reads.clear();
+
+        for (long pause : new long[] {150 * TENTH, 150 * TENTH, Recheck.FIVE_MINUTES}) {
+            node.now += pause;
+            node.sampler.sample(Set.of(Extra.SANDBOX_MEMORY), model -> model);
+            assertEquals(pause == Recheck.FIVE_MINUTES ? 1 : 0, reads(node, "memory.stat"));
+        }
     }
 
     private static long reads(SampledNode node, String file) {

@@ -168,12 +168,8 @@ class ProfilesTest {
         NodeSampler alerts = open(Fixtures.node("kubeadm"));
         both(full, settings("full"));
         both(alerts, settings("alerts"));
-        for (CgroupFile file : List.of(
-                CgroupFile.CPU_PRESSURE,
-                CgroupFile.IO_PRESSURE,
-                CgroupFile.IO_STAT,
-                CgroupFile.MEMORY_PEAK,
-                CgroupFile.MEMORY_STAT)) {
+        for (CgroupFile file :
+                List.of(CgroupFile.CPU_PRESSURE, CgroupFile.IO_PRESSURE, CgroupFile.IO_STAT, CgroupFile.MEMORY_PEAK)) {
             assertTrue(alerts.reads(file) < full.reads(file), file.fileName());
         }
         assertEquals(0, alerts.reads(CgroupFile.MEMORY_SWAP_EVENTS));
