@@ -29,6 +29,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -147,15 +148,23 @@ class KubepodsExporterJarIT {
         PlainNode node = nodeWithOneContainer(directory);
         Path random = Files.createDirectories(node.procfs.resolve("sys/kernel/random"));
         Files.writeString(random.resolve("boot_id"), "the-boot\n");
-        // A page with such a long name does not fit into the socket's buffers, so the response waits until the client
-        // reads.
-        String pod = "p".repeat(1 << 20);
-        Files.writeString(directory.resolve("pods.json"), """
-            {"apiVersion": "v1", "kind": "List", "items": [
-             {"apiVersion": "v1", "kind": "Pod", "metadata": {"namespace": "shop", "name": "%s", "uid": "%s"},
+        // The metrics of so many long names do not fit into the socket's buffers, so the response waits until the
+        // client reads.
+        String pod = "api-0";
+        String json = """
+            {"apiVersion": "v1", "kind": "Pod", "metadata": {"namespace": "%s", "name": "%s", "uid": "%s"},
              "spec": {"containers": [{"name": "api", "image": "api:1"}]},
-             "status": {"containerStatuses": [{"name": "api", "image": "api:1", "containerID": "containerd://%s"}]}}]}
-            """.formatted(pod, UID, ID));
+             "status": {"containerStatuses": [{"name": "api", "image": "api:1", "containerID": "containerd://%s"}]}}
+            """;
+        List<String> pods = new ArrayList<>(List.of(json.formatted("shop", pod, UID, ID)));
+        for (int i = 1; i <= 2_000; i++) {
+            node.add(PlainNode.uid(i), PlainNode.id(i));
+            node.writeEvents(PlainNode.containerPath(i, i));
+            pods.add(json.formatted("n".repeat(253), "p".repeat(249) + i, PlainNode.uid(i), PlainNode.id(i)));
+        }
+        Files.writeString(
+                directory.resolve("pods.json"), "{\"kind\": \"List\", \"items\": [" + String.join(",", pods) + "]}");
+
         Path state = directory.resolve("state.json");
         try (RunningJar jar = RunningJar.start(
                         "--path.cgroupfs=" + node.cgroupfs,
@@ -186,8 +195,10 @@ class KubepodsExporterJarIT {
                     StateFile.open(state, node.procfs).read().orElseThrow().ooms();
             assertEquals(
                     3,
-                    kept.pods()
-                            .get(0)
+                    kept.pods().stream()
+                            .filter(each -> each.uid().equals(UID))
+                            .findAny()
+                            .orElseThrow()
                             .containers()
                             .getOrDefault("api", OomState.Counts.NONE)
                             .kills());
