@@ -94,10 +94,7 @@ final class ExtraReader {
         model.setSystemCgroups(system.select(now));
         read(model.shownSystemCgroups(), files, now);
         for (ContainerState sandbox : model.shownSandboxes()) {
-            reader.read(sandbox.cgroup(), files, now);
-            if (sandbox.inner != null) {
-                reader.read(sandbox.inner, files, now);
-            }
+            sandbox.read(reader, files, now);
             sandbox.readThrottling();
         }
     }

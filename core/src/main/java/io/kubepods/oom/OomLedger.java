@@ -294,7 +294,6 @@ public final class OomLedger {
             updateCounters(reader);
             recordKills();
             forgetRemoved();
-            awake.clear();
         }
         history.endTick(now);
         isUnsaved |= history.updateNames(source);
@@ -306,6 +305,7 @@ public final class OomLedger {
     }
 
     private void findAwake() {
+        awake.clear();
         for (int i = 0; i < all.size(); i++) {
             CgroupOomCounters counters = all.get(i);
             if (counters.pod == null || ticks <= counters.pod.awakeUntil || counters.isRemoved) {
