@@ -45,13 +45,17 @@ class ArchitectureTest {
                 "history    > cgroup",
                 "throttling > cgroup",
                 "advice     > cgroup procfs kubelet",
+                "usage      > cgroup procfs kubelet advice",
                 "audit      > cgroup procfs kubelet",
-                "node       > history kernel cgroup procfs kubelet throttling advice audit",
+                "node       > history kernel cgroup procfs kubelet throttling advice usage audit",
                 "oom.log    > kernel cgroup",
                 "oom        > fairness kernel cgroup procfs kubelet node",
                 "termination > fairness cgroup kubelet history throttling node oom",
-                "report     > fairness history termination cgroup procfs kubelet throttling advice audit node oom",
-                "sampler    > fairness termination kernel cgroup procfs kubelet advice node oom report",
+                "report     > fairness history termination cgroup procfs kubelet throttling advice audit node oom diagnosis",
+                "sizing     > fairness cgroup procfs kubelet advice usage node oom",
+                "diagnosis  > cgroup procfs kubelet history audit node oom termination",
+                "reporter   > fairness history termination cgroup procfs kubelet throttling advice usage audit node oom diagnosis report",
+                "sampler    > fairness termination kernel cgroup procfs kubelet node oom sizing diagnosis report reporter",
             })
     void arrows(String from, String to) {
         String[] allowed = Arrays.stream((from + " " + to).trim().split(" +", -1))
@@ -80,6 +84,10 @@ class ArchitectureTest {
                                 "history",
                                 "termination",
                                 "advice",
+                                "usage",
+                                "sizing",
+                                "diagnosis",
+                                "reporter",
                                 "audit",
                                 "node",
                                 "oom",
@@ -128,7 +136,7 @@ class ArchitectureTest {
     void reportsDoNoIo() {
         noClasses()
                 .that()
-                .resideInAPackage("io.kubepods.report..")
+                .resideInAnyPackage("io.kubepods.report..", "io.kubepods.reporter..", "io.kubepods.diagnosis..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.io..", "java.nio..", "org.slf4j..", "io.kubepods.kernel..")

@@ -44,6 +44,10 @@ class ArchitectureTest {
                 .layer("node")
                 .definedBy(
                         "io.kubepods.advice",
+                        "io.kubepods.usage",
+                        "io.kubepods.sizing",
+                        "io.kubepods.diagnosis..",
+                        "io.kubepods.reporter",
                         "io.kubepods.procfs",
                         "io.kubepods.throttling",
                         "io.kubepods.history",
@@ -73,10 +77,12 @@ class ArchitectureTest {
                 .definedBy("io.kubepods.agent.view")
                 .layer("demo")
                 .definedBy("io.kubepods.agent.demo")
+                .layer("client")
+                .definedBy("io.kubepods.agent.client")
                 .layer("cluster")
-                .definedBy("io.kubepods.agent.cluster")
-                .layer("sizing")
-                .definedBy("io.kubepods.agent.sizing")
+                .definedBy("io.kubepods.agent.plugin.cluster")
+                .layer("workloads")
+                .definedBy("io.kubepods.agent.plugin.workloads")
                 .layer("plugin")
                 .definedBy("io.kubepods.agent.plugin")
                 .layer("cli")
@@ -111,12 +117,15 @@ class ArchitectureTest {
                 .mayOnlyAccessLayers("http", "node", "cgroup", "kernel", "kubelet")
                 .whereLayer("demo")
                 .mayOnlyAccessLayers("kubelet")
+                .whereLayer("client")
+                .mayOnlyAccessLayers("http", "kube", "view", "node")
                 .whereLayer("cluster")
-                .mayOnlyAccessLayers("kube", "pods", "view", "node", "kubelet")
-                .whereLayer("sizing")
-                .mayOnlyAccessLayers("cluster", "kube", "pods", "view", "node", "kubelet")
+                .mayOnlyAccessLayers("client", "kube", "pods", "view", "node", "kubelet")
+                .whereLayer("workloads")
+                .mayOnlyAccessLayers("cluster", "client", "kube", "pods", "view", "node", "kubelet")
                 .whereLayer("plugin")
-                .mayOnlyAccessLayers("sizing", "cluster", "kube", "view", "logging", "cli", "node", "kubelet")
+                .mayOnlyAccessLayers(
+                        "workloads", "cluster", "client", "kube", "view", "logging", "cli", "node", "kubelet")
                 .whereLayer("plugin")
                 .mayNotBeAccessedByAnyLayer()
                 .whereLayer("cli")

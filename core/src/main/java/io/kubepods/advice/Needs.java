@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What one container needed, with margins. The source may be an agent's hour or the days of a workload. */
 public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need memoryLimit, Duration observed) {
+    /** How far an agent looks back. */
+    public static final Duration WINDOW = Duration.ofHours(1);
+
     public static final Needs UNKNOWN =
             new Needs(Need.UNKNOWN, Need.UNKNOWN, Need.UNKNOWN, Need.UNKNOWN, Duration.ZERO);
 
@@ -23,24 +26,24 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
             this(amount, new Basis(kind), null);
         }
 
-        Need withAmount(long other) {
+        public Need withAmount(long other) {
             return new Need(other, basis, doubt);
         }
 
-        Need doubted(@Nullable Kind reason) {
+        public Need doubted(@Nullable Kind reason) {
             return reason == null ? this : new Need(amount, basis, reason);
         }
 
-        Need atLeast(Need other) {
+        public Need atLeast(Need other) {
             return other.amount > amount ? new Need(other.amount, other.basis, doubt) : this;
         }
 
-        Need atLeast(long least, Kind kind) {
+        public Need atLeast(long least, Kind kind) {
             return least > amount ? new Need(least, new Basis(kind), doubt) : this;
         }
 
         /** Small differences are not worth a rollout. */
-        Need settled(long now, double tolerance) {
+        public Need settled(long now, double tolerance) {
             if (basis.kind().isLowerBound()) {
                 return withAmount(Math.max(amount, now));
             }
@@ -56,16 +59,16 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
         }
     }
 
-    Need request(Resource resource) {
+    public Need request(Resource resource) {
         return resource == Resource.CPU ? cpuRequest : memoryRequest;
     }
 
-    Need limit(Resource resource) {
+    public Need limit(Resource resource) {
         return resource == Resource.CPU ? cpuLimit : memoryLimit;
     }
 
     /** A shorter time may miss the busy hours. */
-    boolean allowsLowering() {
+    public boolean allowsLowering() {
         return observed.toDays() >= 1;
     }
 
@@ -77,7 +80,7 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
                 cpuLimit.and(earlier.cpuLimit),
                 memoryRequest.and(earlier.memoryRequest),
                 memoryLimit.and(earlier.memoryLimit),
-                both.compareTo(Advice.WINDOW) < 0 ? both : Advice.WINDOW);
+                both.compareTo(WINDOW) < 0 ? both : WINDOW);
     }
 
     /** Adds the memory of an instance that ended early. It shows what is needed at least, but not what is enough. */
@@ -119,7 +122,7 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
     }
 
     /** As in Kubernetes' Vertical Pod Autoscaler: a fifth more, but at least 100 MiB. */
-    static long raisedAfterKill(long limit) {
+    public static long raisedAfterKill(long limit) {
         return limit + Math.max(limit / 5, MIN_RAISE_AFTER_OOM);
     }
 }

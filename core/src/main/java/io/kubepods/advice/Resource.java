@@ -10,7 +10,7 @@ public enum Resource {
     CPU("requests.cpu", "limits.cpu"),
     MEMORY("requests.memory", "limits.memory");
 
-    static final long CORE = 1_000;
+    public static final long CORE = 1_000;
     private static final long MIB = 1 << 20;
 
     public final String requestName;
@@ -59,7 +59,7 @@ public enum Resource {
     }
 
     /** Above one core, a limit has whole cores (the finding fractional_cpu_limit). */
-    long roundLimit(long amount) {
+    public long roundLimit(long amount) {
         return this == CPU && amount > CORE ? wholeCores(amount) : roundUp(amount);
     }
 

@@ -52,7 +52,7 @@ public record ResourceSetting(
     }
 
     /** The value if days of observation confirm the need. */
-    long confirmed() {
+    public long confirmed() {
         return change == null ? now : need;
     }
 

@@ -1,7 +1,4 @@
-/**
- * Recommended requests and limits: numbers in, values out.
- * {@link io.kubepods.advice.Advice} observes, {@link io.kubepods.advice.PodSizer} decides.
- */
+/** What a container needs, and the requests and limits that are recommended for it, as values. */
 @NullMarked
 package io.kubepods.advice;
 

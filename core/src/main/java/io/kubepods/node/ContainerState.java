@@ -1,6 +1,5 @@
 package io.kubepods.node;
 
-import io.kubepods.advice.Advice;
 import io.kubepods.audit.Audit;
 import io.kubepods.audit.AuditedContainer;
 import io.kubepods.audit.Auditor;
@@ -20,6 +19,7 @@ import io.kubepods.throttling.Contention;
 import io.kubepods.throttling.QuotaCounters;
 import io.kubepods.throttling.StalledTime;
 import io.kubepods.throttling.ThrottleWindow;
+import io.kubepods.usage.Advice;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

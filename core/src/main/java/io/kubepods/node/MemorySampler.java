@@ -1,6 +1,5 @@
 package io.kubepods.node;
 
-import io.kubepods.advice.MemoryUse;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupReader;
@@ -8,6 +7,7 @@ import io.kubepods.cgroup.CgroupSample;
 import io.kubepods.cgroup.MemoryStat;
 import io.kubepods.cgroup.Value;
 import io.kubepods.kernel.PosixFiles;
+import io.kubepods.usage.MemoryUse;
 
 /**
  * Measures the memory that containers need. Usually scrapes read the files. This class reads them too if a container is new, because many

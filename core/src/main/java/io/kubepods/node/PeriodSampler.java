@@ -1,12 +1,12 @@
 package io.kubepods.node;
 
-import io.kubepods.advice.Advice;
-import io.kubepods.advice.PeriodSamples;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupReader;
 import io.kubepods.cgroup.CgroupSample;
 import io.kubepods.cgroup.CpuStat;
+import io.kubepods.usage.Advice;
+import io.kubepods.usage.PeriodSamples;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;

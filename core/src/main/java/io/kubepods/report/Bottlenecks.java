@@ -11,6 +11,7 @@ import io.kubepods.node.ContainerState;
 import io.kubepods.node.LimitUse;
 import io.kubepods.node.PodState;
 import io.kubepods.procfs.NetworkNamespace;
+import io.kubepods.reporter.NodeReporter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

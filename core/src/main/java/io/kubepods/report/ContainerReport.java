@@ -4,6 +4,7 @@ import io.kubepods.audit.EnforcedFile;
 import io.kubepods.audit.Finding;
 import io.kubepods.node.LimitUse;
 import io.kubepods.oom.OomCause;
+import io.kubepods.reporter.Known;
 import io.kubepods.termination.TerminationCause;
 import java.time.Instant;
 import java.util.List;
@@ -50,7 +51,7 @@ public record ContainerReport(
             @Nullable Double throttledRatioWorst,
             List<@Nullable Double> throttledSpans,
             @Nullable Double contentionRatio) {
-        static final Cpu UNKNOWN = new Cpu(null, null, null, null, List.of(), null);
+        public static final Cpu UNKNOWN = new Cpu(null, null, null, null, List.of(), null);
     }
 
     /** @param cacheBytes page cache without shmem */
@@ -62,7 +63,7 @@ public record ContainerReport(
             @Nullable Long shmemBytes,
             @Nullable Long kernelBytes,
             @Nullable Long cacheBytes) {
-        static final Memory UNKNOWN = new Memory(null, null, null, null, null, null, null);
+        public static final Memory UNKNOWN = new Memory(null, null, null, null, null, null, null);
 
         /** The working set divided by the limit. */
         @Nullable
@@ -78,7 +79,7 @@ public record ContainerReport(
             @Nullable Double throttledRatioWorst,
             @Nullable Double memoryRatio,
             @Nullable Double threadsRatio) {
-        static final PodLimits UNKNOWN = new PodLimits(null, null, null, null);
+        public static final PodLimits UNKNOWN = new PodLimits(null, null, null, null);
     }
 
     public record LastOom(Instant time, OomCause cause) {}

@@ -7,6 +7,7 @@ import io.kubepods.oom.OomHistory;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.log.OomKill;
 import io.kubepods.oom.log.OomMemory;
+import io.kubepods.reporter.Known;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

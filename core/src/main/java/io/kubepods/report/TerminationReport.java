@@ -4,6 +4,7 @@ import io.kubepods.fairness.Gap;
 import io.kubepods.kubelet.Lifecycle;
 import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomIncident;
+import io.kubepods.reporter.Known;
 import io.kubepods.termination.EndedContainer;
 import io.kubepods.termination.Shortage;
 import io.kubepods.termination.Suspicion;

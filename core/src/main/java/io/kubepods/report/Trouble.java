@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param points 0 means no problem
  */
 public record Trouble(int points, List<Symptom> symptoms) {
-    static final Duration JUST_NOW = Duration.ofMinutes(10);
+    public static final Duration JUST_NOW = Duration.ofMinutes(10);
     private static final Duration LATELY = Duration.ofHours(1);
     private static final double BURST = 0.5;
 

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.advice.Advice;
 import io.kubepods.advice.AdviceSettings;
 import io.kubepods.advice.Basis;
 import io.kubepods.advice.Basis.Kind;
@@ -15,6 +14,7 @@ import io.kubepods.advice.Needs;
 import io.kubepods.kubelet.Resources;
 import io.kubepods.node.ContainerState;
 import io.kubepods.procfs.AdaptiveRuntime;
+import io.kubepods.usage.Advice;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

@@ -2,12 +2,12 @@ package io.kubepods.sampler;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.kubepods.advice.Advice;
 import io.kubepods.advice.AdviceSettings;
 import io.kubepods.kernel.Errno;
 import io.kubepods.kernel.KernelFiles;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.PodSource;
+import io.kubepods.usage.Advice;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

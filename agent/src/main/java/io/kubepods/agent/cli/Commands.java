@@ -4,7 +4,8 @@ import static io.kubepods.agent.cli.Options.refuse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_DESCRIPTION;
 
-import io.kubepods.agent.cluster.AgentLogin;
+import io.kubepods.agent.client.AgentClient;
+import io.kubepods.agent.client.AgentLogin;
 import io.kubepods.agent.logging.Logging;
 import io.kubepods.agent.text.SafeText;
 import io.kubepods.agent.view.AdviceText;

@@ -1,6 +1,6 @@
 package io.kubepods.agent.cli;
 
-import io.kubepods.agent.cluster.AgentLogin;
+import io.kubepods.agent.client.AgentLogin;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

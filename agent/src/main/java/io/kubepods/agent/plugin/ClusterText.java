@@ -1,11 +1,11 @@
 package io.kubepods.agent.plugin;
 
-import io.kubepods.agent.cluster.Agents.Coverage;
-import io.kubepods.agent.cluster.Explanation;
-import io.kubepods.agent.cluster.Explanation.Replica;
-import io.kubepods.agent.cluster.Incidents;
-import io.kubepods.agent.cluster.Incidents.Incident;
-import io.kubepods.agent.cluster.TopReport;
+import io.kubepods.agent.plugin.cluster.Agents.Coverage;
+import io.kubepods.agent.plugin.cluster.Explanation;
+import io.kubepods.agent.plugin.cluster.Explanation.Replica;
+import io.kubepods.agent.plugin.cluster.Incidents;
+import io.kubepods.agent.plugin.cluster.Incidents.Incident;
+import io.kubepods.agent.plugin.cluster.TopReport;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.HumanUnits;
 import io.kubepods.agent.view.TopText;

@@ -1,7 +1,7 @@
 package io.kubepods.agent.plugin;
 
-import io.kubepods.agent.cluster.Cluster;
-import io.kubepods.agent.cluster.Target;
+import io.kubepods.agent.plugin.cluster.Cluster;
+import io.kubepods.agent.plugin.cluster.Target;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

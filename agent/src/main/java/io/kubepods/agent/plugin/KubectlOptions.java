@@ -1,8 +1,8 @@
 package io.kubepods.agent.plugin;
 
-import io.kubepods.agent.cluster.Cluster;
 import io.kubepods.agent.kube.ApiServer;
 import io.kubepods.agent.kube.KubeconfigFiles;
+import io.kubepods.agent.plugin.cluster.Cluster;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.kubepods.agent.plugin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kubepods.agent.cluster.Agents;
-import io.kubepods.agent.cluster.HttpExchange;
+import io.kubepods.agent.client.HttpExchange;
 import io.kubepods.agent.kube.ErrorMessages;
+import io.kubepods.agent.plugin.cluster.Agents;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

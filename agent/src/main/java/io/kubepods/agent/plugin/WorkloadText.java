@@ -2,9 +2,9 @@ package io.kubepods.agent.plugin;
 
 import static io.kubepods.agent.plugin.ClusterText.count;
 
-import io.kubepods.agent.sizing.WorkloadAdvice;
-import io.kubepods.agent.sizing.WorkloadAdvice.Container;
-import io.kubepods.agent.sizing.WorkloadAdvice.Setting;
+import io.kubepods.agent.plugin.workloads.WorkloadAdvice;
+import io.kubepods.agent.plugin.workloads.WorkloadAdvice.Container;
+import io.kubepods.agent.plugin.workloads.WorkloadAdvice.Setting;
 import io.kubepods.agent.view.HumanUnits;
 import java.time.Duration;
 import java.util.List;

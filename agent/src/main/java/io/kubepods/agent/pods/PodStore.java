@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Written by the watcher's thread, read by any.
  */
-class PodStore implements PodSource {
+public class PodStore implements PodSource {
     static final Duration GRACE = Duration.ofMinutes(5);
 
     /** The API keeps the pods of finished Jobs until they are deleted, by default up to 12,500 (--terminated-pod-gc-threshold). */
@@ -103,7 +103,7 @@ class PodStore implements PodSource {
         }
     }
 
-    PodStore(LongSupplier nanos) {
+    public PodStore(LongSupplier nanos) {
         this.nanos = nanos;
     }
 
@@ -162,13 +162,13 @@ class PodStore implements PodSource {
         }
     }
 
-    synchronized void put(Pod pod) {
+    public synchronized void put(Pod pod) {
         add(claim(pod, null));
         limitEnded();
     }
 
     /** Marks a pod as deleted. The argument is its last state. */
-    synchronized void remove(Pod pod) {
+    public synchronized void remove(Pod pod) {
         add(deleted(pod));
         limitEnded();
     }
@@ -231,7 +231,7 @@ class PodStore implements PodSource {
     }
 
     /** Removes pods that were deleted long enough ago. */
-    synchronized void expire() {
+    public synchronized void expire() {
         long now = nanos.getAsLong();
         while (!deleted.isEmpty() && deleted.get(0).isExpired(now)) {
             drop(deleted.get(0));

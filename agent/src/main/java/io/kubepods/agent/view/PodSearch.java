@@ -5,7 +5,7 @@ import io.kubepods.node.NodeModel;
 import io.kubepods.node.PodState;
 import io.kubepods.oom.OomHistory;
 import io.kubepods.report.PodReport;
-import io.kubepods.report.PodReporter;
+import io.kubepods.reporter.PodReporter;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.Terminations;

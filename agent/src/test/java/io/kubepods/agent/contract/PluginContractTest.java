@@ -1,12 +1,12 @@
 package io.kubepods.agent.contract;
 
 import io.kubepods.agent.Agent;
-import io.kubepods.agent.cluster.Explanation;
-import io.kubepods.agent.cluster.Incidents;
-import io.kubepods.agent.cluster.TopReport;
 import io.kubepods.agent.plugin.SimulatedCluster;
 import io.kubepods.agent.plugin.SimulatedCluster.Result;
-import io.kubepods.agent.sizing.WorkloadAdvice;
+import io.kubepods.agent.plugin.cluster.Explanation;
+import io.kubepods.agent.plugin.cluster.Incidents;
+import io.kubepods.agent.plugin.cluster.TopReport;
+import io.kubepods.agent.plugin.workloads.WorkloadAdvice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

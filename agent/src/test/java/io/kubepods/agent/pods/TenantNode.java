@@ -26,9 +26,9 @@ import java.util.Set;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** A node with pods of several namespaces, whose agent can be restarted and whose wall clock can be set. */
-final class TenantNode implements AutoCloseable {
-    final Path stateFile;
-    NodeSampler sampler;
+public final class TenantNode implements AutoCloseable {
+    public final Path stateFile;
+    public NodeSampler sampler;
 
     private final PlainNode files;
     private final PodStore pods = new PodStore(this::nanos);
@@ -39,7 +39,7 @@ final class TenantNode implements AutoCloseable {
     private int ids;
 
     /** A pod with the container main. */
-    final class TenantPod {
+    public final class TenantPod {
         private final String namespace;
         private final String name;
         private final int number = ++ids;
@@ -62,32 +62,32 @@ final class TenantNode implements AutoCloseable {
         }
 
         /** Kills one process. The container survives. */
-        TenantPod oom() {
+        public TenantPod oom() {
             files.count(containerPath(number, container), PlainNode.Event.OOM, 1);
             files.count(containerPath(number, container), PlainNode.Event.OOM_KILL, 1);
             return this;
         }
 
         /** Ends the container and starts the next instance. */
-        void crash(int code) {
+        public void crash(int code) {
             files.remove(containerPath(number, container));
             lastState = terminated(code);
             run();
         }
 
         /** Ends the container and the pod. */
-        TenantPod finish(int code) {
+        public TenantPod finish(int code) {
             files.remove(podPath(number));
             show(code == 0 ? "phase: Succeeded," : "phase: Failed,", terminated(code));
             return this;
         }
 
-        void evict() {
+        public void evict() {
             files.remove(podPath(number));
             show("phase: Failed, reason: Evicted, message: 'The node was low on resource: memory.',", terminated(137));
         }
 
-        void delete() {
+        public void delete() {
             pods.remove(read());
         }
 
@@ -110,7 +110,7 @@ final class TenantNode implements AutoCloseable {
         }
     }
 
-    TenantNode(Path directory) throws IOException {
+    public TenantNode(Path directory) throws IOException {
         files = PlainNode.withKubepods(directory);
         stateFile = directory.resolve("state.json");
         Files.writeString(
@@ -133,21 +133,21 @@ final class TenantNode implements AutoCloseable {
         return second * 1_000_000_000L;
     }
 
-    Instant now() {
+    public Instant now() {
         return start.plusSeconds(second);
     }
 
-    void setClock(Duration by) {
+    public void setClock(Duration by) {
         start = start.plus(by);
     }
 
-    TenantPod run(String namespace, String name) {
+    public TenantPod run(String namespace, String name) {
         TenantPod pod = new TenantPod(namespace, name);
         pod.run();
         return pod;
     }
 
-    void ticks(int count) {
+    public void ticks(int count) {
         for (int i = 0; i < count; i++) {
             second++;
             pods.expire();
@@ -155,7 +155,7 @@ final class TenantNode implements AutoCloseable {
         }
     }
 
-    void stopAgent() throws IOException {
+    public void stopAgent() throws IOException {
         sampler.markStateUnsaved();
         StateFile.State state = new StateFile.State(Objects.requireNonNull(sampler.takeState("boot")), log().save());
         StateFile.open(stateFile, files.procfs).write(state, 0);
@@ -163,7 +163,7 @@ final class TenantNode implements AutoCloseable {
         second += 5;
     }
 
-    void startAgent() throws IOException {
+    public void startAgent() throws IOException {
         sampler = newSampler();
         StateFile.State saved = StateFile.open(stateFile, files.procfs).read().orElseThrow();
         sampler.restore(saved.ooms());
@@ -171,23 +171,23 @@ final class TenantNode implements AutoCloseable {
         ticks(15);
     }
 
-    void restartAgent() throws IOException {
+    public void restartAgent() throws IOException {
         stopAgent();
         startAgent();
     }
 
-    TerminationLog log() {
+    public TerminationLog log() {
         return sampler.terminations(Terminations::log);
     }
 
     /** The newest first. */
-    List<Termination> ends(String namespace) {
+    public List<Termination> ends(String namespace) {
         return log().all().stream()
                 .filter(end -> end.namespace().equals(namespace))
                 .toList();
     }
 
-    long counted(String namespace) {
+    public long counted(String namespace) {
         return log().counts().containers().stream()
                 .filter(count -> count.key().namespace().equals(namespace))
                 .mapToLong(TerminationCount::count)

@@ -1,11 +1,7 @@
 package io.kubepods.agent.lab.prometheus;
 
-import io.kubepods.advice.Advice;
 import io.kubepods.advice.AdviceSettings;
-import io.kubepods.advice.MemoryUse;
 import io.kubepods.advice.Needs;
-import io.kubepods.advice.PeriodSamples;
-import io.kubepods.advice.PodSizer;
 import io.kubepods.advice.Recommendation;
 import io.kubepods.advice.Resource;
 import io.kubepods.kubelet.ContainerSpec;
@@ -14,6 +10,10 @@ import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.ResourceAmounts;
 import io.kubepods.kubelet.Resources;
 import io.kubepods.kubelet.Workload;
+import io.kubepods.sizing.PodSizer;
+import io.kubepods.usage.Advice;
+import io.kubepods.usage.MemoryUse;
+import io.kubepods.usage.PeriodSamples;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Set;

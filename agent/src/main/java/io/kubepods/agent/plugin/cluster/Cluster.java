@@ -1,0 +1,145 @@
+package io.kubepods.agent.plugin.cluster;
+
+import static io.kubepods.agent.kube.KubernetesJson.text;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.kubepods.agent.kube.ApiClient;
+import io.kubepods.agent.kube.ApiClient.ApiRequest;
+import io.kubepods.agent.kube.ApiException;
+import io.kubepods.agent.kube.ApiServer;
+import io.kubepods.agent.kube.KubernetesJson;
+import io.kubepods.agent.pods.QuantityReader;
+import io.kubepods.kubelet.Quantities;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLEncoder;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Timer;
+import java.util.TimerTask;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+
+/** Reads objects from the API server with the user's credentials, on one thread. Lists are streamed, because a cluster's pods can take gigabytes. */
+public final class Cluster implements AutoCloseable {
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /** The user lacks a permission. The message names it. */
+    public static final class ForbiddenException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        /** @param namespace "" for all */
+        ForbiddenException(String permission, String namespace) {
+            super("You need the permission to " + permission
+                    + (namespace.isEmpty() ? " in the whole cluster" : " in the namespace " + namespace)
+                    + ". The chart grants it to plugin.subjects.");
+        }
+    }
+
+    final ApiClient api;
+    private final Timer deadlines = new Timer("deadlines", true);
+
+    public Cluster(ApiServer server) throws IOException {
+        api = new ApiClient(server, System::nanoTime);
+        deadlines.schedule(
+                new TimerTask() {
+                    @Override
+                    public void run() {
+                        api.enforceDeadline();
+                    }
+                },
+                1_000,
+                1_000);
+    }
+
+    /**
+     * @param resource as in {@code pods} or {@code apps/v1/deployments}
+     * @param namespace "" for all
+     * @param labels a selector, or ""; the same for {@code fields}
+     */
+    public void list(String resource, String namespace, String labels, String fields, Consumer<JsonNode> items)
+            throws IOException, InterruptedException {
+        int slash = resource.lastIndexOf('/');
+        String plural = resource.substring(slash + 1);
+        String path = (slash < 0 ? "/api/v1" : "/apis/" + resource.substring(0, slash))
+                + (namespace.isEmpty() ? "" : "/namespaces/" + encode(namespace)) + "/" + plural + "?limit=500"
+                + parameter("labelSelector", labels) + parameter("fieldSelector", fields);
+        // Without the API server's cache, a selector would make etcd send all pods of the cluster.
+        String first = labels.isEmpty() && fields.isEmpty() ? "" : "&resourceVersion=0";
+        String next = "";
+        do {
+            try (InputStream body = get(path + (next.isEmpty() ? first : parameter("continue", next)))) {
+                next = text(
+                        KubernetesJson.read(body, (item, kind) -> items.accept(item))
+                                .path("metadata"),
+                        "continue");
+            } catch (ApiException e) {
+                throw e.status() == 403
+                        ? new ForbiddenException("list " + plural, namespace)
+                        : new IOException(
+                                "Cannot list " + plural + " at " + api.url() + ": " + e.getMessage() + ".", e);
+            }
+        } while (!next.isEmpty());
+    }
+
+    public InputStream get(String path) throws ApiException, InterruptedException {
+        return api.get(new ApiRequest(path, "", TIMEOUT, TIMEOUT));
+    }
+
+    public List<ClusterPod> pods(String namespace, String labels, String fields)
+            throws IOException, InterruptedException {
+        List<ClusterPod> pods = new ArrayList<>();
+        list("pods", namespace, labels, fields, json -> ClusterPod.of(json).ifPresent(pods::add));
+        return pods;
+    }
+
+    /** @param canRunAgent false for Windows, Fargate and virtual-kubelet, which the chart leaves out */
+    public record Node(Quantities allocatable, boolean canRunAgent) {}
+
+    public Map<String, Node> nodes() throws IOException, InterruptedException {
+        Map<String, Node> nodes = new TreeMap<>();
+        list("nodes", "", "", "", node -> {
+            JsonNode labels = node.at("/metadata/labels");
+            boolean isOther = text(labels, "kubernetes.io/os").equals("windows")
+                    || text(labels, "eks.amazonaws.com/compute-type").equals("fargate")
+                    || text(labels, "type").equals("virtual-kubelet");
+            nodes.put(
+                    text(node.path("metadata"), "name"),
+                    new Node(QuantityReader.quantities(node.at("/status/allocatable")), !isOther));
+        });
+        return nodes;
+    }
+
+    /** Fails if there is no such namespace or node. Accepts "", and any name that the user may not look up. */
+    public void require(String kind, String name) throws IOException, InterruptedException {
+        List<JsonNode> found = new ArrayList<>();
+        try {
+            if (!name.isEmpty()) {
+                list(kind + "s", "", "", "metadata.name=" + name, found::add);
+                if (found.isEmpty()) {
+                    throw new IOException(
+                            "The cluster has no " + kind + " " + name + ". See kubectl get " + kind + "s.");
+                }
+            }
+        } catch (ForbiddenException e) {
+            // the answer is right without this check
+        }
+    }
+
+    private static String parameter(String name, String value) {
+        return value.isEmpty() ? "" : "&" + name + "=" + encode(value);
+    }
+
+    public static String encode(String text) {
+        return URLEncoder.encode(text, UTF_8);
+    }
+
+    @Override
+    public void close() {
+        deadlines.cancel();
+        api.close();
+    }
+}

@@ -1,0 +1,81 @@
+package io.kubepods.agent.plugin.cluster;
+
+import static io.kubepods.agent.kube.KubernetesJson.find;
+import static io.kubepods.agent.kube.KubernetesJson.objects;
+import static io.kubepods.agent.kube.KubernetesJson.text;
+
+import io.kubepods.agent.pods.PodReader;
+import io.kubepods.kubelet.Pod;
+import io.kubepods.kubelet.PodSpec;
+import io.kubepods.kubelet.Workload;
+import io.kubepods.report.PodName;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A pod as the API server knows it.
+ *
+ * @param node "" until it is scheduled
+ * @param controller its direct owner, such as a ReplicaSet
+ * @param status one word, as in {@code kubectl get pods}
+ * @param message Kubernetes' words about that status, or ""
+ */
+public record ClusterPod(
+        String namespace,
+        String pod,
+        String uid,
+        String created,
+        String node,
+        Workload workload,
+        Workload controller,
+        PodSpec spec,
+        String status,
+        String message)
+        implements PodName {
+    static Optional<ClusterPod> of(JsonNode json) {
+        JsonNode owner = find(json.path("metadata"), "ownerReferences", "controller", "true");
+        JsonNode status = json.path("status");
+        Stream<JsonNode> waiting = Stream.concat(
+                        objects(status, "initContainerStatuses"), objects(status, "containerStatuses"))
+                .map(each -> each.at("/state/waiting"));
+        JsonNode problem = Stream.concat(Stream.of(status, find(status, "conditions", "type", "PodScheduled")), waiting)
+                .filter(each -> !text(each, "reason").isEmpty())
+                .findFirst()
+                .orElse(status);
+        return PodReader.read(json, Set.of())
+                .map(pod -> new ClusterPod(
+                        pod.namespace(),
+                        pod.name(),
+                        pod.apiUid(),
+                        text(json.path("metadata"), "creationTimestamp"),
+                        text(json.path("spec"), "nodeName"),
+                        pod.workload(),
+                        new Workload(text(owner, "kind"), text(owner, "name")),
+                        pod.info().spec(),
+                        problem.path("reason").asString(text(status, "phase")),
+                        (text(problem, "message") + lastEnds(pod)).strip()));
+    }
+
+    private static String lastEnds(Pod pod) {
+        return pod.containers().values().stream()
+                .flatMap(each -> Stream.ofNullable(each.exit())
+                        .filter(exit -> exit.code() != 0)
+                        .map(exit -> " Container " + each.name() + " ended with " + exit.reason() + " (exit code "
+                                + exit.code() + ", restarts: " + each.restarts() + ")."))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining());
+    }
+
+    public static Set<String> nodes(Collection<ClusterPod> pods) {
+        return pods.stream()
+                .map(ClusterPod::node)
+                .filter(node -> !node.isEmpty())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

@@ -1,0 +1,143 @@
+package io.kubepods.agent.plugin.workloads;
+
+import static io.kubepods.agent.kube.KubernetesJson.text;
+
+import io.kubepods.advice.Resource;
+import io.kubepods.agent.kube.KubernetesJson;
+import io.kubepods.agent.pods.PodSpecReader;
+import io.kubepods.kubelet.ContainerSpec;
+import io.kubepods.kubelet.CrioAnnotations;
+import io.kubepods.kubelet.PodPriority;
+import io.kubepods.kubelet.PodSpec;
+import io.kubepods.kubelet.Quantities;
+import io.kubepods.kubelet.Resize;
+import io.kubepods.kubelet.ResourceAmounts;
+import io.kubepods.kubelet.Resources;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The pod template of a workload.
+ *
+ * @param path of the pod's spec in the object, as a JSON pointer
+ * @param owner the object that controls it, or ""
+ */
+record Manifest(String path, PodSpec template, String owner) {
+    /** The kinds whose template can be patched. That of a Job cannot. */
+    static final Map<String, String> RESOURCES = Map.of(
+            "Deployment",
+            "apps/v1/deployments",
+            "StatefulSet",
+            "apps/v1/statefulsets",
+            "DaemonSet",
+            "apps/v1/daemonsets",
+            "CronJob",
+            "batch/v1/cronjobs");
+
+    static Manifest of(String kind, JsonNode object) {
+        String template = kind.equals("CronJob") ? "/spec/jobTemplate/spec/template" : "/spec/template";
+        JsonNode owner = KubernetesJson.find(object.path("metadata"), "ownerReferences", "controller", "true");
+        return new Manifest(
+                template + "/spec",
+                PodSpecReader.read(object.at(template), false),
+                owner.isMissingNode() ? "" : text(owner, "kind") + "/" + text(owner, "name"));
+    }
+
+    static String key(Resource resource) {
+        return resource.name().toLowerCase(Locale.ROOT);
+    }
+
+    boolean has(String container) {
+        return container.equals(WorkloadNeeds.POD)
+                ? template.resources() != null
+                : template.allContainers().anyMatch(each -> each.name().equals(container));
+    }
+
+    /** The spec of the next pod: with defaults, and with the values and containers that a webhook added to the newest pod. */
+    PodSpec nextPod(PodSpec existing, LimitRanges ranges) {
+        Function<Function<PodSpec, List<ContainerSpec>>, List<ContainerSpec>> merged = list -> Stream.concat(
+                        list.apply(template).stream()
+                                .map(each -> new ContainerSpec(
+                                        each.name(),
+                                        filled(
+                                                ranges.withDefaults(each.resources()),
+                                                existing.container(each.name()).resources()),
+                                        each.sidecar())),
+                        list.apply(existing).stream().filter(each -> !has(each.name())))
+                .toList();
+        return spec(
+                merged.apply(PodSpec::initContainers),
+                merged.apply(PodSpec::containers),
+                template.resources(),
+                existing.overhead());
+    }
+
+    private static Resources filled(Resources own, Resources added) {
+        return new Resources(
+                added.requests().replacedBy(own.requests()), added.limits().replacedBy(own.limits()));
+    }
+
+    static PodSpec spec(
+            List<ContainerSpec> init,
+            List<ContainerSpec> containers,
+            @Nullable Resources pod,
+            ResourceAmounts overhead) {
+        return new PodSpec(
+                init,
+                containers,
+                pod,
+                overhead,
+                PodPriority.NONE,
+                Resize.NONE,
+                false,
+                null,
+                CrioAnnotations.NONE,
+                List.of());
+    }
+
+    /**
+     * A strategic merge patch. It has the unchanged values of a changed container too, because a missing request would follow its limit. An
+     * unchanged limit that the template lacks is left out.
+     */
+    JsonNode patch(List<WorkloadAdvice.Container> containers) {
+        ObjectNode patch = JsonMapper.shared().createObjectNode();
+        for (WorkloadAdvice.Container container : containers) {
+            if (container.settings().stream().anyMatch(WorkloadAdvice.Setting::isChanged)) {
+                ObjectNode resources =
+                        entry(patch.withObject(path), container.container()).putObject("resources");
+                for (WorkloadAdvice.Setting setting : container.settings()) {
+                    String[] name = setting.setting().split("\\.", -1);
+                    if (setting.recommended() != null
+                            && (setting.isChanged() || !lacksLimit(container.container(), setting.setting()))) {
+                        resources.withObjectProperty(name[0]).put(name[1], setting.recommended());
+                    }
+                }
+            }
+        }
+        return patch;
+    }
+
+    private boolean lacksLimit(String container, String setting) {
+        return Stream.of(Resource.values())
+                .anyMatch(each -> each.limitName.equals(setting)
+                        && each.limit(WorkloadNeeds.resources(template, container)) == Quantities.ABSENT);
+    }
+
+    private ObjectNode entry(ObjectNode spec, String name) {
+        if (name.equals(WorkloadNeeds.POD)) {
+            return spec;
+        }
+        boolean isInit =
+                template.initContainers().stream().anyMatch(each -> each.name().equals(name));
+        return spec.withArrayProperty(isInit ? "initContainers" : "containers")
+                .addObject()
+                .put("name", name);
+    }
+}

@@ -1,0 +1,191 @@
+package io.kubepods.agent.plugin.workloads;
+
+import static io.kubepods.agent.kube.KubernetesJson.text;
+
+import io.kubepods.agent.plugin.cluster.Agents;
+import io.kubepods.agent.plugin.cluster.Cluster;
+import io.kubepods.agent.plugin.cluster.ClusterPod;
+import io.kubepods.agent.plugin.cluster.Selection;
+import io.kubepods.agent.plugin.cluster.Target;
+import io.kubepods.kubelet.Workload;
+import io.kubepods.report.AdviceReport;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Gathers workloads, their needs and their constraints, and ranks the advice by risk and savings. */
+public final class WorkloadAdvisor {
+    private record Key(String namespace, Workload workload) {}
+
+    private final Cluster cluster;
+    private final String namespace;
+    private final List<ClusterPod> pods;
+    private final Map<Key, WorkloadNeeds> workloads = new LinkedHashMap<>();
+    private final List<String> notes = new ArrayList<>();
+
+    /** @param target null for all workloads with selected pods */
+    public WorkloadAdvisor(Cluster cluster, Selection selection, @Nullable Target target)
+            throws IOException, InterruptedException {
+        this.cluster = cluster;
+        namespace = target == null ? selection.namespace() : target.namespace();
+        pods = cluster.pods(namespace, "", "");
+        boolean isFiltered = !selection.labels().isEmpty() || !selection.node().isEmpty();
+        for (ClusterPod pod : isFiltered ? selection.pods(cluster) : pods) {
+            if (target == null || target.includes(pod)) {
+                add(new Key(pod.namespace(), pod.workload()));
+            }
+        }
+        for (ClusterPod pod : pods) { // all replicas count, also those that were not selected
+            find(new Key(pod.namespace(), pod.workload())).ifPresent(needs -> needs.pods.add(pod));
+        }
+        readManifests(workload -> !isFiltered && (target == null || target.is(workload)));
+        if (target != null && workloads.isEmpty()) {
+            throw new IOException(target.notFound(pods));
+        }
+    }
+
+    private void add(Key key) {
+        workloads.computeIfAbsent(key, missing -> new WorkloadNeeds(key.namespace, key.workload));
+    }
+
+    private Optional<WorkloadNeeds> find(Key key) {
+        return Optional.ofNullable(workloads.get(key));
+    }
+
+    /** @param isWanted selects workloads that have no pods now, such as CronJobs */
+    private void readManifests(Predicate<Workload> isWanted) throws IOException, InterruptedException {
+        for (Map.Entry<String, String> kind : new TreeMap<>(Manifest.RESOURCES).entrySet()) {
+            cluster.list(kind.getValue(), namespace, "", "", object -> {
+                Key key = new Key(
+                        namespaceOf(object), new Workload(kind.getKey(), text(object.path("metadata"), "name")));
+                if (isWanted.test(key.workload)) {
+                    add(key);
+                }
+                find(key).ifPresent(needs -> needs.manifest = Manifest.of(kind.getKey(), object));
+            });
+        }
+    }
+
+    private static String namespaceOf(JsonNode object) {
+        return text(object.path("metadata"), "namespace");
+    }
+
+    public WorkloadAdvice.Report advise(
+            Agents agents, Prometheus prometheus, Duration range, UnaryOperator<String> environment)
+            throws IOException, InterruptedException {
+        Optional<Prometheus.Store> store = prometheus.connect(cluster, environment, notes);
+        boolean hasHistory = store.isPresent()
+                && (workloads.isEmpty() || readHistory(store.get(), prometheus.clusterLabel, range, agents));
+
+        Map<String, LimitRanges> ranges = new HashMap<>();
+        cluster.list(
+                "limitranges",
+                namespace,
+                "",
+                "",
+                object -> ranges.computeIfAbsent(namespaceOf(object), key -> new LimitRanges())
+                        .add(object));
+        readAutoscalers();
+        Map<String, Cluster.Node> nodes = nodes();
+        Agents.Coverage coverage = askAgents(agents);
+        return new WorkloadAdvice.Report(
+                new Agents.Coverage(coverage.nodes(), coverage.unanswered(), notes),
+                hasHistory,
+                workloads.values().stream()
+                        .map(needs -> new WorkloadSizer(
+                                        needs,
+                                        ranges.getOrDefault(needs.namespace, new LimitRanges()),
+                                        needs.nodeSize(nodes),
+                                        coverage.unanswered().keySet())
+                                .result())
+                        .sorted(Comparator.comparingDouble(WorkloadAdvice::risk)
+                                .thenComparingDouble(WorkloadAdvice::savings)
+                                .reversed())
+                        .toList());
+    }
+
+    /** An operator's object may be scaled instead of the workload that it owns. */
+    private void readAutoscalers() throws IOException, InterruptedException {
+        Map<String, List<JsonNode>> byTarget = new HashMap<>();
+        cluster.list("autoscaling/v2/horizontalpodautoscalers", namespace, "", "", autoscaler -> {
+            JsonNode scaled = autoscaler.at("/spec/scaleTargetRef");
+            String path = namespaceOf(autoscaler) + "/" + text(scaled, "kind") + "/" + text(scaled, "name");
+            byTarget.computeIfAbsent(path, key -> new ArrayList<>()).add(autoscaler);
+        });
+        for (WorkloadNeeds needs : workloads.values()) {
+            String owner = needs.manifest == null ? "" : needs.manifest.owner();
+            for (String target : List.of(needs.workload.kind() + "/" + needs.workload.name(), owner)) {
+                needs.autoscalers.addAll(byTarget.getOrDefault(needs.namespace + "/" + target, List.of()));
+            }
+        }
+    }
+
+    /** Returns false if the store may belong to another cluster. */
+    private boolean readHistory(Prometheus.Store store, @Nullable String chosenLabel, Duration range, Agents agents)
+            throws IOException, InterruptedException {
+        String label = chosenLabel == null ? NeedHistory.clusterOf(runningPodUids(agents), store) : chosenLabel;
+        if (label == null) {
+            notes.add(
+                    "Prometheus does not know the running pods, so its history is not used. It must scrape the profile lean or full."
+                            + " If you are sure that it belongs to this cluster, add --prometheus-cluster=''.");
+            return false;
+        }
+
+        try {
+            NeedHistory.read(store, label, range, List.copyOf(workloads.values()));
+        } catch (IOException e) {
+            throw new IOException(
+                    e.getMessage() + " Try one namespace, another --prometheus URL, or --prometheus none.", e);
+        }
+        if (workloads.values().stream().noneMatch(WorkloadNeeds::hasHistory)) {
+            notes.add(
+                    "Prometheus has no history of these workloads yet. It needs about twelve minutes, the recording rules (prometheusRule.enabled), and the profile lean or full.");
+        }
+        return true;
+    }
+
+    private List<String> runningPodUids(Agents agents) throws IOException, InterruptedException {
+        List<String> own = pods.stream()
+                .filter(pod -> pod.status().equals("Running"))
+                .map(ClusterPod::uid)
+                .toList();
+        return own.isEmpty() ? agents.podUids() : own;
+    }
+
+    private Agents.Coverage askAgents(Agents agents) throws IOException, InterruptedException {
+        Map<String, WorkloadNeeds> byPod = new HashMap<>();
+        Set<String> nodes = new TreeSet<>();
+        for (WorkloadNeeds needs : workloads.values()) {
+            needs.pods.forEach(pod -> byPod.put(pod.podPath(), needs));
+            nodes.addAll(ClusterPod.nodes(needs.pods));
+        }
+        return agents.ask(nodes, (node, agent) -> {
+            for (AdviceReport.Container replica :
+                    agent.report("/api/v1/advice", AdviceReport.class).containers()) {
+                Optional.ofNullable(byPod.get(replica.podPath())).ifPresent(needs -> needs.add(replica));
+            }
+        });
+    }
+
+    private Map<String, Cluster.Node> nodes() throws IOException, InterruptedException {
+        try {
+            return cluster.nodes();
+        } catch (Cluster.ForbiddenException e) {
+            notes.add("Cannot check that the pods fit a node. " + e.getMessage());
+            return Map.of();
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package io.kubepods.agent.plugin.workloads;
+
+import static io.kubepods.agent.kube.KubernetesJson.objects;
+import static io.kubepods.agent.kube.KubernetesJson.text;
+
+import io.kubepods.advice.Basis;
+import io.kubepods.advice.Resource;
+import io.kubepods.advice.ResourceSetting;
+import io.kubepods.agent.plugin.cluster.Cluster;
+import io.kubepods.agent.plugin.cluster.ClusterPod;
+import io.kubepods.agent.pods.QuantityReader;
+import io.kubepods.agent.view.Sentences;
+import io.kubepods.kubelet.PodSpec;
+import io.kubepods.kubelet.Quantities;
+import io.kubepods.kubelet.Resources;
+import io.kubepods.kubelet.Workload;
+import io.kubepods.report.AdviceReport;
+import io.kubepods.report.Reason;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Collects what is known about one workload. Amounts are thousandths of a core or bytes, by the name of the setting. */
+final class WorkloadNeeds {
+    /** The name under which the pod's own resources stand among its containers. */
+    static final String POD = "";
+
+    private static final List<String> TOO_EARLY = Stream.of(Basis.Kind.NOT_OBSERVED, Basis.Kind.START_NOT_SEEN)
+            .map(kind -> Sentences.of(Reason.of(new Basis(kind))))
+            .toList();
+
+    /** @param isRaise true if a replica needs more than it has */
+    record Need(long amount, boolean isRaise, String reason) {}
+
+    static final class Container {
+        /** The highest of all replicas in the last hour. */
+        final Map<String, Need> recent = new HashMap<>();
+
+        final Map<String, Long> history = new HashMap<>();
+        /** The last values that the history has: a container's limits, and the requests of {@link #POD}. */
+        final Map<String, Long> lastRecorded = new HashMap<>();
+
+        final Map<String, String> withheld = new HashMap<>();
+        /** Withheld values that earlier days cannot vouch for, such as after a kill. */
+        final Map<String, String> recentDoubts = new HashMap<>();
+
+        final Set<String> notes = new LinkedHashSet<>();
+        boolean hasOlderAgent;
+        Duration observedByAgents = Duration.ZERO;
+        Duration observedInHistory = Duration.ZERO;
+
+        private void add(AdviceReport.Setting setting, boolean isFromOlderAgent) {
+            String name = setting.setting().replace("spec.resources.", "");
+            String reason = Sentences.of(setting.reason());
+            boolean isRaise = setting.change() == ResourceSetting.Change.RAISE;
+            String need = isRaise ? setting.recommended() : isFromOlderAgent ? null : setting.need();
+            if (need != null) {
+                Resource resource = name.endsWith("cpu") ? Resource.CPU : Resource.MEMORY;
+                long amount = resource.in(QuantityReader.quantities(
+                        JsonMapper.shared().createObjectNode().put(Manifest.key(resource), need)));
+                recent.merge(
+                        name,
+                        new Need(amount, isRaise, reason),
+                        BinaryOperator.maxBy(
+                                Comparator.comparingLong(Need::amount).thenComparing(Need::isRaise)));
+            } else if (reason.startsWith("no advice")) {
+                withheld.put(name, reason);
+                if (!TOO_EARLY.contains(reason)) {
+                    recentDoubts.put(name, reason);
+                }
+            }
+            hasOlderAgent |= isFromOlderAgent;
+        }
+    }
+
+    final String namespace;
+    final Workload workload;
+    final List<ClusterPod> pods = new ArrayList<>();
+    /** HorizontalPodAutoscalers that scale it or its owner. */
+    final List<JsonNode> autoscalers = new ArrayList<>();
+
+    @Nullable
+    Manifest manifest;
+
+    private final Map<String, Container> containers = new HashMap<>();
+
+    WorkloadNeeds(String namespace, Workload workload) {
+        this.namespace = namespace;
+        this.workload = workload;
+    }
+
+    /** @param name a container's, or {@link #POD} */
+    static Resources resources(PodSpec pod, String name) {
+        return name.equals(POD) ? pod.podLevel() : pod.container(name).resources();
+    }
+
+    Container container(String name) {
+        return containers.computeIfAbsent(name, key -> new Container());
+    }
+
+    synchronized void add(AdviceReport.Container replica) {
+        Container container = container(replica.container());
+        // Commit 64de99bd reports no observed time, and gives the current value as the need if it knows none.
+        boolean isFromOlderAgent =
+                replica.observedMinutes() == null && replica.settings().stream().allMatch(each -> each.need() != null);
+        replica.settings().forEach(each -> container.add(each, isFromOlderAgent));
+        replica.podSettings().forEach(each -> container(POD).add(each, isFromOlderAgent));
+        if (container.notes.size()
+                < replica.notes().size()) { // those of one replica, because they differ only in numbers
+            container.notes.clear();
+            replica.notes().forEach(note -> container.notes.add(Sentences.of(note)));
+        }
+        container.observedByAgents = Collections.max(List.of(
+                container.observedByAgents,
+                Duration.ofMinutes(Objects.requireNonNullElse(replica.observedMinutes(), 0))));
+    }
+
+    /** The name of an autoscaler whose target is a percentage of this request. A target with an absolute value does not depend on it. */
+    Optional<String> autoscaler(String container, Resource resource) {
+        return autoscalers.stream()
+                .filter(each -> objects(each.path("spec"), "metrics").anyMatch(metric -> {
+                    JsonNode source =
+                            metric.has("resource") ? metric.path("resource") : metric.path("containerResource");
+                    return text(source, "name").equals(Manifest.key(resource))
+                            && source.path("target").has("averageUtilization")
+                            && source.path("container").asString(container).equals(container);
+                }))
+                .map(each -> text(each.path("metadata"), "name"))
+                .findFirst();
+    }
+
+    /** The size of the nodes that it runs on, because it may be bound to them. A DaemonSet must fit the smallest. */
+    Quantities nodeSize(Map<String, Cluster.Node> nodes) {
+        List<Cluster.Node> own = pods.stream()
+                .flatMap(pod -> Stream.ofNullable(nodes.get(pod.node())))
+                .toList();
+        BinaryOperator<Long> choose = workload.kind().equals("DaemonSet") && !own.isEmpty() ? Math::min : Math::max;
+        return (own.isEmpty() ? nodes.values() : own)
+                .stream()
+                        .map(Cluster.Node::allocatable)
+                        .reduce((a, b) -> new Quantities(
+                                choose.apply(a.cpuMillis(), b.cpuMillis()),
+                                choose.apply(a.memoryBytes(), b.memoryBytes())))
+                        .orElse(Quantities.NONE);
+    }
+
+    List<ClusterPod> activePods() {
+        return pods.stream().filter(pod -> !pod.spec().terminating()).toList();
+    }
+
+    Optional<ClusterPod> newestPod() {
+        return pods.stream().max(Comparator.comparing(ClusterPod::created));
+    }
+
+    /** Pods whose needs are in the history: the active ones, or else the last run. */
+    List<ClusterPod> latestPods() {
+        return activePods().isEmpty() ? newestPod().stream().toList() : activePods();
+    }
+
+    /** True if the history has seen only a lower value. The kernel rounds limits to whole pages and microseconds. */
+    boolean isAboveRecorded(String container, String setting, long amount) {
+        Long recorded = container(container).lastRecorded.get(setting);
+        return recorded != null && amount > 1.001 * recorded + 1;
+    }
+
+    boolean hasHistory() {
+        return containers.values().stream()
+                .anyMatch(each -> !each.observedInHistory.isZero() || !each.history.isEmpty());
+    }
+}

@@ -1,0 +1,308 @@
+package io.kubepods.agent.plugin.workloads;
+
+import static io.kubepods.agent.plugin.workloads.WorkloadNeeds.POD;
+import static io.kubepods.agent.plugin.workloads.WorkloadNeeds.resources;
+import static io.kubepods.kubelet.Quantities.ABSENT;
+
+import io.kubepods.advice.Resource;
+import io.kubepods.agent.plugin.cluster.ClusterPod;
+import io.kubepods.kubelet.ContainerSpec;
+import io.kubepods.kubelet.PodResources;
+import io.kubepods.kubelet.PodSpec;
+import io.kubepods.kubelet.QosClass;
+import io.kubepods.kubelet.Quantities;
+import io.kubepods.kubelet.ResourceAmounts;
+import io.kubepods.kubelet.Resources;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/**
+ * Fits the highest needs of a workload to what an agent does not know: the template, autoscalers and LimitRanges. The needs are round already.
+ * The next pod is valid, fits a node and has the same QoS class.
+ */
+final class WorkloadSizer {
+    private static final String KEEPS_CLASS = "the pod keeps its QoS class";
+
+    private record Pair(String container, Resource resource, Proposal request, Proposal limit) {
+        void undo(String why) {
+            request.force(request.now, why);
+            limit.force(limit.now, why);
+        }
+    }
+
+    private final WorkloadNeeds needs;
+    private final LimitRanges ranges;
+    private final Quantities nodeSize;
+    private final PodSpec spec;
+    private final QosClass qos;
+    private final boolean hasSilentNode;
+    private final List<Pair> pairs = new ArrayList<>();
+
+    /** @param nodeSize absent if it is unknown */
+    WorkloadSizer(WorkloadNeeds needs, LimitRanges ranges, Quantities nodeSize, Set<String> silentNodes) {
+        hasSilentNode = needs.activePods().stream().anyMatch(pod -> silentNodes.contains(pod.node()));
+        this.needs = needs;
+        this.ranges = ranges;
+        this.nodeSize = nodeSize;
+        PodSpec existing = needs.newestPod().map(ClusterPod::spec).orElse(PodSpec.NONE);
+        spec = needs.manifest == null ? existing : needs.manifest.nextPod(existing, ranges);
+        qos = QosClass.computed(spec);
+        for (Resource resource : Resource.values()) {
+            names().forEach(name -> pairs.add(size(name, resource)));
+        }
+        for (Resource resource : Resource.values()) {
+            undoIfInvalid(resource);
+        }
+        keepClass();
+    }
+
+    private Stream<String> names() {
+        return Stream.concat(
+                spec.allContainers().map(ContainerSpec::name), Stream.of(POD).filter(pod -> spec.resources() != null));
+    }
+
+    private static boolean hasMore(PodSpec pod, PodSpec other, String name, Resource resource) {
+        Resources own = resources(pod, name);
+        return resource.request(own) > resource.request(resources(other, name))
+                || resource.limit(own) > resource.limit(resources(other, name));
+    }
+
+    private Pair size(String name, Resource resource) {
+        Resources now = resources(spec, name);
+        String doubt = againstLowering(name, resource);
+        Proposal request = new Proposal(resource, false, now, needs.container(name), doubt);
+        Proposal limit = new Proposal(resource, true, now, needs.container(name), doubt);
+        Pair pair = new Pair(name, resource, request, limit);
+        if (request.now == ABSENT && resource.isSetIn(spec.podLevel())) {
+            request.keep("");
+        }
+        if (needs.manifest != null && !needs.manifest.has(name)) {
+            pair.undo("the template does not have this container; change it where it is injected");
+        } else if (qos == QosClass.BESTEFFORT) {
+            pair.undo("the pod would become Burstable; add it by hand if you want that");
+        } else if (resource.in(now.limits().rounded()) == 0) {
+            pair.undo(resource.limitName + " is 0, which allows no request; remove that limit first");
+        } else {
+            constrain(pair);
+        }
+        // The limit is a webhook's, or was just removed from the template. A request above it would be rejected.
+        if (isOnlyInPods(pair) && request.value <= limit.now) {
+            limit.force(limit.now, "the template does not have this limit; change it where it is added");
+        }
+        return pair;
+    }
+
+    /** Returns a reason that the history does not know, or "". */
+    private String againstLowering(String name, Resource resource) {
+        if (needs.latestPods().stream().anyMatch(pod -> hasMore(spec, pod.spec(), name, resource))) {
+            return "not lowered, because a raise is not rolled out yet";
+        }
+        long podRequest = resource.in(PodResources.of(spec).requests());
+        if (needs.isAboveRecorded(name, resource.limitName, resource.limit(resources(spec, name)))
+                || needs.isAboveRecorded(POD, resource.requestName, podRequest)) {
+            return "not lowered, because the history is from before a raise";
+        }
+        return hasSilentNode ? "not lowered, because the agent of a replica did not answer" : "";
+    }
+
+    private boolean isOnlyInPods(Pair pair) {
+        return needs.manifest != null
+                && pair.resource.limit(ranges.withDefaults(resources(needs.manifest.template(), pair.container)))
+                        == ABSENT;
+    }
+
+    private void constrain(Pair pair) {
+        Proposal request = pair.request;
+        Proposal limit = pair.limit;
+        Resource resource = pair.resource;
+        boolean isEqual = limit.now != ABSENT && request.now == limit.now;
+        boolean mustBeEqual = isEqual && qos == QosClass.GUARANTEED;
+        Optional<String> scaled = needs.autoscaler(pair.container, resource)
+                .map(name -> "the HorizontalPodAutoscaler " + name + " scales by " + resource.requestName);
+        if (scaled.isPresent()) {
+            request.force(request.now, scaled.get());
+            limit.force(
+                    mustBeEqual ? limit.now : limit.value, scaled.get() + ", and a Guaranteed pod's limit equals it");
+        } else if (mustBeEqual || (isEqual && resource == Resource.MEMORY)) {
+            request.atLeast(limit.value, "it stays equal to the limit");
+        }
+        limit.atLeast(request.value, "a limit must cover its request");
+        LimitRanges.Bounds bounds = ranges.bounds(pair.container.equals(POD) ? "Pod" : "Container", resource);
+        for (Proposal each : scaled.isPresent() ? List.of(limit) : List.of(request, limit)) {
+            each.atLeast(bounds.min(), "a LimitRange allows no less");
+            each.atMost(Math.max(bounds.max(), each.now), "a LimitRange allows no more");
+        }
+        if (request.value > 0 && limit.value > bounds.ratio() * request.value) {
+            String why = "a LimitRange caps the ratio of limit to request";
+            if (scaled.isPresent()) {
+                limit.atMost(
+                        Math.max(limit.now, resource.roundDown((long) (bounds.ratio() * request.value))),
+                        why + ", and " + scaled.get());
+            } else {
+                request.atLeast(
+                        Math.min(limit.value, resource.roundUp((long) Math.ceil(limit.value / bounds.ratio()))), why);
+            }
+        }
+    }
+
+    private void undoIfInvalid(Resource resource) {
+        String problem = problem(resource);
+        if (!problem.isEmpty()) {
+            pairs.stream().filter(pair -> pair.resource == resource).forEach(pair -> pair.undo(problem));
+        }
+    }
+
+    /** Returns "" if there is none. */
+    private String problem(Resource resource) {
+        PodSpec next = next();
+        PodResources whole = PodResources.of(next);
+        long request = resource.in(whole.requests());
+        if (resource.in(nodeSize) > 0
+                && request
+                        > Math.max(
+                                resource.in(nodeSize),
+                                resource.in(PodResources.of(spec).requests()))) {
+            return "the pod would not fit its nodes";
+        }
+        long ownRequest = resource.request(next.podLevel());
+        long ownLimit = resource.limit(next.podLevel());
+        long requests = sum(next, resource, Resources::requests);
+        long most = ownRequest == ABSENT ? ownLimit : ownRequest;
+        if ((most != ABSENT && requests > most)
+                || (ownLimit != ABSENT
+                        && next.allContainers().anyMatch(each -> resource.limit(each.resources()) > ownLimit))) {
+            return "it would exceed the pod's own spec.resources; raise those first";
+        }
+        boolean isAllowed = ranges.bounds("Pod", resource)
+                .allow(
+                        Math.max(ownRequest, requests),
+                        ownLimit == ABSENT ? sum(next, resource, Resources::limits) : ownLimit);
+        return isAllowed ? "" : "a LimitRange for pods would reject the sum of all containers";
+    }
+
+    /** The most that containers have at the same time. A missing value counts as 0. */
+    private static long sum(PodSpec pod, Resource resource, Function<Resources, ResourceAmounts> part) {
+        Function<ContainerSpec, Resources> asRequests =
+                each -> new Resources(part.apply(each.resources()), ResourceAmounts.NONE);
+        return resource.in(
+                PodResources.of(new PodSpec(with(pod.initContainers(), asRequests), with(pod.containers(), asRequests)))
+                        .requests());
+    }
+
+    /** Bounds can make all requests equal to their limits. */
+    private void keepClass() {
+        for (Resource resource : Resource.values()) {
+            List<Pair> own =
+                    pairs.stream().filter(pair -> pair.resource == resource).toList();
+            if (QosClass.computed(next()) != qos && own.stream().anyMatch(pair -> pair.request.now != pair.limit.now)) {
+                own.stream().filter(pair -> pair.request.now != pair.limit.now).forEach(this::separate);
+                undoIfInvalid(resource);
+            }
+        }
+        if (QosClass.computed(next()) != qos) {
+            pairs.forEach(pair -> pair.undo(KEEPS_CLASS));
+        }
+    }
+
+    private void separate(Pair pair) {
+        long below = Math.max(pair.request.now, pair.resource.roundDown(pair.limit.value - 1));
+        if (below < pair.limit.value
+                && ranges.bounds("Container", pair.resource).allow(below, pair.limit.value)) {
+            pair.request.atMost(below, KEEPS_CLASS);
+        } else {
+            pair.undo(KEEPS_CLASS);
+        }
+    }
+
+    private PodSpec next() {
+        Function<ContainerSpec, Resources> proposed = each -> proposed(each.name());
+        return Manifest.spec(
+                with(spec.initContainers(), proposed),
+                with(spec.containers(), proposed),
+                spec.resources() == null ? null : proposed(POD),
+                spec.overhead());
+    }
+
+    private static List<ContainerSpec> with(
+            List<ContainerSpec> containers, Function<ContainerSpec, Resources> resources) {
+        return containers.stream()
+                .map(each -> new ContainerSpec(each.name(), resources.apply(each), each.sidecar()))
+                .toList();
+    }
+
+    private Resources proposed(String name) {
+        Function<Function<Pair, Proposal>, ResourceAmounts> amounts = part -> pairsOf(name)
+                .map(part)
+                .map(each -> each.resource.amounts(each.value))
+                .reduce(ResourceAmounts.NONE, ResourceAmounts::replacedBy);
+        return new Resources(amounts.apply(Pair::request), amounts.apply(Pair::limit));
+    }
+
+    private Stream<Pair> pairsOf(String name) {
+        return pairs.stream().filter(pair -> pair.container.equals(name));
+    }
+
+    WorkloadAdvice result() {
+        List<WorkloadAdvice.Container> containers = names().map(this::container).toList();
+        int pods = needs.activePods().size();
+        ToLongFunction<Resource> freed = resource -> pods
+                * (Math.max(0, resource.in(PodResources.of(spec).requests()))
+                        - Math.max(0, resource.in(PodResources.of(next()).requests())));
+        Manifest manifest = needs.manifest;
+        return new WorkloadAdvice(
+                needs.namespace,
+                needs.workload.kind(),
+                needs.workload.name(),
+                pods,
+                pairs.stream()
+                        .mapToDouble(pair -> Math.max(pair.request.risk(), pair.limit.risk()))
+                        .max()
+                        .orElse(0),
+                freed.applyAsLong(Resource.CPU) / 1e3,
+                freed.applyAsLong(Resource.MEMORY),
+                containers,
+                notes(),
+                manifest == null ? null : manifest.patch(containers));
+    }
+
+    private List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        if (needs.manifest != null && !needs.manifest.owner().isEmpty()) {
+            notes.add(needs.manifest.owner() + " controls it and may undo a patch. Change the values there.");
+        }
+        pairs.stream()
+                .filter(pair -> isOnlyInPods(pair) && pair.limit.value != pair.limit.now)
+                .forEach(pair -> notes.add("Only the pods have " + pair.resource.limitName + " for " + pair.container
+                        + ". The patch adds it to the template. Leave it out if you have just removed it."));
+        needs.activePods().stream()
+                .filter(pod -> spec.allContainers()
+                        .anyMatch(each -> Stream.of(Resource.values())
+                                .anyMatch(resource -> hasMore(pod.spec(), spec, each.name(), resource))))
+                .findFirst()
+                .ifPresent(pod -> notes.add("Pod " + pod.pod()
+                        + " has more than the template, for example after a resize. It loses that in a rollout."));
+        if (names().anyMatch(name -> needs.container(name).hasOlderAgent)) {
+            notes.add("A replica has an older agent. Only its raises are used, and they may be too small.");
+        }
+        return notes;
+    }
+
+    private WorkloadAdvice.Container container(String name) {
+        WorkloadNeeds.Container known = needs.container(name);
+        List<WorkloadAdvice.Setting> settings = Stream.concat(
+                        pairsOf(name).map(Pair::request), pairsOf(name).map(Pair::limit))
+                .map(Proposal::result)
+                .filter(each -> each.recommended() != null || each.blocked() != null)
+                .toList();
+        return new WorkloadAdvice.Container(
+                name,
+                Math.max(known.observedByAgents.toMinutes(), known.observedInHistory.toMinutes()),
+                settings,
+                List.copyOf(known.notes));
+    }
+}

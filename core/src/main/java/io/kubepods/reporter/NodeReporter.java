@@ -1,0 +1,276 @@
+package io.kubepods.reporter;
+
+import io.kubepods.audit.Audit;
+import io.kubepods.audit.EnforcedFile;
+import io.kubepods.audit.Finding;
+import io.kubepods.cgroup.Cgroup;
+import io.kubepods.cgroup.CgroupFile;
+import io.kubepods.cgroup.CgroupSample;
+import io.kubepods.cgroup.MemoryStat;
+import io.kubepods.cgroup.Value;
+import io.kubepods.kubelet.ContainerExit;
+import io.kubepods.kubelet.Pod;
+import io.kubepods.node.ContainerState;
+import io.kubepods.node.LimitUse;
+import io.kubepods.node.NodeModel;
+import io.kubepods.node.NodeState;
+import io.kubepods.node.PodState;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.OomSeries;
+import io.kubepods.oom.OomTotals;
+import io.kubepods.report.ContainerOrder;
+import io.kubepods.report.ContainerReport;
+import io.kubepods.report.ContainerReport.Cpu;
+import io.kubepods.report.ContainerReport.LastOom;
+import io.kubepods.report.ContainerReport.LastTermination;
+import io.kubepods.report.ContainerReport.Memory;
+import io.kubepods.report.ContainerReport.PodLimits;
+import io.kubepods.report.NodeReport;
+import io.kubepods.report.Trouble;
+import io.kubepods.termination.EndedContainer;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the {@link NodeReport}. */
+public final class NodeReporter {
+    private record Name(String namespace, String pod, String container) {}
+
+    /** What has happened to the containers of one name. */
+    private static final class Past {
+        String podUid = "";
+
+        @Nullable
+        Long ooms;
+
+        @Nullable
+        LastOom oom;
+
+        @Nullable
+        LastTermination end;
+    }
+
+    private NodeReporter() {}
+
+    /**
+     * @param incidents the newest first, like the terminations
+     * @param pods finds a pod by its uid; null if the API does not have it
+     */
+    public static NodeReport report(
+            NodeModel model,
+            OomTotals totals,
+            List<OomIncident> incidents,
+            List<Termination> terminations,
+            Function<String, @Nullable Pod> pods,
+            Instant now) {
+        NodeState node = model.node().get(0);
+        NodeReport.Memory memory = new NodeReport.Memory(
+                Known.amount(node.memory().total()),
+                Known.amount(node.memory().evictionAvailable()),
+                Known.amount(node.memory().evictionThreshold()),
+                Known.amount(node.memory().untilEviction()),
+                Known.amount(node.totals().requests().memoryBytes()),
+                Known.amount(node.totals().limits().memoryBytes()));
+        return new NodeReport(
+                now,
+                node.kernel(),
+                memory,
+                ContainerOrder.TROUBLE.sort(containers(model, totals, incidents, terminations, pods, now)));
+    }
+
+    private static List<ContainerReport> containers(
+            NodeModel model,
+            OomTotals totals,
+            List<OomIncident> incidents,
+            List<Termination> terminations,
+            Function<String, @Nullable Pod> pods,
+            Instant now) {
+        Map<Name, Past> pasts = new HashMap<>();
+        Function<Name, Past> pastOf = name -> pasts.computeIfAbsent(name, unused -> new Past());
+        for (OomSeries series : totals.containers()) {
+            pastOf.apply(new Name(series.namespace(), series.pod(), series.container())).ooms =
+                    Known.amount(series.counts().incidents());
+        }
+        for (OomIncident oom : incidents) {
+            Past past = pastOf.apply(new Name(oom.namespace(), oom.pod(), oom.container()));
+            if (past.oom == null) {
+                past.oom = new LastOom(oom.time(), oom.cause());
+                past.podUid = oom.hasName() && !oom.container().isEmpty() ? oom.podUid() : "";
+            }
+        }
+        for (Termination end : terminations) {
+            byContainer(end, pods.apply(end.podUid())).forEach((container, last) -> {
+                Past past = pastOf.apply(new Name(end.namespace(), end.pod(), container));
+                if (past.end == null) {
+                    past.end = last;
+                    past.podUid = end.podUid();
+                }
+            });
+        }
+        List<ContainerReport> containers = new ArrayList<>();
+        for (ContainerState container : model.shownContainers()) {
+            Name name = new Name(container.pod().namespace(), container.pod().name(), container.name());
+            containers.add(running(container, name, Objects.requireNonNullElseGet(pasts.remove(name), Past::new), now));
+        }
+        pasts.forEach((name, past) -> {
+            Pod pod = pods.apply(past.podUid);
+            if (isMissed(name, past, pod, now)) {
+                containers.add(stopped(name, past, pod, model.findPod(past.podUid), now));
+            }
+        });
+        return containers;
+    }
+
+    /** If a pod was stopped while nothing ran, that counts for its main containers. */
+    private static Map<String, LastTermination> byContainer(Termination end, @Nullable Pod pod) {
+        Map<String, LastTermination> ended = new HashMap<>();
+        LastTermination ofPod = new LastTermination(end.time(), end.cause(), null, false);
+        for (EndedContainer each : end.containers()) {
+            ContainerExit exit = each.exit();
+            if (end.disruption() != null) {
+                ended.put(each.container(), ofPod);
+            } else if (each.ended()) {
+                ended.put(
+                        each.container(),
+                        new LastTermination(
+                                end.time(),
+                                end.cause(),
+                                exit == null || exit.isLost() ? null : exit.code(),
+                                each.wasThrottled()));
+            }
+        }
+        if (ended.isEmpty() && end.disruption() != null && pod != null) {
+            pod.info().spec().containers().forEach(each -> ended.put(each.name(), ofPod));
+        }
+        return ended;
+    }
+
+    /** True if a container without a cgroup ended just now, and was neither deleted on purpose nor successful in a later attempt. */
+    private static boolean isMissed(Name name, Past past, @Nullable Pod pod, Instant now) {
+        Instant since = now.minus(Trouble.JUST_NOW);
+        TerminationCause cause = past.end != null && past.end.time().isAfter(since) ? past.end.cause() : null;
+        if (cause == TerminationCause.EVICTED
+                || cause == TerminationCause.PREEMPTED
+                || cause == TerminationCause.STOPPED) {
+            return true;
+        }
+        boolean isRecent = cause != null || (past.oom != null && past.oom.time().isAfter(since));
+        return isRecent
+                && pod != null
+                && !pod.lifecycle().isDeleted()
+                && (cause == TerminationCause.EXITED || !hasSucceeded(pod, name.container));
+    }
+
+    private static boolean hasSucceeded(Pod pod, String container) {
+        return pod.containers().values().stream()
+                .filter(each -> each.current() && each.name().equals(container))
+                .map(Pod.Container::exit)
+                .anyMatch(exit -> exit != null && exit.code() == 0);
+    }
+
+    private static ContainerReport running(ContainerState container, Name name, Past past, Instant now) {
+        PodState pod = container.pod();
+        ContainerReport facts = new ContainerReport(
+                name.namespace,
+                name.pod,
+                name.container,
+                pod.qosClass(),
+                true,
+                0,
+                List.of(),
+                cpu(container),
+                memory(container),
+                podLimits(container),
+                past.ooms,
+                past.oom,
+                past.end,
+                drift(container.audit()),
+                drift(pod.audit()),
+                Stream.of(Finding.values()).filter(container::has).toList(),
+                Known.positive(container.oomRank()),
+                Known.positive(pod.evictionRank()));
+        double ioWait = LimitUse.waiting(container.cgroup().sample(), CgroupFile.IO_PRESSURE);
+        return facts.with(Trouble.of(facts, ioWait, now));
+    }
+
+    /** A container without a cgroup, such as one in CrashLoopBackOff. */
+    private static ContainerReport stopped(
+            Name name, Past past, @Nullable Pod pod, @Nullable PodState state, Instant now) {
+        ContainerReport facts = new ContainerReport(
+                name.namespace,
+                name.pod,
+                name.container,
+                pod == null ? "" : pod.info().qosClass(),
+                false,
+                0,
+                List.of(),
+                Cpu.UNKNOWN,
+                Memory.UNKNOWN,
+                PodLimits.UNKNOWN,
+                past.ooms,
+                past.oom,
+                past.end,
+                List.of(),
+                List.of(),
+                List.of(),
+                null,
+                state == null ? null : Known.positive(state.evictionRank()));
+        return facts.with(Trouble.of(facts, 0, now));
+    }
+
+    private static Cpu cpu(ContainerState container) {
+        List<@Nullable Double> spans = new ArrayList<>();
+        for (float share : container.history().throttled()) {
+            spans.add(Float.isNaN(share) ? null : Math.round(share * 1_000) / 1e3);
+        }
+        return new Cpu(
+                Known.number(container.history().coresNow()),
+                Known.number(container.effectiveCpuLimit()),
+                Known.number(container.throttle().ratio()),
+                Known.number(container.throttle().worst()),
+                Collections.unmodifiableList(spans),
+                Known.number(container.contention()));
+    }
+
+    public static Memory memory(ContainerState container) {
+        CgroupSample sample = container.cgroup().sample();
+        long file = sample.memoryStat(MemoryStat.FILE);
+        long shmem = sample.memoryStat(MemoryStat.SHMEM);
+        return new Memory(
+                Known.amount(sample.single(CgroupFile.MEMORY_CURRENT)),
+                Known.amount(sample.workingSet()),
+                Known.amount(container.limit(CgroupFile.MEMORY_MAX)),
+                Known.amount(sample.memoryStat(MemoryStat.ANON)),
+                Known.amount(shmem),
+                Known.amount(sample.memoryStat(MemoryStat.KERNEL)),
+                Known.amount(file < 0 ? Value.ABSENT : Math.max(0, file - Math.max(0, shmem))));
+    }
+
+    private static PodLimits podLimits(ContainerState container) {
+        Cgroup cgroup = container.pod().cgroup();
+        if (cgroup == null) {
+            return PodLimits.UNKNOWN;
+        }
+        CgroupSample pod = cgroup.sample();
+        return new PodLimits(
+                Known.number(container.podThrottleRatio()),
+                Known.number(container.podThrottleWorst()),
+                Known.number(LimitUse.share(pod.workingSet(), pod.single(CgroupFile.MEMORY_MAX))),
+                Known.number(LimitUse.share(pod.single(CgroupFile.PIDS_CURRENT), pod.single(CgroupFile.PIDS_MAX))));
+    }
+
+    private static List<EnforcedFile> drift(Audit audit) {
+        return Stream.of(EnforcedFile.values())
+                .filter(file -> audit.verdict(file) == Audit.Verdict.DRIFT)
+                .toList();
+    }
+}

@@ -1,0 +1,233 @@
+package io.kubepods.reporter;
+
+import io.kubepods.audit.Asked;
+import io.kubepods.audit.Audit;
+import io.kubepods.audit.EnforcedFile;
+import io.kubepods.audit.Expectation;
+import io.kubepods.audit.Finding;
+import io.kubepods.cgroup.Cgroup;
+import io.kubepods.cgroup.CgroupFile;
+import io.kubepods.cgroup.Value;
+import io.kubepods.fairness.Gap;
+import io.kubepods.history.Timeline;
+import io.kubepods.kubelet.ContainerSpec;
+import io.kubepods.kubelet.OomScoreAdj;
+import io.kubepods.kubelet.Pod;
+import io.kubepods.kubelet.PodMemoryLimit;
+import io.kubepods.kubelet.PodSpec;
+import io.kubepods.kubelet.QosClass;
+import io.kubepods.kubelet.QosReason;
+import io.kubepods.kubelet.Resize;
+import io.kubepods.node.ContainerState;
+import io.kubepods.node.NodeModel;
+import io.kubepods.node.PodState;
+import io.kubepods.oom.OomHistory;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.UnattributedMemory;
+import io.kubepods.report.Bottleneck;
+import io.kubepods.report.Bottlenecks;
+import io.kubepods.report.PodReport;
+import io.kubepods.report.Reason;
+import io.kubepods.report.TerminationReport;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.Terminations;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the {@link PodReport}. */
+public final class PodReporter {
+    private static final int MAX_OOMS = 3;
+    /** A gap that names no pod would otherwise cast doubt on all later pods of its namespace. */
+    private static final Duration WIDE_GAP_MATTERS = Duration.ofHours(1);
+
+    private PodReporter() {}
+
+    /** @param only the name of the container to report; null for all */
+    public static PodReport report(
+            NodeModel model, PodState pod, @Nullable String only, OomHistory incidents, Terminations terminations) {
+        Predicate<String> isAsked = name -> only == null || name.equals(only);
+        List<OomIncident> ooms = incidents.incidents().stream()
+                .filter(oom -> oom.podUid().equals(pod.uid()) && isAsked.test(oom.container()))
+                .toList();
+        List<ContainerState> all = model.shownContainersOf(pod);
+        List<ContainerState> asked =
+                all.stream().filter(each -> isAsked.test(each.name())).toList();
+        List<Termination> ends = terminations.log().all().stream()
+                .filter(end -> end.podUid().equals(pod.uid())
+                        || (end.pod().equals(pod.name()) && end.namespace().equals(pod.namespace())))
+                .filter(end -> only == null || end.concerns(only))
+                .toList();
+        Cgroup whole = only == null ? pod.cgroup() : null;
+        return new PodReport(
+                pod.namespace(),
+                pod.name(),
+                pod.uid(),
+                pod.spec().resize(),
+                qos(pod),
+                Known.positive(pod.evictionRank()),
+                ranks(pod.evictionRank(), model.pods().stream().map(PodState::evictionRank)),
+                Reason.all(Bottlenecks.of(pod, all, model.shownPods())),
+                pod.spec().refused(),
+                ooms.stream()
+                        .limit(MAX_OOMS)
+                        .map(oom -> new PodReport.Oom(oom.time(), oom.cause(), Reason.of(oom)))
+                        .toList(),
+                files(pod.audit()),
+                asked.stream().map(each -> container(each, model)).toList(),
+                pod.pod() == null ? Reason.of(new PodReport.MissingSpec(Known.text(model.podsProblem()))) : null,
+                List.copyOf(restarts(pod, all, isAsked)),
+                whole == null ? null : Known.amount(UnattributedMemory.of(whole)),
+                whole == null ? null : leftoverFiles(whole, pod.spec()),
+                pod.recommendations().stream()
+                        .filter(each -> isAsked.test(each.container()))
+                        .map(AdviceReporter::recommended)
+                        .toList(),
+                TerminationReport.of(ends).terminations(),
+                Stream.concat(asked.stream().map(terminations::timeline), history(ends, only))
+                        .toList(),
+                droppedUntil(pod.namespace(), pod.name(), incidents, terminations));
+    }
+
+    /** @param ends of a pod without a cgroup, the newest first; at least one */
+    public static PodReport ended(
+            List<Termination> ends, @Nullable String only, OomHistory incidents, Terminations terminations) {
+        Termination last = ends.get(0);
+        return new PodReport(
+                last.namespace(),
+                last.pod(),
+                last.podUid(),
+                Resize.NONE,
+                new PodReport.Qos(null, null, null, null),
+                null,
+                null,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                null,
+                List.of(),
+                null,
+                null,
+                List.of(),
+                TerminationReport.of(ends).terminations(),
+                history(ends, only).toList(),
+                droppedUntil(last.namespace(), last.pod(), incidents, terminations));
+    }
+
+    /** Returns the time up to which records were dropped that may be newer than all that are left of this pod; null if there are none. */
+    public static @Nullable Instant droppedUntil(
+            String namespace, String pod, OomHistory ooms, Terminations terminations) {
+        Stream<Instant> killed = ooms.incidents().stream()
+                .filter(oom -> oom.namespace().equals(namespace) && oom.pod().equals(pod))
+                .map(OomIncident::time);
+        Stream<Instant> ended = terminations.log().all().stream()
+                .filter(end -> end.namespace().equals(namespace) && end.pod().equals(pod))
+                .map(Termination::time);
+        Instant lastKept =
+                Stream.concat(killed, ended).max(Comparator.naturalOrder()).orElse(Instant.MIN);
+        Instant lately = terminations.now().minus(WIDE_GAP_MATTERS);
+        return Stream.concat(ooms.gaps().all().stream(), terminations.log().gaps().all().stream())
+                .filter(gap -> gap.mayInclude(namespace, pod)
+                        && (gap.pod() != null || gap.until().isAfter(lately)))
+                .map(Gap::until)
+                .filter(lastKept::isBefore)
+                .max(Comparator.naturalOrder())
+                .orElse(null);
+    }
+
+    private static Stream<Timeline> history(List<Termination> ends, @Nullable String only) {
+        return ends.stream()
+                .flatMap(end -> end.history().stream())
+                .filter(each -> only == null || each.container().equals(only));
+    }
+
+    private static PodReport.Qos qos(PodState pod) {
+        PodSpec spec = pod.spec();
+        boolean isKnown = spec.isKnown() && !spec.resize().isUnderWay();
+        return new PodReport.Qos(
+                isKnown ? QosClass.computed(spec).apiName() : null,
+                isKnown ? Reason.of(QosReason.of(spec)) : null,
+                Known.text(pod.qosOfStatus()),
+                Known.text(pod.qosOfDirectory()));
+    }
+
+    private static @Nullable Long ranks(int own, Stream<Integer> all) {
+        return own > 0 ? all.filter(rank -> rank > 0).count() : null;
+    }
+
+    private static PodReport.Container container(ContainerState container, NodeModel model) {
+        long memory = model.node().get(0).memory().total();
+        PodSpec spec = container.pod().spec();
+        boolean hasScore = spec.isKnown() && container.isNamed() && memory > 0;
+        return new PodReport.Container(
+                container.name(),
+                files(container.audit()),
+                hasScore ? Reason.of(OomScoreAdj.reason(spec, spec.container(container.name()), memory)) : null,
+                Known.positive(container.oomRank()),
+                ranks(container.oomRank(), model.shownContainers().stream().map(ContainerState::oomRank)),
+                Stream.of(Finding.values())
+                        .filter(container::has)
+                        .map(finding -> new PodReport.Found(finding, Reason.of(finding)))
+                        .toList());
+    }
+
+    /** The files that exist or should have a known value. */
+    private static List<PodReport.FileCheck> files(Audit audit) {
+        return Stream.of(EnforcedFile.values())
+                .filter(file -> audit.expectation(file) != null || audit.value(file) != Value.ABSENT)
+                .map(file -> file(audit, file))
+                .toList();
+    }
+
+    private static PodReport.FileCheck file(Audit audit, EnforcedFile file) {
+        Expectation expected = audit.expectation(file);
+        Asked asked = expected == null ? null : expected.asked();
+        long value = audit.value(file);
+        String content = (value == Value.MAX ? "max" : Long.toString(value))
+                + (file == EnforcedFile.CPU_MAX ? " " + audit.period() : "");
+        return new PodReport.FileCheck(
+                file,
+                asked == null ? null : Reason.of(asked),
+                expected == null ? null : Reason.of(expected.accepted()),
+                value == Value.ABSENT ? null : content,
+                audit.verdict(file));
+    }
+
+    /** Lists the containers that were restarted or are not running. Init containers normally end, so they are listed only after a restart. */
+    private static List<PodReport.Restarts> restarts(
+            PodState state, List<ContainerState> containers, Predicate<String> isAsked) {
+        List<PodReport.Restarts> restarts = new ArrayList<>();
+        Pod pod = state.pod();
+        if (pod == null) {
+            return restarts;
+        }
+        PodSpec spec = pod.info().spec();
+        Set<String> running = containers.stream().map(ContainerState::name).collect(Collectors.toSet());
+        spec.allContainers().map(ContainerSpec::name).filter(isAsked).forEach(name -> {
+            int count = pod.restarts(name);
+            boolean isDown = !running.contains(name)
+                    && spec.containers().stream().anyMatch(each -> each.name().equals(name));
+            if (count > 0 || isDown) {
+                restarts.add(new PodReport.Restarts(name, count, isDown ? false : null));
+            }
+        });
+        return restarts;
+    }
+
+    private static @Nullable Reason<Bottleneck> leftoverFiles(Cgroup pod, PodSpec spec) {
+        long bytes = UnattributedMemory.of(pod);
+        long limit = pod.sample().single(CgroupFile.MEMORY_MAX);
+        return UnattributedMemory.isLarge(bytes, limit)
+                ? Reason.of(new Bottleneck.LeftoverFiles(bytes, limit, PodMemoryLimit.of(spec)))
+                : null;
+    }
+}

@@ -1,0 +1,103 @@
+package io.kubepods.sizing;
+
+import io.kubepods.advice.Needs;
+import io.kubepods.fairness.FairShare;
+import io.kubepods.kubelet.ContainerExit;
+import io.kubepods.kubelet.Pod;
+import io.kubepods.kubelet.PodSource;
+import io.kubepods.usage.Advice;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+
+/** The needs of containers that ended in the last hour. */
+final class EndedInstances {
+    private static final int MAX = 128;
+
+    /** Choosing takes as long for one as for several. */
+    private static final int DROPPED_AT_ONCE = 8;
+
+    private static final FairShare<Ended> FAIR =
+            FairShare.<Ended>byNamespace(each -> each.pod.namespace()).thenBy(each -> each.pod.workload());
+
+    /** The newest first. */
+    private final List<Ended> all = new ArrayList<>();
+
+    private final AtomicLong dropped = new AtomicLong();
+
+    record Ended(Pod pod, String name, String id, Needs needs, long time, boolean isSeenFromBirth) {
+        /** True if it may not have come to its work. A job's whole run counts, unless it failed. */
+        boolean isShort() {
+            Pod.Container status = pod.containers().get(id);
+            ContainerExit exit = status == null ? null : status.exit();
+            boolean hasFailed = exit != null
+                    && exit.code() != 0
+                    && !pod.info().spec().container(name).sidecar();
+            return needs.observed().compareTo(Advice.ENOUGH) < 0
+                    && (!Advisor.isJob(pod) || !isSeenFromBirth || hasFailed);
+        }
+
+        boolean isLike(Pod other, String container) {
+            return name.equals(container)
+                    && WorkloadId.of(pod).equals(WorkloadId.of(other))
+                    && pod.info()
+                            .spec()
+                            .container(name)
+                            .equals(other.info().spec().container(name));
+        }
+    }
+
+    List<Ended> all() {
+        return all;
+    }
+
+    Map<WorkloadId, List<Ended>> byWorkload() {
+        return all.stream().collect(Collectors.groupingBy(each -> WorkloadId.of(each.pod)));
+    }
+
+    /** If there are too many, the largest workload of the largest namespace loses some. */
+    void add(Ended instance) {
+        all.add(0, instance);
+        if (all.size() <= MAX) {
+            return;
+        }
+        for (Ended oldest : FAIR.trim(new ArrayList<>(all), MAX - DROPPED_AT_ONCE)) {
+            // Crash loops must not push out what matters.
+            WorkloadId workload = WorkloadId.of(oldest.pod);
+            List<Ended> ofWorkload = all.stream()
+                    .filter(each -> WorkloadId.of(each.pod).equals(workload))
+                    .toList();
+            all.remove(ofWorkload.stream()
+                    .filter(Ended::isShort)
+                    .min(Comparator.comparingLong(
+                            each -> each.needs.memoryLimit().amount()))
+                    .orElse(ofWorkload.get(ofWorkload.size() - 1)));
+            dropped.incrementAndGet();
+        }
+    }
+
+    long dropped() {
+        return dropped.get();
+    }
+
+    /** Adds the exits, which the API reports after the cgroup is gone, and forgets what is not needed. */
+    void update(PodSource source, long now) {
+        all.replaceAll(each -> withStatus(each, source));
+        all.removeIf(each -> now - each.time > Advice.WINDOW.toNanos() || isUseless(each, source));
+    }
+
+    private static Ended withStatus(Ended instance, PodSource source) {
+        Pod pod = source.find(instance.pod.uid());
+        return pod == null || !Advisor.isJob(pod) || pod.equals(instance.pod)
+                ? instance
+                : new Ended(pod, instance.name, instance.id, instance.needs, instance.time, instance.isSeenFromBirth);
+    }
+
+    /** A replica that ran long enough has exported its needs. */
+    private static boolean isUseless(Ended instance, PodSource source) {
+        return !Advisor.isJob(instance.pod) && !instance.isShort() && source.find(instance.pod.uid()) == null;
+    }
+}

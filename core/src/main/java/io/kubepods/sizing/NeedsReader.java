@@ -1,0 +1,130 @@
+package io.kubepods.sizing;
+
+import io.kubepods.advice.AdviceSettings;
+import io.kubepods.advice.Basis;
+import io.kubepods.advice.Needs;
+import io.kubepods.advice.Resource;
+import io.kubepods.cgroup.Cgroup;
+import io.kubepods.cgroup.CgroupFile;
+import io.kubepods.cgroup.CgroupReader;
+import io.kubepods.cgroup.CgroupSample;
+import io.kubepods.cgroup.MemoryStat;
+import io.kubepods.kubelet.Pod;
+import io.kubepods.kubelet.PodSpec;
+import io.kubepods.kubelet.Resources;
+import io.kubepods.node.ContainerState;
+import io.kubepods.procfs.AdaptiveRuntime;
+import io.kubepods.procfs.RuntimeFinder;
+import io.kubepods.usage.Advice;
+import io.kubepods.usage.MemoryAdvice;
+
+/** Finds the {@link Needs} of one instance of a container, with what only its processes and its pod's cgroup show. */
+final class NeedsReader {
+    private static final CgroupFile[] PEAK = {CgroupFile.MEMORY_PEAK};
+    private static final CgroupFile[] AT_END = {
+        CgroupFile.MEMORY_PEAK, CgroupFile.MEMORY_STAT, CgroupFile.MEMORY_EVENTS,
+    };
+
+    private final CgroupReader reader;
+    private final RuntimeFinder runtimes;
+    private final CgroupSample sample = new CgroupSample();
+    private AdviceSettings settings = AdviceSettings.DEFAULT;
+    private boolean isCacheUseKnown = true;
+
+    NeedsReader(CgroupReader reader, RuntimeFinder runtimes) {
+        this.reader = reader;
+        this.runtimes = runtimes;
+    }
+
+    void configure(AdviceSettings settings, boolean isCacheUseKnown) {
+        this.settings = settings;
+        this.isCacheUseKnown = isCacheUseKnown;
+    }
+
+    /** Reads what cannot be read after the end of a job. */
+    void watchJob(ContainerState job, long now) {
+        if (reader.readInto(sample, job.cgroup(), PEAK, now)) {
+            job.advice().memory().peaked(sample.single(CgroupFile.MEMORY_PEAK));
+        }
+        Cgroup pod = job.pod().cgroup();
+        if (pod != null && !isAlone(job) && reader.readInto(sample, pod, PEAK, now)) {
+            job.advice().memory().podPeaked(sample.single(CgroupFile.MEMORY_PEAK));
+        }
+        findRuntime(job, now);
+    }
+
+    /** Call after a sample of the node. */
+    Needs ofRunning(ContainerState container, long now) {
+        findRuntime(container, now);
+        Cgroup pod = container.pod().cgroup();
+        return needs(container, (pod == null ? container.cgroup() : pod).sample());
+    }
+
+    /** The pod's cgroup has seen the container's last second too. */
+    Needs ofEnded(ContainerState container, boolean isJob, long now) {
+        MemoryAdvice memory = container.advice().memory();
+        Cgroup pod = container.pod().cgroup();
+        if (pod == null) {
+            return needs(container, container.cgroup().sample());
+        }
+        reader.readInto(sample, pod, AT_END, now);
+        boolean isAloneInJob = isJob && isAlone(container);
+        if (isAloneInJob) {
+            memory.peaked(sample.single(CgroupFile.MEMORY_PEAK));
+        }
+        long hitsOfPod = Math.max(sample.limitHits(), pod.sample().limitHits());
+        memory.ended(
+                hitsOfPod + container.cgroup().sample().limitHits(),
+                isAloneInJob ? sample.coldCache() : 0,
+                sample.single(CgroupFile.MEMORY_PEAK));
+        return needs(container, sample);
+    }
+
+    private static boolean isAlone(ContainerState container) {
+        Pod pod = container.pod().pod();
+        return pod != null && !pod.info().onlyContainer().isEmpty();
+    }
+
+    private void findRuntime(ContainerState container, long now) {
+        Advice advice = container.advice();
+        if (advice.needsRuntimeSearch()) {
+            // systemd in a container moves all processes to cgroups of its own.
+            boolean mayBeNested = advice.isEnough() && container.init() != null;
+            advice.setRuntime(
+                    runtimes.find(container.processes(), mayBeNested ? AdaptiveRuntime.HIDDEN : advice.runtime(), now));
+        }
+    }
+
+    private Needs needs(ContainerState container, CgroupSample ofPod) {
+        PodSpec spec = container.pod().spec();
+        Advice advice = container.advice();
+        if (advice.runtime() == null && spec.container(container.name()).isMemoryLimitInEnv()) {
+            advice.setRuntime(AdaptiveRuntime.ENVIRONMENT);
+        }
+        // Containers that share the pod's resources need no floor each.
+        AdviceSettings own = spec.resources() == null
+                ? settings
+                : new AdviceSettings(settings.cpuMargin(), settings.memoryMargin(), 0, 0);
+        Needs needs = advice.needs(
+                withPodsMemoryLimit(spec, container.name()), container.throttledAt(), own, isCacheUseKnown);
+        return hasLeftovers(container, ofPod) ? needs.withMemoryDoubted(Basis.Kind.TMPFS_LEFT_BEHIND) : needs;
+    }
+
+    /** The kubelet gives a container without a memory limit that of spec.resources. */
+    private static Resources withPodsMemoryLimit(PodSpec spec, String container) {
+        Resources own = spec.container(container).resources();
+        return new Resources(
+                own.requests(),
+                Resource.MEMORY.amounts(Resource.MEMORY.limit(spec.podLevel())).replacedBy(own.limits()));
+    }
+
+    /** Files in tmpfs stay charged to the pod after their writer has ended. In the next pod, any of its containers may write them. Unlike
+     * {@code UnattributedMemory}, this needs no file that only some profiles read. */
+    private static boolean hasLeftovers(ContainerState container, CgroupSample ofPod) {
+        long own = container.pod().containers().stream()
+                .filter(each -> !each.isSandbox())
+                .mapToLong(each -> each.advice().memory().shmem())
+                .sum();
+        return ofPod.memoryStat(MemoryStat.SHMEM) > 1.1 * own + MemoryAdvice.FEW_BYTES;
+    }
+}

@@ -1,0 +1,407 @@
+package io.kubepods.sizing;
+
+import static io.kubepods.advice.Resource.CPU;
+import static io.kubepods.advice.Resource.MEMORY;
+import static io.kubepods.kubelet.Quantities.ABSENT;
+
+import io.kubepods.advice.Basis;
+import io.kubepods.advice.Basis.Kind;
+import io.kubepods.advice.Needs;
+import io.kubepods.advice.Needs.Need;
+import io.kubepods.advice.PodRecommendation;
+import io.kubepods.advice.Recommendation;
+import io.kubepods.advice.Resource;
+import io.kubepods.advice.ResourceSetting;
+import io.kubepods.advice.ResourceSetting.Change;
+import io.kubepods.advice.SideEffect;
+import io.kubepods.kubelet.ContainerSpec;
+import io.kubepods.kubelet.OomScoreAdj;
+import io.kubepods.kubelet.PodResources;
+import io.kubepods.kubelet.PodSpec;
+import io.kubepods.kubelet.QosClass;
+import io.kubepods.kubelet.Quantities;
+import io.kubepods.kubelet.Resources;
+import io.kubepods.kubelet.Workload;
+import io.kubepods.procfs.AdaptiveRuntime;
+import io.kubepods.usage.CpuAdvice;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the {@link Needs} of a pod's containers, from any source, into round values that the API server accepts. The pod keeps its QoS class
+ * and fits the node, whichever of the containers are changed.
+ *
+ * <p>A request and its limit are always equal or always different, so the highest needs of many hours and replicas keep the class too.
+ */
+public final class PodSizer {
+    private static final long UNLIMITED = Long.MAX_VALUE / 4;
+
+    private final PodSpec spec;
+    private final QosClass qos;
+    private final Quantities allocatable;
+    private final long memoryCapacity;
+    private final Map<String, Sized> sized = new LinkedHashMap<>();
+
+    private record Sized(
+            Needs needs,
+            Pair cpu,
+            Pair memory,
+            Set<Resource> heldByPod,
+            @Nullable AdaptiveRuntime runtime) {
+        Pair of(Resource resource) {
+            return resource == CPU ? cpu : memory;
+        }
+    }
+
+    private record Pair(ResourceSetting request, ResourceSetting limit) {}
+
+    /**
+     * @param allocatable the CPU and memory that the node has for this pod; absent if unknown
+     * @param memoryCapacity the node's memory in bytes; not positive if unknown
+     */
+    public PodSizer(PodSpec spec, Quantities allocatable, long memoryCapacity) {
+        this.spec = spec;
+        this.allocatable = allocatable;
+        this.memoryCapacity = memoryCapacity;
+        qos = QosClass.of(spec);
+    }
+
+    /**
+     * Adds a container. If the node is too small for all, the first ones get what they need.
+     *
+     * @param heldByPod the resources whose limit in the pod's own resources throttled or killed the container
+     */
+    public void add(String name, Needs needs, Set<Resource> heldByPod, @Nullable AdaptiveRuntime runtime) {
+        ContainerSpec container = spec.container(name);
+        sized.put(
+                name,
+                new Sized(needs, size(container, CPU, needs), size(container, MEMORY, needs), heldByPod, runtime));
+    }
+
+    private Pair size(ContainerSpec container, Resource resource, Needs needs) {
+        Resources now = container.resources();
+        long requestNow = resource.request(now);
+        long limitNow = resource.limit(now);
+        Need request = needs.request(resource);
+        Need limit = needs.limit(resource).atLeast(request);
+        long mostRequest = room(container, resource);
+        if (isEqual(now, resource) && (resource == MEMORY || qos == QosClass.GUARANTEED)) {
+            Need both = limit.doubted(request.doubt());
+            if (request.basis().kind().isLowerBound() && !both.basis().kind().isLowerBound()) {
+                both = new Need(both.amount(), request.basis(), both.doubt());
+            }
+            if (resource == CPU
+                    && limitNow % Resource.CORE == 0) { // the static CPU manager may have given it CPUs of its own
+                both = both.atLeast(limitNow, Kind.EXCLUSIVE_CPUS);
+                mostRequest -= mostRequest % Resource.CORE;
+            }
+            both = fit(both, resource.roundLimit(both.amount()), limitNow, mostRequest);
+            return new Pair(
+                    setting(resource, false, requestNow, both, needs), setting(resource, true, limitNow, both, needs));
+        }
+        long gap = mustDiffer(now, resource) ? 1 : 0;
+        request = fit(request, resource.roundUp(request.amount()), requestNow, mostRequest);
+        if (limitNow == ABSENT) {
+            ResourceSetting requested = setting(resource, false, requestNow, request, needs);
+            return new Pair(requested, optionalLimit(limit, requested, gap));
+        }
+        long requested = isWithheld(request, requestNow) ? requestNow : request.amount();
+        limit = limit.withAmount(Math.max(limit.amount(), Math.min(limitNow, requested + gap)));
+        limit = fit(limit, resource.roundLimit(limit.amount()), limitNow, resource.roundDown(nodeSize(resource)));
+        long highest = (isWithheld(limit, limitNow) ? limitNow : limit.amount()) - gap;
+        if (request.amount() > highest) {
+            request = request.withAmount(
+                    gap == 0 ? highest : Math.max(resource.roundDown(highest), Math.min(requestNow, highest)));
+        }
+        return new Pair(
+                setting(resource, false, requestNow, request, needs), setting(resource, true, limitNow, limit, needs));
+    }
+
+    private static boolean isEqual(Resources resources, Resource resource) {
+        return resource.limit(resources) != ABSENT && resource.request(resources) == resource.limit(resources);
+    }
+
+    /** True for the one resource whose difference of request and limit keeps the pod from becoming Guaranteed. */
+    private static boolean mustDiffer(Resources resources, Resource resource) {
+        return !isEqual(resources, resource) && (resource == CPU || isEqual(resources, CPU));
+    }
+
+    /** Rounding alone raises nothing, and the node's size lowers nothing. */
+    private static Need fit(Need need, long rounded, long now, long most) {
+        if (need.amount() <= now) {
+            return need.amount() == ABSENT ? need : need.withAmount(Math.min(rounded, now));
+        }
+        return rounded <= most
+                ? need.withAmount(rounded)
+                : new Need(
+                        Math.max(now, most),
+                        need.amount() > most ? new Basis(Kind.NODE_SIZE) : need.basis(),
+                        need.doubt());
+    }
+
+    private static boolean isWithheld(Need need, long now) {
+        return need.doubt() != null && need.amount() <= now;
+    }
+
+    private ResourceSetting setting(Resource resource, boolean isLimit, long now, Need need, Needs needs) {
+        long amount = need.amount();
+        boolean livesOnPod = now == ABSENT && resource.isSetIn(spec.podLevel());
+        if (isWithheld(need, now) || (livesOnPod && need.doubt() != null)) {
+            return withheld(resource, isLimit, now, need);
+        }
+        if (livesOnPod) {
+            return new ResourceSetting(resource, isLimit, now, amount, ABSENT, null, need.basis());
+        }
+        boolean isOptional = now <= 0 && (qos == QosClass.BESTEFFORT || !spec.isKnown());
+        Change change = isOptional || amount == now ? null : amount > now ? Change.RAISE : Change.LOWER;
+        long recommended = needs.allowsLowering() ? amount : Math.max(now, amount);
+        if (isLimit && recommended == now) {
+            change = null; // a high limit costs nothing
+        }
+        return new ResourceSetting(
+                resource, isLimit, now, amount, isOptional && now == 0 ? 0 : recommended, change, need.basis());
+    }
+
+    private static ResourceSetting withheld(Resource resource, boolean isLimit, long now, Need need) {
+        return new ResourceSetting(
+                resource, isLimit, now, ABSENT, now, null, new Basis(Objects.requireNonNull(need.doubt())));
+    }
+
+    private ResourceSetting optionalLimit(Need limit, ResourceSetting request, long gap) {
+        Resource resource = request.resource();
+        if (limit.doubt() != null) {
+            return withheld(resource, true, ABSENT, limit);
+        }
+        long need = resource.roundLimit(
+                Math.max(limit.amount(), (request.isWithheld() ? request.now() : request.need()) + gap));
+        long value = resource.roundLimit(Math.max(need, request.recommended() + gap));
+        boolean isUseless = resource.isSetIn(spec.podLevel()) || value > nodeSize(resource);
+        return new ResourceSetting(resource, true, ABSENT, need, isUseless ? ABSENT : value, null, limit.basis());
+    }
+
+    private long nodeSize(Resource resource) {
+        long size = resource.in(allocatable);
+        return size <= 0
+                ? UNLIMITED
+                : Math.max(0, size - Math.max(0, resource.in(spec.overhead().rounded())));
+    }
+
+    /** The highest round request with which the pod still fits an empty node. */
+    private long room(ContainerSpec container, Resource resource) {
+        long beside = sum(each ->
+                        each.name().equals(container.name()) ? UNLIMITED : request(each, resource, PodSizer::higher))
+                - UNLIMITED;
+        return resource.roundDown(Math.max(0, nodeSize(resource) - beside));
+    }
+
+    private static long higher(ResourceSetting setting) {
+        return Math.max(setting.now(), setting.recommended());
+    }
+
+    private long request(ContainerSpec container, Resource resource, ToLongFunction<ResourceSetting> which) {
+        Sized known = sized.get(container.name());
+        return Math.max(
+                0,
+                known == null
+                        ? resource.request(container.resources())
+                        : which.applyAsLong(known.of(resource).request));
+    }
+
+    /** The most that containers request at the same time, as in {@link PodResources}. */
+    private long sum(ToLongFunction<ContainerSpec> request) {
+        long running = 0;
+        long most = 0;
+        for (ContainerSpec init : spec.initContainers()) {
+            long amount = request.applyAsLong(init);
+            most = Math.max(most, running + amount);
+            running += init.sidecar() ? amount : 0;
+        }
+        for (ContainerSpec container : spec.containers()) {
+            running += request.applyAsLong(container);
+        }
+        return Math.max(most, running);
+    }
+
+    /** The API server rejects a pod whose containers request more than the pod, or have a higher limit. The pod's values never fall. */
+    private List<ResourceSetting> podSettings(Resource resource) {
+        Resources pod = spec.podLevel();
+        if (!resource.isSetIn(pod)) {
+            return List.of();
+        }
+        long requestNow = resource.request(pod);
+        long limitNow = resource.limit(pod);
+        long most = resource.roundDown(nodeSize(resource));
+        // Containers without a request live on the pod's. Their page cache must not raise its limit.
+        long needed = sum(each -> request(each, resource, one -> Math.max(one.now(), one.need())));
+        long belowLimit = limitNow == ABSENT ? most : Math.min(most, resource.roundDown(limitNow - 1));
+        long sum = Math.max(Math.min(needed, belowLimit), sum(each -> request(each, resource, PodSizer::higher)));
+        Need request = new Need(sum, Kind.SUM_OF_REQUESTS);
+        Need limit = request;
+        for (Sized each : sized.values()) {
+            if (each.heldByPod.contains(resource)) {
+                long more = resource == CPU
+                        ? (long) Math.ceil(CpuAdvice.LEAST_RAISE * limitNow)
+                        : Needs.raisedAfterKill(limitNow);
+                limit = limit.atLeast(Math.min(most, more), resource == CPU ? Kind.THROTTLED_BY_POD : Kind.OOM_KILL);
+            }
+            if (resource == MEMORY && exceedsPodsMemory(each)) {
+                Need need = each.needs.memoryLimit();
+                limit = limit.atLeast(need.withAmount(Math.min(most, need.amount())));
+            }
+            ResourceSetting own = each.of(resource).limit;
+            limit = own.change() == Change.RAISE ? limit.atLeast(own.need(), Kind.HIGHEST_CONTAINER_LIMIT) : limit;
+        }
+        request = fit(request, resource.roundUp(sum), requestNow, Math.max(most, sum));
+        if (requestNow != ABSENT && !isEqual(pod, resource)) {
+            limit = limit.atLeast(request.amount() + (mustDiffer(pod, resource) ? 1 : 0), Kind.SUM_OF_REQUESTS);
+        }
+        long rounded = resource.roundLimit(limit.amount());
+        limit = fit(
+                limit,
+                rounded,
+                limitNow,
+                isEqual(pod, resource) || limit.amount() <= most ? Math.max(most, limit.amount()) : rounded);
+        return Stream.of(
+                        raised(resource, false, requestNow, isEqual(pod, resource) ? limit : request),
+                        raised(resource, true, limitNow, limit))
+                .filter(setting -> setting.now() != ABSENT && setting.need() > setting.now())
+                .toList();
+    }
+
+    private boolean exceedsPodsMemory(Sized container) {
+        long ofPod = MEMORY.limit(spec.podLevel());
+        return container.memory.limit.now() == ABSENT
+                && ofPod != ABSENT
+                && container.needs.memoryLimit().amount() > ofPod;
+    }
+
+    private static ResourceSetting raised(Resource resource, boolean isLimit, long now, Need need) {
+        return new ResourceSetting(resource, isLimit, now, need.amount(), need.amount(), Change.RAISE, need.basis());
+    }
+
+    /** The amount that the scheduler reserves for the pod. */
+    private long podRequest(
+            Resource resource, List<ResourceSetting> podSettings, ToLongFunction<ResourceSetting> which) {
+        long own = resource.request(spec.podLevel());
+        for (ResourceSetting setting : podSettings) {
+            own = setting.resource() == resource && !setting.isLimit() ? which.applyAsLong(setting) : own;
+        }
+        long overhead = Math.max(0, resource.in(spec.overhead().rounded()));
+        return overhead + (own != ABSENT ? own : sum(each -> request(each, resource, which)));
+    }
+
+    /** Splits the pod's savings among its containers. There are none if an init container or spec.resources sets the pod's request. */
+    private long surplus(Sized container, Resource resource) {
+        long own = unused(container.of(resource).request);
+        if (own == 0) {
+            return 0;
+        }
+        long all = 0;
+        for (Sized each : sized.values()) {
+            all += unused(each.of(resource).request);
+        }
+        long freed = podRequest(resource, List.of(), ResourceSetting::now)
+                - podRequest(resource, List.of(), each -> each.now() - unused(each));
+        return Math.round((double) freed / all * own);
+    }
+
+    private static long unused(ResourceSetting request) {
+        return request.change() == Change.LOWER ? request.now() - request.need() : 0;
+    }
+
+    public PodRecommendation result(String namespace, String pod, Workload workload) {
+        List<ResourceSetting> ofPod = new ArrayList<>(podSettings(CPU));
+        ofPod.addAll(podSettings(MEMORY));
+        List<Recommendation> containers = new ArrayList<>();
+        sized.forEach((name, each) -> {
+            List<ResourceSetting> settings =
+                    List.of(each.cpu.request, each.memory.request, each.cpu.limit, each.memory.limit);
+            boolean needsMore = ofPod.stream()
+                            .anyMatch(one -> each.of(one.resource()).request.now() == ABSENT)
+                    || !each.heldByPod.isEmpty()
+                    || exceedsPodsMemory(each)
+                    || settings.stream().anyMatch(one -> one.change() == Change.RAISE);
+            containers.add(new Recommendation(
+                    name,
+                    settings,
+                    needsMore ? List.copyOf(ofPod) : List.of(),
+                    each.needs.observed(),
+                    both(resource -> surplus(each, resource)),
+                    notes(name, each)));
+        });
+        Duration observed = Stream.concat(
+                        spec.initContainers().stream().filter(ContainerSpec::sidecar), spec.containers().stream())
+                .map(each -> sized.get(each.name()))
+                .map(each -> each == null ? Duration.ZERO : each.needs.observed())
+                .min(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+        return new PodRecommendation(
+                namespace,
+                pod,
+                workload,
+                List.copyOf(containers),
+                observed,
+                both(each -> podRequest(each, ofPod, ResourceSetting::confirmed)),
+                both(each -> podRequest(each, ofPod, ResourceSetting::applied)
+                        - podRequest(each, ofPod, ResourceSetting::now)));
+    }
+
+    private static Quantities both(ToLongFunction<Resource> amount) {
+        return new Quantities(amount.applyAsLong(CPU), amount.applyAsLong(MEMORY));
+    }
+
+    private List<SideEffect> notes(String name, Sized container) {
+        List<SideEffect> notes = new ArrayList<>();
+        if (qos == QosClass.BESTEFFORT && spec.isKnown()) {
+            notes.add(new SideEffect.BecomesBurstable());
+        }
+        if (container.runtime != null && container.runtime != AdaptiveRuntime.HIDDEN) {
+            notes.add(new SideEffect.RuntimeAdapts(container.runtime));
+        }
+        if (container.needs.cpuLimit().basis().kind() == Kind.THROTTLED
+                && container.cpu.limit.now() != ABSENT
+                && CPU.limit(spec.podLevel()) == ABSENT
+                && memoryCapacity > 0) {
+            notes.add(withoutCpuLimit(spec.container(name), container.memory.limit.applied()));
+        }
+        return List.copyOf(notes);
+    }
+
+    private SideEffect withoutCpuLimit(ContainerSpec now, long memoryLimit) {
+        boolean canRequestLimit = !MEMORY.isSetIn(spec.podLevel())
+                && memoryLimit <= Math.max(room(now, MEMORY), now.requests().memoryBytes());
+        long memory = canRequestLimit ? memoryLimit : ABSENT;
+        Resources resources = new Resources(
+                now.resources().requests().replacedBy(MEMORY.amounts(memory)), MEMORY.amounts(memoryLimit));
+        ContainerSpec then = new ContainerSpec(now.name(), resources, now.sidecar());
+        Function<List<ContainerSpec>, List<ContainerSpec>> replace =
+                all -> all.stream().map(each -> each.equals(now) ? then : each).toList();
+        PodSpec changed = new PodSpec(
+                replace.apply(spec.initContainers()),
+                replace.apply(spec.containers()),
+                spec.resources(),
+                spec.overhead(),
+                spec.priority(),
+                spec.resize(),
+                false,
+                null,
+                spec.annotations(),
+                spec.refused());
+        return new SideEffect.WithoutCpuLimit(
+                memory,
+                qos,
+                QosClass.of(changed),
+                OomScoreAdj.of(spec, now, memoryCapacity),
+                OomScoreAdj.of(changed, then, memoryCapacity));
+    }
+}

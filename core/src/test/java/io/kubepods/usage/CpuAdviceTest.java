@@ -1,0 +1,105 @@
+package io.kubepods.usage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.kubepods.advice.AdviceSettings;
+import io.kubepods.advice.Basis.Kind;
+import io.kubepods.advice.Needs.Need;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CpuAdviceTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    private final CpuAdvice advice = new CpuAdvice();
+    private long now;
+    private long used;
+    private long missed;
+
+    private void run(int seconds, double cores, double missedCores, double contention) {
+        for (int i = 0; i < seconds; i++) {
+            now += SECOND;
+            used += Math.round(cores * 1e6);
+            missed += Math.round(missedCores * 1e6);
+            advice.poll(now, used, missed);
+            advice.contention(contention);
+            advice.sampled(new double[] {cores, cores, 0}, 3);
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "waiting threads at most double it, 1, 15, 0, 100, 2000, USUAL_CPU",
+        "throttled time counts once, 1, 0.3, NaN, 100, 1300, USUAL_CPU",
+        "a full node, 0.1, 0, 0.84, 100, 200, CPU_CONTENTION",
+        "a full node that gives less than the request, 0.02, 0, 0.84, 100, 120, CPU_CONTENTION",
+        "waiting lowers nothing, 0.1, 0, 0.4, 2000, 2000, CPU_CONTENTION",
+        "short waits are normal, 0.1, 0, 0.1, 100, 100, USUAL_CPU",
+        "the floor, 0.001, 0, 0, 100, 10, FLOOR",
+        "the floor raises nothing, 0.001, 0, 0, 5, 5, FLOOR"
+    })
+    void request(
+            String name, double cores, double missedCores, double contention, long spec, double expected, Kind kind) {
+        run(600, cores, missedCores, contention);
+        Need need = advice.request(spec, Need.UNKNOWN, AdviceSettings.DEFAULT);
+        assertEquals(expected, (double) need.amount(), 0.056 * expected);
+        assertEquals(kind, need.basis().kind());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.005, -1, 100", "0.05, -1, 500", "0.3, -1, 1000", "4, -1, 3000", "0.3, 500, 500"})
+    void theLimitCoversTheStartHoursLater(double startCores, long spec, long expected) {
+        advice.started(0);
+        run(3, startCores, 0, 0);
+        run(20_000, 0.01, 0, 0);
+        Need need = advice.limit(spec, 0, AdviceSettings.DEFAULT);
+        assertEquals(expected, need.amount());
+        assertNull(need.doubt());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.05, 1, 1000", "0.9, 1, 1000", "0.5, 4, 4800"})
+    void threadsThatNeverRestGetTheirLimitAtOnce(double limit, int threads, long expected) {
+        run(5, limit, threads - limit, 0);
+        assertEquals(
+                expected,
+                advice.limit(Math.round(limit * 1e3), limit, AdviceSettings.DEFAULT)
+                        .amount());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"240, 2000", "510, 100"})
+    void theStartCountsOnlyForTheRequestOfAShortRun(int calmSeconds, double expected) {
+        advice.started(0);
+        run(90, 2, 0, 0);
+        run(calmSeconds, 0.1, 0, 0);
+        Need need = advice.request(100, Need.UNKNOWN, AdviceSettings.DEFAULT);
+        assertEquals(expected, (double) need.amount(), 0.056 * expected);
+    }
+
+    @Test
+    void aBurstInTheLastPollIsNoWorkWithoutRest() {
+        run(60, 0.001, 0, 0);
+        run(2, 0.2, 7.8, 0);
+        long inBurst = advice.limit(200, 0.2, AdviceSettings.DEFAULT).amount();
+        run(10, 0.001, 0, 0);
+        assertEquals(inBurst, advice.limit(200, 0.2, AdviceSettings.DEFAULT).amount());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.25, 1000", "0.01, 480"})
+    void onlyABusyThreadThatThePodsLimitStopsGetsACore(double cores, long expected) {
+        run(60, cores, 1 - cores, 0);
+        assertEquals(expected, advice.limit(400, 0.4, AdviceSettings.DEFAULT).amount());
+    }
+
+    @Test
+    void anUnseenStartMayHaveNeededMore() {
+        run(600, 0.1, 0, 0);
+        assertEquals(
+                Kind.START_NOT_SEEN,
+                advice.limit(2_000, 0, AdviceSettings.DEFAULT).doubt());
+    }
+}
