@@ -1,0 +1,73 @@
+package io.kubepods.agent.view;
+
+import io.kubepods.GoldenFile;
+import io.kubepods.agent.Node;
+import io.kubepods.agent.cli.Config;
+import io.kubepods.agent.support.Fixtures;
+import io.kubepods.report.ContainerOrder;
+import io.kubepods.report.ContainerReport;
+import io.kubepods.sampler.NodeSampler;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Every verdict on the demo and the fixture nodes, so that a change of one shows in a commit. */
+@Tag("any-jdk")
+class VerdictBaselineTest {
+    private static final Path FILES = Path.of("src/test/resources/verdicts");
+
+    private final AtomicLong clock = new AtomicLong();
+
+    @Test
+    void demo() throws IOException {
+        Config files = Fixtures.config(Fixtures.nodes().get(0));
+        Config demo = new Config(
+                files.cgroupfs(),
+                files.procfs(),
+                files.kmsg(),
+                null,
+                null,
+                files.web(),
+                files.sampleInterval(),
+                null,
+                true,
+                files.metrics());
+        GoldenFile.check(FILES.resolve("demo.txt"), verdicts(demo, 70));
+    }
+
+    @Test
+    void fixtureNodes() throws IOException {
+        StringBuilder all = new StringBuilder();
+        for (Path node : Fixtures.nodes()) {
+            all.append("# ").append(node.getFileName()).append('\n').append(verdicts(Fixtures.config(node), 5));
+        }
+        GoldenFile.check(FILES.resolve("fixtures.txt"), all.toString());
+    }
+
+    private String verdicts(Config config, int seconds) throws IOException {
+        try (Node node = new Node(config, clock::get);
+                NodeSampler sampler = node.sampler()) {
+            for (int i = 0; i < seconds; i++) {
+                clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
+                node.tick();
+                sampler.sample(model -> model);
+            }
+            StringBuilder text = new StringBuilder();
+            List<ContainerReport> rows =
+                    ContainerOrder.NAME.sort(sampler.nodeReport().containers());
+            for (ContainerReport row : rows) {
+                row.reasons().forEach(reason -> text.append("top " + row.path() + ": " + Sentences.of(reason) + "\n"));
+            }
+            rows.stream()
+                    .map(ContainerReport::podPath)
+                    .distinct()
+                    .forEach(pod -> ExplainText.problems(PodSearch.explain(sampler, pod))
+                            .forEach(line -> text.append("explain " + pod + ": " + line + "\n")));
+            return text.toString().replaceAll("\\d{4}-\\S+Z", "TIME");
+        }
+    }
+}
