@@ -1,0 +1,183 @@
+package io.kubepods.diagnosis;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One thing that is wrong with a pod. The components are fields of the JSON API. None is an enum, so that a client can show the problems of a
+ * newer agent.
+ *
+ * @param id the stable name of its kind, as in core/PROBLEMS.md
+ * @param severity from 1 to 100; 0 for a note, which is no trouble
+ * @param container null if it concerns the whole pod
+ * @param containerId the instance that ended; null for other problems
+ * @param title a few words without the container's name and the time: "throttled by its CPU limit of 200m"
+ * @param evidence sentences with the facts
+ * @param suspicion a sentence with the likely cause; null if the facts prove the cause
+ * @param fix sentences that say what to do
+ * @param fixedBy {@link #OWNER} or {@link #OPERATOR}
+ * @param resource {@link #CPU} or {@link #MEMORY} if the container lacks it
+ * @param chart the series of the container's history that shows the course: {@link #MEMORY} or {@link #THROTTLED}
+ * @param time when the container or pod ended; null for a problem that lasts now
+ * @param count the number of such ends that are known, of which this is the last; 1 for other problems
+ * @param before the problems just before the end
+ */
+public record Problem(
+        String id,
+        int severity,
+        @Nullable String container,
+        @Nullable String containerId,
+        String title,
+        List<String> evidence,
+        @Nullable String suspicion,
+        String fix,
+        String fixedBy,
+        @Nullable String resource,
+        @Nullable String chart,
+        @Nullable Instant time,
+        int count,
+        List<Problem> before) {
+    /** Who can change the pod's spec or its program. */
+    public static final String OWNER = "owner";
+
+    /** Who runs the node. */
+    public static final String OPERATOR = "operator";
+
+    public static final String CPU = "cpu";
+    public static final String MEMORY = "memory";
+    public static final String THROTTLED = "throttled";
+
+    public static Builder titled(String title) {
+        return new Builder().title(title);
+    }
+
+    public boolean isNote() {
+        return severity == 0;
+    }
+
+    public Builder toBuilder() {
+        Builder copy = titled(title)
+                .id(id)
+                .severity(severity)
+                .container(container, containerId)
+                .suspicion(suspicion)
+                .fix(fix)
+                .fixedBy(fixedBy)
+                .lacks(resource)
+                .chart(chart)
+                .time(time)
+                .count(count)
+                .before(before);
+        evidence.forEach(copy::evidence);
+        return copy;
+    }
+
+    public static final class Builder {
+        private String id = "";
+        private int severity;
+        private @Nullable String container;
+        private @Nullable String containerId;
+        private String title = "";
+        private final List<String> evidence = new ArrayList<>();
+        private @Nullable String suspicion;
+        private String fix = "";
+        private String fixedBy = OWNER;
+        private @Nullable String resource;
+        private @Nullable String chart;
+        private @Nullable Instant time;
+        private int count = 1;
+        private List<Problem> before = List.of();
+
+        private Builder() {}
+
+        public Builder id(String value) {
+            id = value;
+            return this;
+        }
+
+        /** Rounds up, so that only 0 makes a note. */
+        public Builder severity(double value) {
+            severity = (int) Math.min(100, Math.ceil(value));
+            return this;
+        }
+
+        public Builder container(@Nullable String name, @Nullable String instance) {
+            container = name;
+            containerId = instance;
+            return this;
+        }
+
+        public Builder title(String value) {
+            title = value;
+            return this;
+        }
+
+        /** Adds a sentence, unless it is empty. */
+        public Builder evidence(String sentence) {
+            if (!sentence.isEmpty()) {
+                evidence.add(sentence);
+            }
+            return this;
+        }
+
+        public Builder suspicion(@Nullable String value) {
+            suspicion = value;
+            return this;
+        }
+
+        public Builder fix(String value) {
+            fix = value;
+            return this;
+        }
+
+        public Builder fixedBy(String value) {
+            fixedBy = value;
+            return this;
+        }
+
+        public Builder lacks(@Nullable String value) {
+            resource = value;
+            return this;
+        }
+
+        public Builder chart(@Nullable String value) {
+            chart = value;
+            return this;
+        }
+
+        public Builder time(@Nullable Instant value) {
+            time = value;
+            return this;
+        }
+
+        public Builder count(int value) {
+            count = value;
+            return this;
+        }
+
+        public Builder before(List<Problem> value) {
+            before = List.copyOf(value);
+            return this;
+        }
+
+        public Problem build() {
+            return new Problem(
+                    id,
+                    severity,
+                    container,
+                    containerId,
+                    title,
+                    List.copyOf(evidence),
+                    suspicion,
+                    fix,
+                    fixedBy,
+                    resource,
+                    chart,
+                    time,
+                    count,
+                    before);
+        }
+    }
+}
