@@ -11,13 +11,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Decides from a pod's status whether an end is abnormal, and its cause. */
-final class Verdicts {
+public final class Verdicts {
     /** A process may notice that its child was killed, and then end by itself. */
     private static final Duration OOM_TO_EXIT = Duration.ofSeconds(10);
 
     private Verdicts() {}
 
-    static TerminationCause of(Lifecycle.Disruption disruption) {
+    public static TerminationCause of(Lifecycle.Disruption disruption) {
         return switch (disruption.reason()) {
             case "PreemptionByScheduler", "Preempting" -> TerminationCause.PREEMPTED;
             case "EvictionByEvictionAPI" -> TerminationCause.DRAINED;
@@ -40,14 +40,14 @@ final class Verdicts {
      *
      * @param sinceOom from the last OOM kill in this container to its end; null if there was none
      */
-    static boolean isOom(ContainerExit exit, @Nullable Duration sinceOom) {
+    public static boolean isOom(ContainerExit exit, @Nullable Duration sinceOom) {
         return sinceOom == null
                 ? exit.isOomKilled() && exit.code() == ContainerExit.SIGKILL
                 : exit.code() != 0 && exit.code() != ContainerExit.SIGTERM && sinceOom.compareTo(OOM_TO_EXIT) <= 0;
     }
 
     /** The cause of an end that is no OOM kill; null if the end is normal. */
-    static @Nullable TerminationCause of(Pod pod, String name, ContainerExit exit, Instant time) {
+    public static @Nullable TerminationCause of(Pod pod, String name, ContainerExit exit, Instant time) {
         PodSpec spec = pod.info().spec();
         boolean isSidecar = spec.container(name).sidecar();
         boolean isEphemeral = spec.isKnown()
