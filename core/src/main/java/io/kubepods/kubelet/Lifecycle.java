@@ -12,14 +12,16 @@ import org.jspecify.annotations.Nullable;
  * @param restartsAlways true for {@code restartPolicy: Always}: the main containers should never end. False if they are unknown.
  * @param versions by container: a hash of the settings whose change makes the kubelet restart it
  * @param disruption null unless Kubernetes stops the pod for a reason of its own
+ * @param unready empty if the pod is ready, has ended or is being deleted
  */
 public record Lifecycle(
         boolean restartsAlways,
         boolean isDeleted,
         List<Probe> probes,
         Map<String, Integer> versions,
-        @Nullable Disruption disruption) {
-    public static final Lifecycle UNKNOWN = new Lifecycle(false, false, List.of(), Map.of(), null);
+        @Nullable Disruption disruption,
+        List<Unready> unready) {
+    public static final Lifecycle UNKNOWN = new Lifecycle(false, false, List.of(), Map.of(), null, List.of());
 
     /**
      * A probe whose failure makes the kubelet kill the container.
@@ -56,6 +58,6 @@ public record Lifecycle(
             @Nullable Long available) {}
 
     Lifecycle deleted() {
-        return new Lifecycle(restartsAlways, true, probes, versions, disruption);
+        return new Lifecycle(restartsAlways, true, probes, versions, disruption, List.of());
     }
 }

@@ -52,7 +52,8 @@ final class LifecycleReader {
                 isDeleted,
                 List.copyOf(probes),
                 Map.copyOf(versions),
-                disruption(pod, isDeleted));
+                disruption(pod, isDeleted),
+                ReadinessReader.read(pod));
     }
 
     private static Lifecycle.Probe probe(String container, String type, JsonNode probe) {

@@ -28,7 +28,8 @@ final class PodFields {
     /** More than a valid object has of resize policies, of the conditions below, or of sizes of huge pages. */
     private static final int FEW = 8;
 
-    private static final Set<String> CONDITIONS = Set.of("PodResizePending", "PodResizeInProgress", "DisruptionTarget");
+    private static final Set<String> CONDITIONS =
+            Set.of("PodResizePending", "PodResizeInProgress", "DisruptionTarget", "Ready", "ContainersReady");
 
     private static final Fields AMOUNTS = object().with(WORD, "cpu", "memory");
     private static final Fields RESOURCES = object().with(AMOUNTS, "requests", "limits");
@@ -36,14 +37,19 @@ final class PodFields {
     /** Keeps one other resource, because a grant without CPU and memory differs from no grant. */
     private static final Fields GRANTED = AMOUNTS.withOthers(WORD, 0, name -> name.length() <= MAX_KEY);
 
-    private static final Fields PROBE =
-            object().with(WORD, "timeoutSeconds", "periodSeconds", "initialDelaySeconds", "failureThreshold");
+    private static final Fields PROBE = object().with(
+                    WORD,
+                    "timeoutSeconds",
+                    "periodSeconds",
+                    "initialDelaySeconds",
+                    "failureThreshold",
+                    "successThreshold");
     private static final Fields VARIABLE = object().with(
                     object().with(object().with(WORD, "containerName", "resource"), "resourceFieldRef"), "valueFrom");
     private static final Fields CONTAINER = object().with(WORD, "name", "restartPolicy")
             .with(IMAGE, "image")
             .with(RESOURCES, "resources")
-            .with(PROBE, "livenessProbe", "startupProbe")
+            .with(PROBE, "livenessProbe", "startupProbe", "readinessProbe")
             .with(list(object().with(WORD, "resourceName", "restartPolicy"), FEW), "resizePolicy")
             .with(list(VARIABLE, PodLimits.VARIABLES, PodFields::isMemoryLimit), "env");
     private static final Fields SPEC = object().with(NAME, "nodeName", "priorityClassName")
@@ -56,8 +62,8 @@ final class PodFields {
     private static final Fields INSTANCE =
             object().with(WORD, "startedAt", "finishedAt", "exitCode", "reason").with(ID, "containerID");
     private static final Fields STATE =
-            object().with(INSTANCE, "running", "terminated").with(object(), "waiting");
-    private static final Fields CONTAINER_STATUS = object().with(WORD, "name", "restartCount")
+            object().with(INSTANCE, "running", "terminated").with(object().with(WORD, "reason"), "waiting");
+    private static final Fields CONTAINER_STATUS = object().with(WORD, "name", "restartCount", "ready", "started")
             .with(ID, "containerID")
             .with(IMAGE, "image", "imageID")
             .with(STATE, "state", "lastState")

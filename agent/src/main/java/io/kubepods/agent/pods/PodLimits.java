@@ -45,6 +45,9 @@ final class PodLimits {
 
     static final int ALL_ANNOTATIONS = 4 << 10;
 
+    /** Containers that are known to be not ready. */
+    static final int UNREADY = 8;
+
     /** Messages about invalid quantities. */
     static final int REFUSED = 8;
 
