@@ -268,7 +268,7 @@ class AdviseTest {
                         .flatMap(panel -> panel.queries().stream())
                         .map(query -> query.name() + " " + dashboard.expand(query.expression())));
         GoldenFile.check(
-                Path.of("src/main/resources/io/kubepods/agent/sizing/queries.txt"),
+                Path.of("src/main/resources/io/kubepods/agent/plugin/workloads/queries.txt"),
                 Stream.concat(columns, Dashboard.lastValues().map(query -> query.name() + " " + query.expression()))
                         .collect(Collectors.joining(
                                 "\n",
