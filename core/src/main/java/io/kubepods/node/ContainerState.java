@@ -49,6 +49,9 @@ public final class ContainerState implements AuditedContainer {
     final Contention contention = new Contention();
     final StalledTime stalled = new StalledTime();
     private final QuotaCounters quota = new QuotaCounters();
+
+    WaitsReader.@Nullable Track waits;
+
     /** A sandbox has none. */
     private @Nullable Advice advice;
 

@@ -71,6 +71,7 @@ public final class NodeReader {
     private final CgroupReader reader;
     private final ThrottlingReader throttling;
     private final PeriodSampler periods;
+    private final WaitsReader waits;
     private final MemorySampler memoryNeeds;
     private final InitProcessReader processes;
     private final Networks networks;
@@ -110,6 +111,7 @@ public final class NodeReader {
         throttling = new ThrottlingReader(reader, memoryNeeds::polled);
         periods = new PeriodSampler(reader);
         events = new EventsReader(model, reader);
+        waits = new WaitsReader(model, reader);
         processes = new InitProcessReader(values, directories, procfs);
         containerProcesses = new ContainerProcesses(posix, tree, processes);
         system = new SystemCgroups(values, reader, processes);
@@ -158,6 +160,7 @@ public final class NodeReader {
         ContainerState container = model.add(cgroup);
         if (container != null) {
             throttling.add(container);
+            waits.add(container, tickTime);
         }
         PodState pod = model.podOf(cgroup);
         if (pod != null) {
@@ -191,6 +194,7 @@ public final class NodeReader {
         events.tick(now);
         memoryNeeds.beginTick(now);
         throttling.tick(now);
+        waits.tick(now);
     }
 
     private void written(Cgroup cgroup) {

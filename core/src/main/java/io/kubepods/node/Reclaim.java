@@ -1,0 +1,119 @@
+package io.kubepods.node;
+
+import io.kubepods.cgroup.Cgroup;
+import io.kubepods.cgroup.CgroupFile;
+import io.kubepods.cgroup.CgroupSample;
+import io.kubepods.cgroup.MemoryEvents;
+import io.kubepods.cgroup.MemoryStat;
+import io.kubepods.cgroup.Value;
+import io.kubepods.usage.Waits;
+import io.kubepods.usage.Waits.Counter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What made the kernel take memory from a container, and what that cost. The state file stores these records.
+ *
+ * @param rates null if the container was not watched long enough
+ */
+public record Reclaim(Amounts amounts, Hits hits, @Nullable Rates rates) {
+    /**
+     * In bytes, from the last time at which it was short of memory. A limit is null also if there is none.
+     *
+     * @param cache the page cache that the kernel can free
+     * @param high memory.high of the container or of its pod
+     */
+    public record Amounts(
+            @Nullable Long usage,
+            @Nullable Long cache,
+            @Nullable Long limit,
+            @Nullable Long podLimit,
+            @Nullable Long high) {}
+
+    /**
+     * How often each limit was reached: in the time of {@link Rates}, or else since its cgroup was created.
+     *
+     * @param slices the limit of all pods, or of its QoS class
+     * @param inner limits that the container has set on cgroups inside it
+     */
+    public record Hits(long own, long pod, long slices, long inner, long high) {}
+
+    /**
+     * Sums of about the last minute.
+     *
+     * @param refaultedBytes page cache that was read again after it had been reclaimed
+     */
+    public record Rates(double seconds, long reclaimedBytes, long refaultedBytes, long swappedInBytes) {}
+
+    /** Returns null if the container was not short of memory. */
+    static @Nullable Reclaim of(ContainerState container) {
+        WaitsReader.Track track = container.waits;
+        if (track == null || track.waits.seconds() == 0) {
+            return ofLastSample(container);
+        }
+        Waits waits = track.waits;
+        Hits hits = new Hits(
+                waits.sum(Counter.OWN_LIMIT),
+                waits.sum(Counter.POD_LIMIT),
+                waits.sum(Counter.SLICE_LIMIT),
+                waits.sum(Counter.INNER_LIMIT),
+                waits.sum(Counter.HIGH));
+        if (hits.own + hits.pod + hits.inner + hits.high + waits.sum(Counter.MEMORY_WAIT) == 0) {
+            return null;
+        }
+        return new Reclaim(
+                amounts(track.usageBytes, track.cacheBytes, track.limitBytes, track.podLimitBytes, track.highBytes),
+                hits,
+                new Rates(
+                        waits.seconds(),
+                        waits.sum(Counter.RECLAIMED),
+                        waits.sum(Counter.REFAULTED),
+                        waits.sum(Counter.SWAPPED_IN)));
+    }
+
+    private static @Nullable Reclaim ofLastSample(ContainerState container) {
+        CgroupSample sample = container.cgroup().sample();
+        Cgroup pod = container.pod().cgroup();
+        long own = Math.max(0, container.localEvents(MemoryEvents.MAX));
+        Hits hits = new Hits(
+                own,
+                WaitsReader.localEvents(pod, MemoryEvents.MAX),
+                0,
+                Math.max(own, sample.memoryEvents(MemoryEvents.MAX)) - own,
+                Math.max(0, sample.memoryEvents(MemoryEvents.HIGH)) + WaitsReader.localEvents(pod, MemoryEvents.HIGH));
+        double waiting = sample.pressure(CgroupFile.MEMORY_PRESSURE).fullLastMinute();
+        if (hits.own + hits.pod + hits.inner + hits.high == 0 && waiting == 0) {
+            return null;
+        }
+        Amounts amounts = amounts(
+                sample.single(CgroupFile.MEMORY_CURRENT),
+                cache(sample),
+                container.limit(CgroupFile.MEMORY_MAX),
+                podLimit(container, CgroupFile.MEMORY_MAX),
+                high(container));
+        return new Reclaim(amounts, hits, null);
+    }
+
+    private static Amounts amounts(long usage, long cache, long limit, long podLimit, long high) {
+        return new Amounts(amount(usage), amount(cache), amount(limit), amount(podLimit), amount(high));
+    }
+
+    private static @Nullable Long amount(long value) {
+        return Value.isNumber(value) ? value : null;
+    }
+
+    static long cache(CgroupSample sample) {
+        long active = sample.memoryStat(MemoryStat.ACTIVE_FILE);
+        long inactive = sample.memoryStat(MemoryStat.INACTIVE_FILE);
+        return active < 0 || inactive < 0 ? Value.ABSENT : active + inactive;
+    }
+
+    static long high(ContainerState container) {
+        long own = container.limit(CgroupFile.MEMORY_HIGH);
+        return Value.isNumber(own) ? own : podLimit(container, CgroupFile.MEMORY_HIGH);
+    }
+
+    static long podLimit(ContainerState container, CgroupFile file) {
+        Cgroup pod = container.pod().cgroup();
+        return pod == null ? Value.ABSENT : pod.sample().single(file);
+    }
+}
