@@ -32,8 +32,7 @@
       <h2>Last terminations</h2>
       <ul>
         @for(var end : page.lastEnds())
-          !{var ago = java.time.Duration.between(end.time(), page.node().time());}
-          <li><a href="${Html.link(end)}">${HumanUnits.duration(ago)} ago</a> ${TerminationSentences.line(end)}</li>
+          <li><a href="${Html.link(end)}">${end.podPath()}</a> ${ProblemText.heading(ReportedProblems.of(end), page.node().time())}</li>
         @endfor
       </ul>
     @endif

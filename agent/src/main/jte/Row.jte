@@ -1,3 +1,4 @@
+@import io.kubepods.diagnosis.HumanUnits
 @import java.util.Objects
 @param io.kubepods.report.ContainerReport row
 @param boolean showsPod
@@ -11,7 +12,7 @@
   @else
     <th scope="row"><b>${row.container()}</b></th>
   @endif
-  <td>@for(var reason : row.reasons())<span>${Sentences.of(reason)}</span>@endfor</td>
+  <td>@for(var reason : row.reasons())<span>${reason}</span>@endfor</td>
   @template.Cell("Throttled, last min", HumanUnits.percent(row.throttled()))
   @template.Cell("Worst second", HumanUnits.percent(row.throttledWorst()))
   <td>

@@ -7,15 +7,13 @@ import io.kubepods.agent.pods.PodEvents;
 import io.kubepods.agent.pods.PodWatcher;
 import io.kubepods.agent.pods.PodsFile;
 import io.kubepods.agent.text.SafeText;
-import io.kubepods.agent.view.OomSentences;
-import io.kubepods.agent.view.TerminationSentences;
 import io.kubepods.kernel.Errno;
 import io.kubepods.kernel.Inotify;
 import io.kubepods.kernel.KernelLogDevice;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.oom.OomIncident;
-import io.kubepods.report.TerminationReport;
+import io.kubepods.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
@@ -217,12 +215,13 @@ public final class Node implements LocalNode {
     /** An OOM incident has a line of its own. It gets a second one only to name those that filled the node. */
     private static void log(Termination end) {
         if (end.cause() != TerminationCause.OOM || end.oom() == null || end.shortage() != null) {
-            log.info("{}", TerminationSentences.line(TerminationReport.entry(end)));
+            log.info("{}", IncidentReporter.line(end));
         }
     }
 
     private void report(OomIncident incident) {
-        log.info("{}", OomSentences.of(incident));
+        String line = IncidentReporter.line(Termination.of(incident));
+        log.info("{}", line);
         if (events != null) {
             events.offer(new PodEvents.PodEvent(
                     incident.time(),
@@ -231,7 +230,7 @@ public final class Node implements LocalNode {
                     incident.podUid(),
                     incident.container() + "/" + incident.cause().label(),
                     "OOMKill",
-                    SafeText.of(OomSentences.of(incident))));
+                    SafeText.of(line)));
         }
     }
 

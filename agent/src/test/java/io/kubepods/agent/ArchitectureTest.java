@@ -13,9 +13,7 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.kubepods.advice.SideEffect;
-import io.kubepods.report.Bottleneck;
 import io.kubepods.report.Reason;
-import io.kubepods.report.Symptom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -160,10 +158,8 @@ class ArchitectureTest {
             }
         }
         reasons.removeAll(List.of(Reason.class, List.class));
-        assertTrue(reasons.contains(Symptom.class));
-        for (Class<?> family : List.of(Symptom.class, Bottleneck.class, SideEffect.class)) {
-            reasons.addAll(List.of(family.getPermittedSubclasses()));
-        }
+        assertTrue(reasons.contains(SideEffect.class));
+        reasons.addAll(List.of(SideEffect.class.getPermittedSubclasses()));
         for (Class<?> reason : reasons) {
             assertTrue(
                     OURS.get(reason).getInstanceofChecksWithTypeOfSelf().stream()

@@ -51,6 +51,14 @@ public record Pod(
                 .orElse(0);
     }
 
+    /** True if the current instance of a container has ended with exit code 0. */
+    public boolean hasSucceeded(String containerName) {
+        return containers.values().stream()
+                .filter(each -> each.current() && each.name().equals(containerName))
+                .map(Container::exit)
+                .anyMatch(exit -> exit != null && exit.code() == 0);
+    }
+
     /** When one of its containers last ended; empty if none has. */
     public Optional<Instant> lastExit() {
         return containers.values().stream()

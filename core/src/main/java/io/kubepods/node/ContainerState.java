@@ -13,6 +13,7 @@ import io.kubepods.cgroup.CpuStat;
 import io.kubepods.cgroup.MemoryEvents;
 import io.kubepods.cgroup.Value;
 import io.kubepods.history.CpuHistory;
+import io.kubepods.history.HourlyIncrease;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.procfs.InitProcess;
 import io.kubepods.throttling.Contention;
@@ -21,6 +22,7 @@ import io.kubepods.throttling.StalledTime;
 import io.kubepods.throttling.ThrottleWindow;
 import io.kubepods.usage.Advice;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 public final class ContainerState implements AuditedContainer {
     /** 1 % of the last minute. A container that waits less is idle, even if its pod is throttled in every period. */
     private static final long MIN_WAIT_MICROS = ThrottleWindow.LENGTH.toMillis() * 10;
+
+    /** Most programs are throttled while they start. */
+    private static final long START_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private final PodState pod;
     private final Cgroup cgroup;
@@ -47,6 +52,7 @@ public final class ContainerState implements AuditedContainer {
     private final ThrottleWindow throttle = new ThrottleWindow();
     private final CpuHistory history = new CpuHistory();
     final Contention contention = new Contention();
+    final HourlyIncrease bursts = new HourlyIncrease();
     final StalledTime stalled = new StalledTime();
     private final QuotaCounters quota = new QuotaCounters();
 
@@ -61,6 +67,7 @@ public final class ContainerState implements AuditedContainer {
     boolean isReadAsSandbox;
 
     int ticksSeen;
+    private long startsUntil;
 
     boolean isShown;
 
@@ -369,7 +376,9 @@ public final class ContainerState implements AuditedContainer {
                 advice().cpu().started(tickBefore);
             }
         }
-        ticksSeen++;
+        if (ticksSeen++ == 0) {
+            startsUntil = cgroup.isSeenFromBirth() ? now + START_NANOS : now;
+        }
         if (hasOneQuota) {
             quota.read(cgroup);
             stalled.readOwn(cgroup);
@@ -387,6 +396,9 @@ public final class ContainerState implements AuditedContainer {
                 wait,
                 cpuMax().periodMicros(),
                 hasOneQuota ? 0 : pod.throttle().newStops());
+        if (now - startsUntil >= 0) {
+            bursts.add(now, throttle.histogram().mostlyThrottled());
+        }
         Cgroup shared = !hasOneQuota && pod.isCpuLimitShared() ? pod.cgroup() : null;
         long podPeriods = shared == null ? Value.ABSENT : shared.sample().cpuStat(CpuStat.NR_PERIODS);
         long podThrottled = shared == null ? Value.ABSENT : shared.sample().cpuStat(CpuStat.NR_THROTTLED);

@@ -2,6 +2,7 @@ package io.kubepods.procfs;
 
 import io.kubepods.cgroup.Value;
 import io.kubepods.kernel.Recheck;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,11 @@ public final class NetworkNamespace {
     private @Nullable InitProcess connectionsOf;
 
     private long connectionsDueAt;
+    private long connectionsReadAt;
+    private long lastOverflows = Value.ABSENT;
+
+    /** The time of the read before the one in which the overflows last rose; {@link Value#ABSENT} if none has shown a rise. */
+    private long overflowedAfter = Value.ABSENT;
 
     /** A process in this namespace, and the pod's first process when it was found. */
     @Nullable
@@ -80,6 +86,11 @@ public final class NetworkNamespace {
      */
     public long listenOverflows() {
         return ifUsed(listening.get(LISTEN_OVERFLOWS));
+    }
+
+    /** True if an overflow is known to have happened within this time before the last read. */
+    public boolean hasOverflowedWithin(Duration time) {
+        return overflowedAfter != Value.ABSENT && connectionsReadAt - overflowedAfter <= time.toNanos();
     }
 
     /** Attempts to connect that were dropped for any reason, overflows included. */
@@ -130,6 +141,12 @@ public final class NetworkNamespace {
                 : CONNECTIONS_AGAIN_NANOS / 64 * (process.pid() % 64);
         connectionsOf = process;
         connectionsDueAt = now + delay;
+        long overflows = listening.get(LISTEN_OVERFLOWS);
+        if (lastOverflows != Value.ABSENT && overflows > lastOverflows) {
+            overflowedAfter = connectionsReadAt;
+        }
+        lastOverflows = overflows;
+        connectionsReadAt = now;
     }
 
     void clearConnections() {

@@ -2,9 +2,10 @@ package io.kubepods.report;
 
 import io.kubepods.audit.EnforcedFile;
 import io.kubepods.audit.Finding;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.node.Known;
 import io.kubepods.node.LimitUse;
 import io.kubepods.oom.OomCause;
-import io.kubepods.reporter.Known;
 import io.kubepods.termination.TerminationCause;
 import java.time.Instant;
 import java.util.List;
@@ -14,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One container in a {@link NodeReport}.
  *
- * @param trouble the points of its {@link Trouble}
+ * @param trouble the severity of its worst problem; 0 if it has none
+ * @param reasons the titles of its problems
+ * @param problems its own and its pod's, the worst first
  * @param ooms OOM events since the agent first saw the container's name
  */
 public record ContainerReport(
@@ -24,7 +27,8 @@ public record ContainerReport(
         String qosClass,
         boolean running,
         int trouble,
-        List<Reason<Symptom>> reasons,
+        List<String> reasons,
+        List<Problem> problems,
         Cpu cpu,
         Memory memory,
         PodLimits podLimits,
@@ -114,27 +118,5 @@ public record ContainerReport(
 
     private static @Nullable Double larger(@Nullable Double a, @Nullable Double b) {
         return a == null || (b != null && b > a) ? b : a;
-    }
-
-    public ContainerReport with(Trouble found) {
-        return new ContainerReport(
-                namespace,
-                pod,
-                container,
-                qosClass,
-                running,
-                found.points(),
-                Reason.all(found.symptoms()),
-                cpu,
-                memory,
-                podLimits,
-                ooms,
-                lastOom,
-                lastTermination,
-                drift,
-                podDrift,
-                findings,
-                oomRank,
-                evictionRank);
     }
 }

@@ -1,13 +1,9 @@
 package io.kubepods.report;
 
-import io.kubepods.cgroup.Value;
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.fairness.Gap;
 import io.kubepods.oom.OomCause;
-import io.kubepods.oom.OomHistory;
 import io.kubepods.oom.OomIncident;
-import io.kubepods.oom.log.OomKill;
-import io.kubepods.oom.log.OomMemory;
-import io.kubepods.reporter.Known;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +27,8 @@ public record IncidentReport(List<Incident> incidents, List<Gap> dropped) {
             @Nullable Long unattributedBytes,
             @Nullable Victim victim,
             @Nullable Memory memory,
-            Reason<OomIncident> sentence)
+            String sentence,
+            List<Problem> problems)
             implements PodName {}
 
     public record Victim(
@@ -48,48 +45,4 @@ public record IncidentReport(List<Incident> incidents, List<Gap> dropped) {
             @Nullable Long fileBytes,
             @Nullable Long shmemBytes,
             @Nullable Long kernelBytes) {}
-
-    public static IncidentReport of(OomHistory ooms) {
-        return new IncidentReport(
-                ooms.incidents().stream().map(IncidentReport::incident).toList(),
-                ooms.gaps().all());
-    }
-
-    private static Incident incident(OomIncident oom) {
-        OomKill kill = oom.victim();
-        OomMemory memory = kill == null ? null : kill.memory();
-        return new Incident(
-                oom.time(),
-                Known.text(oom.namespace()),
-                Known.text(oom.pod()),
-                Known.text(oom.podUid()),
-                Known.text(oom.container()),
-                Known.text(oom.containerId()),
-                oom.cause(),
-                Known.amount(oom.kills()),
-                Known.amount(oom.limitBytes()),
-                Known.amount(oom.unattributedBytes()),
-                kill == null ? null : victim(kill),
-                memory == null ? null : memory(memory),
-                Reason.of(oom));
-    }
-
-    private static Victim victim(OomKill kill) {
-        return new Victim(
-                kill.pid(),
-                kill.command(),
-                Known.amount(kill.anonRss()),
-                Known.amount(kill.fileRss()),
-                Known.amount(kill.shmemRss()),
-                Value.isNumber(kill.oomScoreAdj()) ? kill.oomScoreAdj() : null);
-    }
-
-    private static Memory memory(OomMemory memory) {
-        return new Memory(
-                Known.amount(memory.usage()),
-                Known.amount(memory.anon()),
-                Known.amount(memory.file()),
-                Known.amount(memory.shmem()),
-                Known.amount(memory.kernel()));
-    }
 }

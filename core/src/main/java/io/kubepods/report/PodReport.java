@@ -6,12 +6,13 @@ import io.kubepods.audit.Asked;
 import io.kubepods.audit.Audit;
 import io.kubepods.audit.EnforcedFile;
 import io.kubepods.audit.Finding;
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.history.Timeline;
 import io.kubepods.kubelet.OomScoreReason;
 import io.kubepods.kubelet.QosReason;
 import io.kubepods.kubelet.Resize;
 import io.kubepods.oom.OomCause;
-import io.kubepods.oom.OomIncident;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One pod: what holds it back, its spec compared with the kernel's files, and recommended resources.
  *
+ * @param time null in the reports of released agents, which have no problems either
+ * @param problems see {@link Diagnosis}
+ * @param limits the problems that last now, each in one line
  * @param evictionRanks the number of pods that have a rank
  * @param refused the messages of the pod's source about invalid quantities
  * @param ooms the last three, newest first
@@ -32,11 +36,15 @@ public record PodReport(
         String namespace,
         String pod,
         String uid,
+        @Nullable Instant time,
+        List<Problem> problems,
+        List<Problem> notes,
+        List<String> notChecked,
         Resize resize,
         Qos qos,
         @Nullable Integer evictionRank,
         @Nullable Long evictionRanks,
-        List<Reason<Bottleneck>> limits,
+        List<String> limits,
         List<String> refused,
         List<Oom> ooms,
         List<FileCheck> files,
@@ -44,7 +52,7 @@ public record PodReport(
         @Nullable Reason<MissingSpec> specUnknown,
         List<Restarts> restarts,
         @Nullable Long unattributedMemoryBytes,
-        @Nullable Reason<Bottleneck> unattributedMemory,
+        @Nullable String unattributedMemory,
         List<Recommended> recommended,
         List<TerminationReport.Entry> terminations,
         List<Timeline> history,
@@ -57,7 +65,7 @@ public record PodReport(
             @Nullable String status,
             @Nullable String directory) {}
 
-    public record Oom(Instant time, OomCause cause, Reason<OomIncident> sentence) {}
+    public record Oom(Instant time, OomCause cause, String sentence) {}
 
     /** @param kernel the content of the file */
     public record FileCheck(
@@ -76,7 +84,7 @@ public record PodReport(
             @Nullable Long oomRanks,
             List<Found> findings) {}
 
-    public record Found(Finding finding, Reason<Finding> sentence) {}
+    public record Found(Finding finding, String sentence) {}
 
     /** @param sourceProblem the error message of the pods' source; null if the source works but does not have the pod */
     public record MissingSpec(@Nullable String sourceProblem) {}

@@ -8,9 +8,13 @@ import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupSample;
 import io.kubepods.cgroup.MemoryStat;
 import io.kubepods.cgroup.Value;
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.node.ContainerState;
+import io.kubepods.node.Known;
 import io.kubepods.node.LimitUse;
 import io.kubepods.node.NodeModel;
 import io.kubepods.node.NodeState;
@@ -26,7 +30,6 @@ import io.kubepods.report.ContainerReport.LastTermination;
 import io.kubepods.report.ContainerReport.Memory;
 import io.kubepods.report.ContainerReport.PodLimits;
 import io.kubepods.report.NodeReport;
-import io.kubepods.report.Trouble;
 import io.kubepods.termination.EndedContainer;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
@@ -116,15 +119,23 @@ public final class NodeReporter {
                 }
             });
         }
+        NodeDiagnosis diagnoses = new NodeDiagnosis(model, incidents, terminations, pods, now);
+        Map<PodState, Diagnosis> byPod = new HashMap<>();
         List<ContainerReport> containers = new ArrayList<>();
         for (ContainerState container : model.shownContainers()) {
             Name name = new Name(container.pod().namespace(), container.pod().name(), container.name());
-            containers.add(running(container, name, Objects.requireNonNullElseGet(pasts.remove(name), Past::new), now));
+            Past past = Objects.requireNonNullElseGet(pasts.remove(name), Past::new);
+            Diagnosis diagnosis = byPod.computeIfAbsent(container.pod(), diagnoses::of);
+            containers.add(running(container, name, past, diagnosis.about(name.container), now));
         }
         pasts.forEach((name, past) -> {
             Pod pod = pods.apply(past.podUid);
             if (isMissed(name, past, pod, now)) {
-                containers.add(stopped(name, past, pod, model.findPod(past.podUid), now));
+                PodState state = model.findPod(past.podUid);
+                Diagnosis diagnosis = state == null
+                        ? diagnoses.ofEnded(past.podUid, name.namespace, name.pod)
+                        : byPod.computeIfAbsent(state, diagnoses::of);
+                containers.add(stopped(name, past, pod, state, diagnosis.about(name.container), now));
             }
         });
         return containers;
@@ -156,7 +167,7 @@ public final class NodeReporter {
 
     /** True if a container without a cgroup ended just now, and was neither deleted on purpose nor successful in a later attempt. */
     private static boolean isMissed(Name name, Past past, @Nullable Pod pod, Instant now) {
-        Instant since = now.minus(Trouble.JUST_NOW);
+        Instant since = now.minus(Ends.JUST_NOW);
         TerminationCause cause = past.end != null && past.end.time().isAfter(since) ? past.end.cause() : null;
         if (cause == TerminationCause.EVICTED
                 || cause == TerminationCause.PREEMPTED
@@ -167,26 +178,21 @@ public final class NodeReporter {
         return isRecent
                 && pod != null
                 && !pod.lifecycle().isDeleted()
-                && (cause == TerminationCause.EXITED || !hasSucceeded(pod, name.container));
+                && (cause == TerminationCause.EXITED || !pod.hasSucceeded(name.container));
     }
 
-    private static boolean hasSucceeded(Pod pod, String container) {
-        return pod.containers().values().stream()
-                .filter(each -> each.current() && each.name().equals(container))
-                .map(Pod.Container::exit)
-                .anyMatch(exit -> exit != null && exit.code() == 0);
-    }
-
-    private static ContainerReport running(ContainerState container, Name name, Past past, Instant now) {
+    private static ContainerReport running(
+            ContainerState container, Name name, Past past, Diagnosis diagnosis, Instant now) {
         PodState pod = container.pod();
-        ContainerReport facts = new ContainerReport(
+        return new ContainerReport(
                 name.namespace,
                 name.pod,
                 name.container,
                 pod.qosClass(),
                 true,
-                0,
-                List.of(),
+                diagnosis.severity(),
+                titles(diagnosis, now).toList(),
+                diagnosis.problems(),
                 cpu(container),
                 memory(container),
                 podLimits(container),
@@ -198,21 +204,20 @@ public final class NodeReporter {
                 Stream.of(Finding.values()).filter(container::has).toList(),
                 Known.positive(container.oomRank()),
                 Known.positive(pod.evictionRank()));
-        double ioWait = LimitUse.waiting(container.cgroup().sample(), CgroupFile.IO_PRESSURE);
-        return facts.with(Trouble.of(facts, ioWait, now));
     }
 
     /** A container without a cgroup, such as one in CrashLoopBackOff. */
     private static ContainerReport stopped(
-            Name name, Past past, @Nullable Pod pod, @Nullable PodState state, Instant now) {
-        ContainerReport facts = new ContainerReport(
+            Name name, Past past, @Nullable Pod pod, @Nullable PodState state, Diagnosis diagnosis, Instant now) {
+        return new ContainerReport(
                 name.namespace,
                 name.pod,
                 name.container,
                 pod == null ? "" : pod.info().qosClass(),
                 false,
-                0,
-                List.of(),
+                diagnosis.severity(),
+                Stream.concat(Stream.of("not running"), titles(diagnosis, now)).toList(),
+                diagnosis.problems(),
                 Cpu.UNKNOWN,
                 Memory.UNKNOWN,
                 PodLimits.UNKNOWN,
@@ -224,7 +229,10 @@ public final class NodeReporter {
                 List.of(),
                 null,
                 state == null ? null : Known.positive(state.evictionRank()));
-        return facts.with(Trouble.of(facts, 0, now));
+    }
+
+    private static Stream<String> titles(Diagnosis diagnosis, Instant now) {
+        return diagnosis.problems().stream().map(each -> ProblemLine.title(each, now));
     }
 
     private static Cpu cpu(ContainerState container) {
@@ -241,7 +249,7 @@ public final class NodeReporter {
                 Known.number(container.contention()));
     }
 
-    public static Memory memory(ContainerState container) {
+    private static Memory memory(ContainerState container) {
         CgroupSample sample = container.cgroup().sample();
         long file = sample.memoryStat(MemoryStat.FILE);
         long shmem = sample.memoryStat(MemoryStat.SHMEM);

@@ -6,37 +6,40 @@ import io.kubepods.audit.EnforcedFile;
 import io.kubepods.audit.Expectation;
 import io.kubepods.audit.Finding;
 import io.kubepods.cgroup.Cgroup;
-import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.Value;
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.ProblemLine;
+import io.kubepods.diagnosis.checks.AuditFinding;
+import io.kubepods.diagnosis.checks.memory.LeftoverFiles;
 import io.kubepods.fairness.Gap;
 import io.kubepods.history.Timeline;
 import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.kubelet.OomScoreAdj;
 import io.kubepods.kubelet.Pod;
-import io.kubepods.kubelet.PodMemoryLimit;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.QosClass;
 import io.kubepods.kubelet.QosReason;
 import io.kubepods.kubelet.Resize;
 import io.kubepods.node.ContainerState;
+import io.kubepods.node.Known;
 import io.kubepods.node.NodeModel;
 import io.kubepods.node.PodState;
 import io.kubepods.oom.OomHistory;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.UnattributedMemory;
-import io.kubepods.report.Bottleneck;
-import io.kubepods.report.Bottlenecks;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.Reason;
-import io.kubepods.report.TerminationReport;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.Terminations;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,9 +53,20 @@ public final class PodReporter {
 
     private PodReporter() {}
 
-    /** @param only the name of the container to report; null for all */
+    /**
+     * @param only the name of the container to report; null for all
+     * @param pods finds a pod by its uid; null if the API does not have it
+     */
     public static PodReport report(
-            NodeModel model, PodState pod, @Nullable String only, OomHistory incidents, Terminations terminations) {
+            NodeModel model,
+            PodState pod,
+            @Nullable String only,
+            OomHistory incidents,
+            Terminations terminations,
+            Function<String, @Nullable Pod> pods) {
+        Diagnosis diagnosis =
+                about(only, diagnose(model, incidents, terminations, pods).of(pod));
+
         Predicate<String> isAsked = name -> only == null || name.equals(only);
         List<OomIncident> ooms = incidents.incidents().stream()
                 .filter(oom -> oom.podUid().equals(pod.uid()) && isAsked.test(oom.container()))
@@ -61,49 +75,70 @@ public final class PodReporter {
         List<ContainerState> asked =
                 all.stream().filter(each -> isAsked.test(each.name())).toList();
         List<Termination> ends = terminations.log().all().stream()
-                .filter(end -> end.podUid().equals(pod.uid())
-                        || (end.pod().equals(pod.name()) && end.namespace().equals(pod.namespace())))
+                .filter(end -> end.belongsTo(pod.uid(), pod.namespace(), pod.name()))
                 .filter(end -> only == null || end.concerns(only))
                 .toList();
+        Instant dropped = droppedUntil(pod.namespace(), pod.name(), incidents, terminations);
         Cgroup whole = only == null ? pod.cgroup() : null;
         return new PodReport(
                 pod.namespace(),
                 pod.name(),
                 pod.uid(),
+                terminations.now(),
+                diagnosis.problems(),
+                diagnosis.notes(),
+                notChecked(diagnosis, dropped),
                 pod.spec().resize(),
                 qos(pod),
                 Known.positive(pod.evictionRank()),
                 ranks(pod.evictionRank(), model.pods().stream().map(PodState::evictionRank)),
-                Reason.all(Bottlenecks.of(pod, all, model.shownPods())),
+                lines(pod, diagnosis, each -> !each.id().equals(LeftoverFiles.ID))
+                        .toList(),
                 pod.spec().refused(),
                 ooms.stream()
                         .limit(MAX_OOMS)
-                        .map(oom -> new PodReport.Oom(oom.time(), oom.cause(), Reason.of(oom)))
+                        .map(oom ->
+                                new PodReport.Oom(oom.time(), oom.cause(), IncidentReporter.line(Termination.of(oom))))
                         .toList(),
                 files(pod.audit()),
                 asked.stream().map(each -> container(each, model)).toList(),
                 pod.pod() == null ? Reason.of(new PodReport.MissingSpec(Known.text(model.podsProblem()))) : null,
                 List.copyOf(restarts(pod, all, isAsked)),
                 whole == null ? null : Known.amount(UnattributedMemory.of(whole)),
-                whole == null ? null : leftoverFiles(whole, pod.spec()),
+                lines(pod, diagnosis, each -> each.id().equals(LeftoverFiles.ID))
+                        .findFirst()
+                        .orElse(null),
                 pod.recommendations().stream()
                         .filter(each -> isAsked.test(each.container()))
                         .map(AdviceReporter::recommended)
                         .toList(),
-                TerminationReport.of(ends).terminations(),
+                IncidentReporter.entries(ends),
                 Stream.concat(asked.stream().map(terminations::timeline), history(ends, only))
                         .toList(),
-                droppedUntil(pod.namespace(), pod.name(), incidents, terminations));
+                dropped);
     }
 
     /** @param ends of a pod without a cgroup, the newest first; at least one */
     public static PodReport ended(
-            List<Termination> ends, @Nullable String only, OomHistory incidents, Terminations terminations) {
+            NodeModel model,
+            List<Termination> ends,
+            @Nullable String only,
+            OomHistory incidents,
+            Terminations terminations,
+            Function<String, @Nullable Pod> pods) {
         Termination last = ends.get(0);
+        Diagnosis diagnosis = about(
+                only,
+                diagnose(model, incidents, terminations, pods).ofEnded(last.podUid(), last.namespace(), last.pod()));
+        Instant dropped = droppedUntil(last.namespace(), last.pod(), incidents, terminations);
         return new PodReport(
                 last.namespace(),
                 last.pod(),
                 last.podUid(),
+                terminations.now(),
+                diagnosis.problems(),
+                diagnosis.notes(),
+                notChecked(diagnosis, dropped),
                 Resize.NONE,
                 new PodReport.Qos(null, null, null, null),
                 null,
@@ -118,9 +153,32 @@ public final class PodReporter {
                 null,
                 null,
                 List.of(),
-                TerminationReport.of(ends).terminations(),
+                IncidentReporter.entries(ends),
                 history(ends, only).toList(),
-                droppedUntil(last.namespace(), last.pod(), incidents, terminations));
+                dropped);
+    }
+
+    private static NodeDiagnosis diagnose(
+            NodeModel model, OomHistory incidents, Terminations terminations, Function<String, @Nullable Pod> pods) {
+        return new NodeDiagnosis(
+                model, incidents.incidents(), terminations.log().all(), pods, terminations.now());
+    }
+
+    private static Diagnosis about(@Nullable String container, Diagnosis diagnosis) {
+        return container == null ? diagnosis : diagnosis.about(container);
+    }
+
+    private static Stream<String> lines(PodState pod, Diagnosis diagnosis, Predicate<Problem> which) {
+        return diagnosis.problems().stream()
+                .filter(each -> each.time() == null && which.test(each))
+                .map(each -> ProblemLine.of(pod.namespace().isEmpty() ? pod.name() : pod.toString(), each));
+    }
+
+    private static List<String> notChecked(Diagnosis diagnosis, @Nullable Instant droppedUntil) {
+        Stream<String> dropped = Stream.ofNullable(droppedUntil)
+                .map(until -> "ends up to " + until.truncatedTo(ChronoUnit.SECONDS)
+                        + " (the agent had too many, and dropped some)");
+        return Stream.concat(diagnosis.notChecked().stream(), dropped).toList();
     }
 
     /** Returns the time up to which records were dropped that may be newer than all that are left of this pod; null if there are none. */
@@ -176,7 +234,7 @@ public final class PodReporter {
                 ranks(container.oomRank(), model.shownContainers().stream().map(ContainerState::oomRank)),
                 Stream.of(Finding.values())
                         .filter(container::has)
-                        .map(finding -> new PodReport.Found(finding, Reason.of(finding)))
+                        .map(finding -> new PodReport.Found(finding, new AuditFinding(finding).sentence()))
                         .toList());
     }
 
@@ -191,15 +249,18 @@ public final class PodReporter {
     private static PodReport.FileCheck file(Audit audit, EnforcedFile file) {
         Expectation expected = audit.expectation(file);
         Asked asked = expected == null ? null : expected.asked();
-        long value = audit.value(file);
-        String content = (value == Value.MAX ? "max" : Long.toString(value))
-                + (file == EnforcedFile.CPU_MAX ? " " + audit.period() : "");
         return new PodReport.FileCheck(
                 file,
                 asked == null ? null : Reason.of(asked),
                 expected == null ? null : Reason.of(expected.accepted()),
-                value == Value.ABSENT ? null : content,
+                audit.value(file) == Value.ABSENT ? null : content(audit, file),
                 audit.verdict(file));
+    }
+
+    static String content(Audit audit, EnforcedFile file) {
+        long value = audit.value(file);
+        return (value == Value.MAX ? "max" : Long.toString(value))
+                + (file == EnforcedFile.CPU_MAX ? " " + audit.period() : "");
     }
 
     /** Lists the containers that were restarted or are not running. Init containers normally end, so they are listed only after a restart. */
@@ -221,13 +282,5 @@ public final class PodReporter {
             }
         });
         return restarts;
-    }
-
-    private static @Nullable Reason<Bottleneck> leftoverFiles(Cgroup pod, PodSpec spec) {
-        long bytes = UnattributedMemory.of(pod);
-        long limit = pod.sample().single(CgroupFile.MEMORY_MAX);
-        return UnattributedMemory.isLarge(bytes, limit)
-                ? Reason.of(new Bottleneck.LeftoverFiles(bytes, limit, PodMemoryLimit.of(spec)))
-                : null;
     }
 }

@@ -291,7 +291,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     }
 
     public NodeReport nodeReport() {
-        return sample(model -> NodeReporter.report(
+        return sampleConnectionsToo(model -> NodeReporter.report(
                 model,
                 oomTotals(),
                 ooms(),

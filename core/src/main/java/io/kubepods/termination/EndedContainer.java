@@ -3,7 +3,6 @@ package io.kubepods.termination;
 import io.kubepods.history.Growth;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Lifecycle;
-import io.kubepods.node.LimitUse;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,9 +29,5 @@ public record EndedContainer(
 
     public boolean wasThrottled() {
         return throttledRatio != null && throttledRatio >= 0.5;
-    }
-
-    public boolean wasCrowdedOut() {
-        return contentionRatio != null && LimitUse.isCrowdedOut(contentionRatio);
     }
 }

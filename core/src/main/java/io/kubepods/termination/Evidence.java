@@ -15,6 +15,7 @@ import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.kubelet.Quantities;
 import io.kubepods.node.ContainerState;
+import io.kubepods.node.Measurements;
 import io.kubepods.node.MemoryHistories;
 import io.kubepods.node.NodeModel;
 import io.kubepods.node.PodState;
@@ -30,7 +31,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +40,6 @@ final class Evidence {
     private static final int MAX_REMOVED = 256;
     /** A full list drops this many at once, because every Job adds to it. */
     private static final int DROPPED_AT_ONCE = 32;
-
-    private static final long LAST_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final NodeModel model;
     private final MemoryHistories memories;
@@ -63,8 +61,7 @@ final class Evidence {
             MemoryHistory memory,
             double limitCores,
             long limitBytes,
-            double throttled,
-            double contention) {}
+            Measurements measured) {}
 
     private record SeenPod(String namespace, String uid, MemoryHistory memory, long seenAt) {}
 
@@ -109,10 +106,6 @@ final class Evidence {
     }
 
     private SeenContainer seen(ContainerState container) {
-        double own = container.throttle().ratioSince(clock.nowNanos() - LAST_NANOS);
-        double byPod = container.podThrottleRatio() > 0
-                ? container.pod().throttle().ratioSince(clock.nowNanos() - LAST_NANOS)
-                : Double.NaN;
         return new SeenContainer(
                 container.pod().namespace(),
                 container.pod().uid(),
@@ -123,8 +116,7 @@ final class Evidence {
                 Objects.requireNonNull(memories.of(container.cgroup())),
                 container.effectiveCpuLimit(),
                 container.limit(CgroupFile.MEMORY_MAX),
-                byPod > own || Double.isNaN(own) ? byPod : own,
-                container.contention());
+                Measurements.beforeEnd(container, clock.nowNanos()));
     }
 
     private Stream<SeenContainer> containers(String uid) {
@@ -214,8 +206,8 @@ final class Evidence {
                 hasEnded,
                 status == null ? null : status.exit(),
                 clock.wasRunning(time),
-                seen.map(SeenContainer::throttled).filter(Double::isFinite).orElse(null),
-                seen.map(SeenContainer::contention).filter(Double::isFinite).orElse(null),
+                seen.map(each -> each.measured.cpu().throttled()).orElse(null),
+                seen.map(each -> each.measured.cpu().contention()).orElse(null),
                 seen.map(each -> Growth.of(each.memory.before(clock.nanos(time))))
                         .orElse(null),
                 pod == null
@@ -223,6 +215,15 @@ final class Evidence {
                         : pod.lifecycle().probes().stream()
                                 .filter(probe -> probe.container().equals(name) && probe.canEnd(age))
                                 .toList());
+    }
+
+    List<Measurements> measurements(Termination end) {
+        return end.containers().stream()
+                .flatMap(each ->
+                        find(end.podUid(), each.containerId())
+                                .map(seen -> seen.measured.named(each.container()))
+                                .stream())
+                .toList();
     }
 
     Timeline timeline(ContainerState container) {

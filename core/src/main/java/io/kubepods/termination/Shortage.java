@@ -56,7 +56,7 @@ public record Shortage(@Nullable String signal, @Nullable Use victim, List<Use> 
         }
     }
 
-    boolean hasClearSuspect() {
+    public boolean hasClearSuspect() {
         return suspects.size() == 1
                 || suspects.get(0).weight() >= 2 * suspects.get(1).weight();
     }

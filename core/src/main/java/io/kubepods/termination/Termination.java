@@ -2,6 +2,7 @@ package io.kubepods.termination;
 
 import io.kubepods.history.Timeline;
 import io.kubepods.kubelet.Lifecycle;
+import io.kubepods.node.Measurements;
 import io.kubepods.oom.OomIncident;
 import java.time.Instant;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param oom with another cause than OOM: an earlier kill that the container survived
  * @param shortage null unless the node was short of memory
  * @param history of those containers that the agent has seen
+ * @param before their measurements from just before the end; null in the records of older versions
  */
 public record Termination(
         Instant time,
@@ -27,7 +29,61 @@ public record Termination(
         @Nullable OomIncident oom,
         Lifecycle.@Nullable Disruption disruption,
         @Nullable Shortage shortage,
-        List<Timeline> history) {
+        List<Timeline> history,
+        @Nullable List<Measurements> before) {
+    /** For an end of which nothing was measured. */
+    public Termination(
+            Instant time,
+            String namespace,
+            String pod,
+            String podUid,
+            TerminationCause cause,
+            List<EndedContainer> containers,
+            @Nullable OomIncident oom,
+            Lifecycle.@Nullable Disruption disruption,
+            @Nullable Shortage shortage,
+            List<Timeline> history) {
+        this(time, namespace, pod, podUid, cause, containers, oom, disruption, shortage, history, null);
+    }
+
+    /** For an OOM kill that has no record here. */
+    public static Termination of(OomIncident oom) {
+        return new Termination(
+                oom.time(),
+                oom.namespace(),
+                oom.pod(),
+                oom.podUid(),
+                TerminationCause.OOM,
+                List.of(),
+                oom,
+                null,
+                null,
+                List.of());
+    }
+
+    Termination with(List<Measurements> measured) {
+        return new Termination(
+                time, namespace, pod, podUid, cause, containers, oom, disruption, shortage, history, measured);
+    }
+
+    /** Older versions kept only the throttling and the contention. */
+    public List<Measurements> measurements() {
+        if (before != null) {
+            return before;
+        }
+        return containers.stream()
+                .map(each -> {
+                    Measurements.Throttling own = new Measurements.Throttling(null, each.throttledRatio(), null);
+                    Measurements.Cpu cpu = new Measurements.Cpu(null, own, null, null, null, each.contentionRatio());
+                    return new Measurements(each.container(), cpu, Measurements.Memory.UNKNOWN, null);
+                })
+                .toList();
+    }
+
+    /** True for an end of this pod, or of an earlier one with its name. */
+    public boolean belongsTo(String uid, String podNamespace, String name) {
+        return podUid.equals(uid) || (pod.equals(name) && namespace.equals(podNamespace));
+    }
 
     /** True if it ended this container, or belongs to the whole pod. */
     public boolean concerns(String container) {

@@ -396,13 +396,14 @@ final class TerminationDetector {
 
     /** @param isNews false if it replaces a record */
     private void record(Termination end, boolean isNews) {
-        log.add(end, now);
+        Termination measured = end.with(evidence.measurements(end));
+        log.add(measured, now);
         if (clock.isOlder(end.time(), NEWS)) {
             return;
         }
         log.count(end, now);
         if (isNews) {
-            news.add(0, end);
+            news.add(0, measured);
             droppedNews += FAIR_NEWS.trim(news, TerminationLog.MAX_RECORDS).size();
         }
     }

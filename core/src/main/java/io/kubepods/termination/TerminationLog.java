@@ -24,7 +24,7 @@ public final class TerminationLog {
     /** An end without a time may be weeks old, so it counts as forgotten. */
     static final Instant UNKNOWN_TIME = Instant.EPOCH;
 
-    private static final int MAX_OF_CONTAINER = 5;
+    public static final int MAX_OF_CONTAINER = 5;
     private static final long KEPT_NANOS = TimeUnit.HOURS.toNanos(1);
 
     /** Failing Jobs cannot push out an eviction, and a crash loop cannot push out another pod. */

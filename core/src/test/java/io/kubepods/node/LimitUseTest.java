@@ -10,17 +10,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LimitUseTest {
     @ParameterizedTest
     @CsvSource({
-        // share, near the limit, often throttled
-        "1.2, true, true",
-        "0.9, true, true",
-        "0.899, false, true",
-        "0.05, false, true",
-        "0.049, false, false",
-        "NaN, false, false",
+        // share, near the limit
+        "1.2, true",
+        "0.9, true",
+        "0.899, false",
+        "NaN, false",
     })
-    void isAProblemFrom(double share, boolean isNear, boolean isOftenThrottled) {
+    void isAProblemFrom(double share, boolean isNear) {
         assertEquals(isNear, LimitUse.isNear(share));
-        assertEquals(isOftenThrottled, LimitUse.isOftenThrottled(share));
     }
 
     @Test

@@ -6,7 +6,6 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.report.Bottleneck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -37,37 +36,23 @@ class IoWaitTest {
         }
     }
 
-    private List<Bottleneck> bottlenecks() {
-        return node.sample(model -> SampledNode.bottlenecks(model, "shop/db-0"));
-    }
-
     @Test
     void explanationNamesAContainerThatWaits() {
         pressure("9.99", 1_000);
-        assertEquals(List.of(), bottlenecks());
+        assertEquals(List.of(), node.problems());
         pressure("35.04", 2_000);
-        assertEquals(List.of(new Bottleneck.IoWait("db", 0.3504, false)), bottlenecks());
-    }
-
-    @Test
-    void explanationNamesMemoryIfThatIsShort() {
-        pressure("35.04", 1_000);
-        node.files.write(
-                containerPath(1, 1),
-                "memory.pressure",
-                "some total=1\nfull avg10=0.00 avg60=20.00 avg300=0.00 total=1\n");
-        assertEquals(List.of(new Bottleneck.IoWait("db", 0.3504, true)), bottlenecks());
+        assertEquals(List.of("db io_wait: waited 35 % of the time for I/O"), node.problems());
     }
 
     /** The averages fall slowly after the last wait. The totals do not change then. */
     @Test
     void theAverageIsReadUntilItIsZero() {
         pressure("35.04", 1_000);
-        assertEquals(1, bottlenecks().size());
-        bottlenecks();
+        assertEquals(1, node.problems().size());
+        node.problems();
         pressure("12.00", 1_000);
-        assertEquals(List.of(new Bottleneck.IoWait("db", 0.12, false)), bottlenecks());
+        assertEquals(List.of("db io_wait: waited 12 % of the time for I/O"), node.problems());
         pressure("0.00", 1_000);
-        assertEquals(List.of(), bottlenecks());
+        assertEquals(List.of(), node.problems());
     }
 }

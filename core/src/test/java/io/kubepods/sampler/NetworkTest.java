@@ -16,13 +16,13 @@ import io.kubepods.node.NodeModel;
 import io.kubepods.node.PodState;
 import io.kubepods.procfs.NetDev;
 import io.kubepods.procfs.NetworkNamespace;
-import io.kubepods.report.Bottleneck;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -134,21 +134,22 @@ class NetworkTest {
         container(1, 2, "java");
         network(pid, 1_000);
         node.name(uid(1), "cart", Map.of(id(2), "cart"));
-        assertEquals(1, bottlenecks().size());
-        assertEquals(new Bottleneck.ListenOverflows(4), bottlenecks().get(0));
+        assertEquals(List.of(), problems(), "the overflows may be old");
 
         node.files.network(pid, "snmp", "Tcp: InSegs OutSegs RetransSegs\nTcp: 1 20000 1599\n");
-        assertEquals(1, bottlenecks().size(), "without 600 attempts to connect");
+        assertEquals(List.of(), problems(), "without 600 attempts to connect");
         node.files.network(pid, "snmp", "Tcp: InSegs OutSegs RetransSegs\nTcp: 1 20000 1600\n");
-        assertEquals(new Bottleneck.Retransmissions(0.05), bottlenecks().get(1));
+        assertEquals(List.of("pod retransmissions: had to send 5 % of its TCP segments again"), problems());
 
-        node.files.network(pid, "netstat", "TcpExt: ListenOverflows ListenDrops TCPSynRetrans\nTcpExt: 1 1 600\n");
-        assertEquals(new Bottleneck.ListenOverflows(1), bottlenecks().get(0));
+        node.files.network(pid, "netstat", "TcpExt: ListenOverflows ListenDrops TCPSynRetrans\nTcpExt: 5 5 1600\n");
+        assertEquals(List.of("pod listen_overflows: dropped 5 attempts to connect since it started"), problems());
+        node.now += TimeUnit.HOURS.toNanos(1);
+        assertEquals(List.of(), problems());
     }
 
-    private List<Bottleneck> bottlenecks() {
+    private List<String> problems() {
         node.now += 60_000_000_000L;
-        return node.sampler.sampleConnectionsToo(model -> SampledNode.bottlenecks(model, "shop/cart"));
+        return node.problems();
     }
 
     @Test

@@ -21,9 +21,6 @@ import io.kubepods.kubelet.Workload;
 import io.kubepods.node.ContainerState;
 import io.kubepods.node.Extra;
 import io.kubepods.node.NodeModel;
-import io.kubepods.node.PodState;
-import io.kubepods.report.Bottleneck;
-import io.kubepods.report.Bottlenecks;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -202,13 +199,16 @@ public final class SampledNode implements PodSource {
         return sample(look);
     }
 
-    /** Returns what holds the pod NAMESPACE/NAME back. */
-    public static List<Bottleneck> bottlenecks(NodeModel model, String name) {
-        PodState pod = model.shownPods().stream()
-                .filter(each -> each.toString().equals(name))
-                .findFirst()
-                .orElseThrow();
-        return Bottlenecks.of(pod, model.shownContainersOf(pod), model.shownPods());
+    /** Returns the container, id and title of each problem that the node's report has. */
+    public List<String> problems() {
+        sample(model -> model);
+        return sampler.nodeReport().containers().stream()
+                .flatMap(row -> row.problems().stream())
+                .map(each ->
+                        Objects.requireNonNullElse(each.container(), "pod") + " " + each.id() + ": " + each.title())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Returns the exported containers by name. */

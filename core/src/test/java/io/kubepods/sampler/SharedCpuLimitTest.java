@@ -14,14 +14,12 @@ import io.kubepods.advice.Resource;
 import io.kubepods.advice.ResourceSetting;
 import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.kubelet.CrioAnnotations;
-import io.kubepods.kubelet.PodMemoryLimit;
 import io.kubepods.kubelet.PodPriority;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.Resize;
 import io.kubepods.kubelet.ResourceAmounts;
 import io.kubepods.kubelet.Resources;
 import io.kubepods.node.ContainerState;
-import io.kubepods.report.Bottleneck;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
@@ -162,8 +160,11 @@ class SharedCpuLimitTest {
         assertEquals(Double.NaN, container("api").podThrottleRatio());
     }
 
-    private List<Bottleneck> explained() {
-        return node.sample(model -> SampledNode.bottlenecks(model, "shop/shop-0"));
+    /** The files of this node do not follow its specs. */
+    private List<String> explained() {
+        return node.problems().stream()
+                .filter(each -> !each.contains(" drift: "))
+                .toList();
     }
 
     private void spec(Resources podLevel, Resources ofEach) {
@@ -191,8 +192,9 @@ class SharedCpuLimitTest {
         aContainerCanBeHeldByItsOwnLimitToo();
         assertEquals(
                 List.of(
-                        new Bottleneck.ContainerCpu("log", 27 / 28.0, 0.1),
-                        new Bottleneck.PodCpu(List.of("api", "log"), 26 / 29.0, 0.5, true)),
+                        "api pod_throttled: throttled in 90 % of periods by the pod's CPU limit of 500m",
+                        "log pod_throttled: throttled in 90 % of periods by the pod's CPU limit of 500m",
+                        "log throttled: throttled in 96 % of periods by its CPU limit of 100m"),
                 explained());
     }
 
@@ -240,7 +242,8 @@ class SharedCpuLimitTest {
     void explainOfContainersWithoutLimitsInTheirSpec() {
         spec(cpuLimit("0.5"), Resources.NONE);
         containersWithoutLimits();
-        assertEquals(List.of(new Bottleneck.PodCpu(List.of("api"), 25 / 26.0, 0.5, true)), explained());
+        assertEquals(
+                List.of("api pod_throttled: throttled in 96 % of periods by the pod's CPU limit of 500m"), explained());
     }
 
     @Test
@@ -252,8 +255,8 @@ class SharedCpuLimitTest {
         node.files.write(POD, "memory.max", "20971520\n");
         assertEquals(
                 List.of(
-                        new Bottleneck.PodMemory(20_824_064 / 20_971_520.0, 20 << 20, PodMemoryLimit.UNKNOWN),
-                        new Bottleneck.Threads(4_090, 4_096)),
+                        "pod pod_memory_near_limit: at 99 % of the pod's memory limit of 20Mi",
+                        "pod threads_near_limit: has 4090 of at most 4096 threads"),
                 explained());
     }
 

@@ -2,7 +2,9 @@ package io.kubepods.agent.cli;
 
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.PodSearch;
+import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.ReportJson;
+import io.kubepods.kernel.TerminalSize;
 import io.kubepods.node.NodeModel;
 import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
@@ -46,7 +48,9 @@ final class Explain {
 
     static void print(PodReport pod, Output output, PrintStream out) throws IOException {
 
-        out.print(output == Output.TEXT ? ExplainText.of(pod) : ReportJson.indented(pod) + "\n");
+        TerminalSize size = TerminalSize.ofStandardOutput();
+        int columns = size == null ? ProblemText.MAX_COLUMNS : size.columns();
+        out.print(output == Output.TEXT ? ExplainText.of(pod, columns) : ReportJson.indented(pod) + "\n");
         if (out.checkError()) {
             throw new IOException("Cannot write to standard output; the explanation is incomplete.");
         }

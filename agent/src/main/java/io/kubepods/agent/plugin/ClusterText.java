@@ -7,8 +7,11 @@ import io.kubepods.agent.plugin.cluster.Incidents;
 import io.kubepods.agent.plugin.cluster.Incidents.Incident;
 import io.kubepods.agent.plugin.cluster.TopReport;
 import io.kubepods.agent.view.ExplainText;
-import io.kubepods.agent.view.HumanUnits;
+import io.kubepods.agent.view.ReportedProblems;
+import io.kubepods.agent.view.SpecText;
 import io.kubepods.agent.view.TopText;
+import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.report.PodReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -137,7 +140,10 @@ record ClusterText(Terminal terminal, boolean isWide) {
                         + pod.status());
                 verdict(pod).forEach(terminal::line);
                 if (pod.report() != null && !pod.report().hasEnded()) {
-                    ExplainText.background(pod.report(), isWide).lines().forEach(terminal::line);
+                    if (isWide) {
+                        SpecText.of(pod.report()).forEach(terminal::line);
+                    }
+                    ExplainText.recommended(pod.report()).forEach(terminal::line);
                 }
                 terminal.line("");
             }
@@ -180,7 +186,12 @@ record ClusterText(Terminal terminal, boolean isWide) {
     }
 
     private static List<String> problems(Replica pod) {
-        List<String> lines = new ArrayList<>(pod.report() == null ? List.of() : ExplainText.problems(pod.report()));
+        List<String> lines = new ArrayList<>(
+                pod.report() == null
+                        ? List.of()
+                        : ReportedProblems.of(pod.report()).problems().stream()
+                                .map(each -> ProblemLine.of(pod.podPath(), each))
+                                .toList());
         pod.ooms().stream()
                 .limit(MAX_PODS)
                 .forEach(oom -> lines.add(oom.time().truncatedTo(ChronoUnit.SECONDS) + " " + oom.sentence()));

@@ -5,7 +5,7 @@ import static io.kubepods.agent.plugin.ClusterText.count;
 import io.kubepods.agent.plugin.workloads.WorkloadAdvice;
 import io.kubepods.agent.plugin.workloads.WorkloadAdvice.Container;
 import io.kubepods.agent.plugin.workloads.WorkloadAdvice.Setting;
-import io.kubepods.agent.view.HumanUnits;
+import io.kubepods.diagnosis.HumanUnits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

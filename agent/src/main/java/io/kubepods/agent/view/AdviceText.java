@@ -3,6 +3,7 @@ package io.kubepods.agent.view;
 import io.kubepods.advice.Basis;
 import io.kubepods.advice.ResourceSetting.Change;
 import io.kubepods.agent.text.SafeText;
+import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.AdviceReport.Container;
 import io.kubepods.report.AdviceReport.Setting;

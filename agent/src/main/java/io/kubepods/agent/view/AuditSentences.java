@@ -2,50 +2,14 @@ package io.kubepods.agent.view;
 
 import io.kubepods.audit.Asked;
 import io.kubepods.audit.EnforcedFile;
-import io.kubepods.audit.Finding;
 import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.QuantityText;
 import io.kubepods.report.PodReport;
 import java.util.function.LongFunction;
 
-/** Describes findings, and the comparison of a file with the spec. */
+/** Describes the comparison of a file with the spec. */
 final class AuditSentences {
     private AuditSentences() {}
-
-    /** A few words, such as "fractional CPU limit". */
-    static String title(Finding finding) {
-        return finding.label().replace('_', ' ').replace("cpu", "CPU");
-    }
-
-    static String of(Finding finding) {
-        return switch (finding) {
-            case ONLY_CPU_MISSING_FROM_GUARANTEED ->
-                "This container has a memory limit, but neither a CPU request nor a CPU limit. With CPU limits the pod would be"
-                        + " Guaranteed.";
-            case SIDECAR_DEMOTES_POD ->
-                "Without this container the pod would be Guaranteed: all others have CPU and memory limits equal to their requests.";
-            case MEMORY_LIMIT_IN_MEGABYTES ->
-                "The memory limit is in M (1,000,000 bytes). Probably Mi (1,048,576 bytes) was meant, which is 5 % more.";
-            case CPU_LIMIT_BELOW_10M ->
-                "The CPU limit is below 10m, the lowest that the kernel accepts. The container gets 10m: 1 ms of CPU time in every"
-                        + " 100 ms.";
-            case FRACTIONAL_CPU_LIMIT ->
-                "The CPU limit is above one core and not a whole number. Language runtimes that derive their number of threads from it"
-                        + " round up, and the threads use up the quota before the period ends.";
-            case OOM_GROUP_RESET ->
-                "memory.oom.group is 0, but the kubelet had it set to 1. An OOM kills one process and leaves the others of the container"
-                        + " running. The cause is systemctl daemon-reload, if the runtime writes the file without telling systemd.";
-            case STALE_MEMORY_QOS ->
-                "memory.high, memory.low or memory.min still has a value from MemoryQoS, which is now switched off in the kubelet.";
-            case MEMORY_PROTECTION_BROKEN ->
-                "memory.min or memory.low has no full effect, because a parent cgroup has a lower value.";
-            case MEMORY_MIN_EQUALS_MAX ->
-                "memory.min equals memory.max, and at least half of it is page cache, which cannot be reclaimed before the limit is"
-                        + " hit.";
-            case LIMIT_FAR_ABOVE_REQUEST ->
-                "The memory limit is at least four times the request, on a node where the limits of all pods exceed the memory.";
-        };
-    }
 
     static String of(Asked asked) {
         return switch (asked.setting()) {

@@ -5,6 +5,7 @@ import io.kubepods.history.Timeline;
 import io.kubepods.kubelet.QuantityText;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
+import io.kubepods.termination.TerminationCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -173,6 +174,15 @@ record Chart(
                     amounts);
         }
 
+        private static String mark(TerminationCause cause) {
+            return switch (cause) {
+                case OOM -> "OOM-killed";
+                case ERROR -> "failed";
+                case UNKNOWN -> "ended";
+                default -> cause.label();
+            };
+        }
+
         private List<Label> marks() {
             List<Label> marks = new ArrayList<>();
             long freeUntil = RIGHT;
@@ -180,7 +190,7 @@ record Chart(
                 long age = age(end.time());
                 if (age >= 0 && age <= seconds) {
                     boolean hasRoom = x(age) <= freeUntil && x(age) >= MARK_WIDTH;
-                    marks.add(new Label(x(age), hasRoom ? TerminationSentences.title(end.cause()) : ""));
+                    marks.add(new Label(x(age), hasRoom ? mark(end.cause()) : ""));
                     freeUntil = hasRoom ? x(age) - MARK_WIDTH : freeUntil;
                 }
             }

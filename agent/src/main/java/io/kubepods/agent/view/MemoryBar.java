@@ -1,5 +1,6 @@
 package io.kubepods.agent.view;
 
+import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.report.ContainerReport;
 import java.util.ArrayList;
 import java.util.List;

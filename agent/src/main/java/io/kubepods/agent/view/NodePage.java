@@ -1,6 +1,7 @@
 package io.kubepods.agent.view;
 
 import io.kubepods.agent.http.Response;
+import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.fairness.FairShare;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.NodeReport;

@@ -1,11 +1,12 @@
 package io.kubepods.agent.view;
 
 import io.kubepods.agent.http.Response;
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.PodReport;
-import io.kubepods.report.TerminationReport;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,11 +36,25 @@ record PodPage(NodeReport node, String name, @Nullable PodReport pod, String err
                 .toList();
     }
 
-    List<TerminationReport.Entry> ends() {
-        return pod == null ? List.of() : pod.terminations();
+    /** Without a report, the rows have the problems. */
+    Diagnosis diagnosis() {
+        if (pod != null) {
+            return ReportedProblems.of(pod);
+        }
+        return new Diagnosis(
+                rows().stream()
+                        .flatMap(row -> row.problems().stream())
+                        .distinct()
+                        .toList(),
+                List.of(),
+                List.of());
+    }
+
+    String hint(Problem note) {
+        return ProblemText.hint(note, node.time());
     }
 
     String ago(Instant time) {
-        return HumanUnits.duration(Duration.between(time, node.time())) + " ago";
+        return HumanUnits.ago(time, node.time());
     }
 }

@@ -1,5 +1,6 @@
 package io.kubepods.agent.view;
 
+import io.kubepods.kubelet.Pod;
 import io.kubepods.node.ContainerState;
 import io.kubepods.node.NodeModel;
 import io.kubepods.node.PodState;
@@ -10,10 +11,12 @@ import io.kubepods.sampler.NodeSampler;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.Terminations;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,11 +45,16 @@ public final class PodSearch {
 
     /** Explains a pod or one of its containers. Throws {@link NotFoundException} unless exactly one matches. */
     public static PodReport explain(NodeSampler sampler, String asked) {
-        return sampler.sampleConnectionsToo(
-                model -> sampler.terminations(ends -> sampler.oomHistory(ooms -> explain(model, ooms, ends, asked))));
+        return sampler.sampleConnectionsToo(model -> sampler.terminations(
+                ends -> sampler.oomHistory(ooms -> explain(model, ooms, ends, sampler::pod, asked))));
     }
 
-    private static PodReport explain(NodeModel model, OomHistory ooms, Terminations terminations, String asked) {
+    private static PodReport explain(
+            NodeModel model,
+            OomHistory ooms,
+            Terminations terminations,
+            Function<String, @Nullable Pod> api,
+            String asked) {
         String[] parts = asked.split("/", -1);
         Map<String, PodState> running = new LinkedHashMap<>();
         model.shownPods().forEach(pod -> running.put(pod.toString(), pod));
@@ -71,7 +79,9 @@ public final class PodSearch {
                     parts.length < 2 ? null : PodReporter.droppedUntil(parts[0], parts[1], ooms, terminations);
             if (dropped != null) {
                 throw new NotFoundException(
-                        "There is no known pod " + asked + " on this node. " + ExplainText.dropped(dropped),
+                        "There is no known pod " + asked + " on this node. An abnormal end up to "
+                                + dropped.truncatedTo(ChronoUnit.SECONDS)
+                                + " may be missing: the agent had too many, and dropped some.",
                         null,
                         true);
             }
@@ -86,9 +96,9 @@ public final class PodSearch {
             if (ends.isEmpty()) {
                 throw notFound("container " + only + " of " + pods.get(0), asked, pods, "");
             }
-            return PodReporter.ended(ends, only, ooms, terminations);
+            return PodReporter.ended(model, ends, only, ooms, terminations, api);
         }
-        PodReport report = PodReporter.report(model, pod, only, ooms, terminations);
+        PodReport report = PodReporter.report(model, pod, only, ooms, terminations, api);
         if (only != null
                 && report.containers().isEmpty()
                 && report.restarts().isEmpty()

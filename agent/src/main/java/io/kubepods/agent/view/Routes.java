@@ -3,10 +3,10 @@ package io.kubepods.agent.view;
 import io.kubepods.agent.http.Request;
 import io.kubepods.agent.http.Response;
 import io.kubepods.agent.http.Route;
-import io.kubepods.report.IncidentReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
+import io.kubepods.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.sampler.Status;
 import java.io.IOException;
@@ -41,7 +41,7 @@ public final class Routes {
     public Map<String, Route> byPath() {
         return Map.ofEntries(
                 Map.entry("/api/v1/node", request -> json(200, sampler.nodeReport())),
-                Map.entry("/api/v1/oom", request -> json(200, sampler.oomHistory(IncidentReport::of))),
+                Map.entry("/api/v1/oom", request -> json(200, sampler.oomHistory(IncidentReporter::ooms))),
                 Map.entry("/api/v1/terminations", request -> json(200, terminations())),
                 Map.entry("/api/v1/explain", this::explain),
                 Map.entry("/api/v1/advice", request -> json(200, sampler.adviceReport())),
@@ -72,7 +72,7 @@ public final class Routes {
     }
 
     private TerminationReport terminations() {
-        return sampler.terminations(all -> TerminationReport.of(all.log()));
+        return sampler.terminations(all -> IncidentReporter.terminations(all.log()));
     }
 
     /** {@code ?view=advice} shows recommended requests and limits. */

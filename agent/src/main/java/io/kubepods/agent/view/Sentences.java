@@ -4,16 +4,10 @@ import io.kubepods.advice.Basis;
 import io.kubepods.advice.SideEffect;
 import io.kubepods.audit.Accepted;
 import io.kubepods.audit.Asked;
-import io.kubepods.audit.Finding;
 import io.kubepods.kubelet.OomScoreReason;
 import io.kubepods.kubelet.QosReason;
-import io.kubepods.oom.OomIncident;
-import io.kubepods.report.Bottleneck;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.Reason;
-import io.kubepods.report.Symptom;
-import io.kubepods.termination.Suspicion;
-import io.kubepods.termination.Termination;
 import java.util.Objects;
 
 /** Puts the reasons in reports into words. Java 17 cannot check that each type has a branch, so ArchitectureTest does. */
@@ -28,17 +22,7 @@ public final class Sentences {
     }
 
     private static String describe(Object fact) {
-        if (fact instanceof Symptom symptom) {
-            return SymptomSentences.of(symptom);
-        } else if (fact instanceof Bottleneck bottleneck) {
-            return LimitSentences.of(bottleneck);
-        } else if (fact instanceof Termination end) {
-            return TerminationSentences.of(end);
-        } else if (fact instanceof Suspicion suspicion) {
-            return TerminationSentences.of(suspicion);
-        } else if (fact instanceof OomIncident oom) {
-            return OomSentences.of(oom);
-        } else if (fact instanceof Basis basis) {
+        if (fact instanceof Basis basis) {
             return AdviceSentences.of(basis);
         } else if (fact instanceof SideEffect effect) {
             return AdviceSentences.of(effect);
@@ -46,8 +30,7 @@ public final class Sentences {
             return KubeletSentences.of(qos);
         } else if (fact instanceof OomScoreReason score) {
             return KubeletSentences.of(score);
-        } else if (fact instanceof Finding finding) {
-            return AuditSentences.of(finding);
+
         } else if (fact instanceof Asked asked) {
             return AuditSentences.of(asked);
         } else if (fact instanceof Accepted values) {

@@ -1,6 +1,7 @@
 package io.kubepods.agent.view;
 
 import io.kubepods.agent.text.SafeText;
+import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.NodeReport;
 import java.util.ArrayList;
@@ -14,9 +15,9 @@ import java.util.stream.Collectors;
  * Formats {@code /api/v1/node} for a terminal, with as many containers as fit. In a narrow terminal, the reasons are below the containers.
  *
  * <pre>
- * 14 containers, 9 in trouble · memory available 6.17 Gi of 7.77 Gi, 5.41 Gi until eviction · 15:18:46 UTC
+ * 14 containers, 9 in trouble · memory available 6.17Gi of 7.77Gi, 5.41Gi until eviction · 15:18:46 UTC
  * CONTAINER                        THROT WORST    CPU/LIMIT      MEMORY/LIMIT  OOMS  TROUBLE
- * shop/cart-7c9d8b6f5d-4xk2p/cart  100 % 100 %    179m/200m    43.6 Mi/128 Mi     0  throttled in 100 % of periods
+ * shop/cart-7c9d8b6f5d-4xk2p/cart  100 % 100 %    179m/200m      43.6Mi/128Mi     0  throttled in 100 % of periods by …
  * </pre>
  */
 public final class TopText {
@@ -131,9 +132,7 @@ public final class TopText {
     }
 
     private static String reasons(ContainerReport container) {
-        return container.reasons().stream()
-                .map(reason -> SafeText.of(Sentences.of(reason)))
-                .collect(Collectors.joining("; "));
+        return container.reasons().stream().map(SafeText::of).collect(Collectors.joining("; "));
     }
 
     private static String of(String amount, String limit) {

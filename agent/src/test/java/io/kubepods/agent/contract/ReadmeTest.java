@@ -7,7 +7,6 @@ import io.kubepods.agent.cli.Options;
 import io.kubepods.agent.exposition.Family;
 import io.kubepods.agent.metrics.AllFamilies;
 import io.kubepods.agent.support.Level;
-import io.kubepods.audit.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,21 +59,6 @@ class ReadmeTest {
     @Test
     void theTableOfLevelsIsTheOneTheLabHoldsThemTo() throws IOException {
         check(Path.of("../deploy/README.md"), "levels", Level.table());
-    }
-
-    @Test
-    void everyFindingHasItsSection() throws IOException {
-        List<String> sections = Files.readAllLines(Path.of("../core/README.md")).stream()
-                .dropWhile(line -> !line.equals("## Findings"))
-                .skip(1)
-                .takeWhile(line -> !line.startsWith("## "))
-                .filter(line -> line.startsWith("### "))
-                .toList();
-        assertEquals(
-                Stream.of(Finding.values())
-                        .map(finding -> "### `" + finding.label() + "`")
-                        .toList(),
-                sections);
     }
 
     @Test

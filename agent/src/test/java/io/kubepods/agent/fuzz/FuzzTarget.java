@@ -16,8 +16,8 @@ import io.kubepods.agent.pods.PodsFile;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.view.ExplainText;
-import io.kubepods.agent.view.OomSentences;
 import io.kubepods.agent.view.PodSearch;
+import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.ReportJson;
 import io.kubepods.cgroup.CgroupName;
 import io.kubepods.kernel.Errno;
@@ -27,9 +27,10 @@ import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.OomState;
-import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodReport;
+import io.kubepods.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.termination.Termination;
 import io.kubepods.termination.Terminations;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -142,9 +143,9 @@ enum FuzzTarget {
                     sampler.tick();
                 }
                 for (OomIncident incident : sampler.ooms()) {
-                    isOneLine(OomSentences.of(incident));
+                    isOneLine(IncidentReporter.line(Termination.of(incident)));
                 }
-                ReportJson.indented(sampler.oomHistory(IncidentReport::of));
+                ReportJson.indented(sampler.oomHistory(IncidentReporter::ooms));
             }
         }
     },
@@ -227,7 +228,7 @@ enum FuzzTarget {
                     String name = pod.namespace() + "/" + pod.name();
                     try {
                         PodReport report = PodSearch.explain(sampler, name);
-                        check(!ExplainText.of(report).isEmpty(), report::toString);
+                        check(!ExplainText.of(report, ProblemText.MAX_COLUMNS).isEmpty(), report::toString);
                     } catch (PodSearch.NotFoundException e) { // the pod has no cgroup
                     }
                 }

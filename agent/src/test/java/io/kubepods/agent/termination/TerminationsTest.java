@@ -15,11 +15,11 @@ import io.kubepods.agent.pods.PodReader;
 import io.kubepods.agent.pods.PodStore;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.PodSearch;
-import io.kubepods.agent.view.TerminationSentences;
+import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.TopText;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.Pod;
-import io.kubepods.report.TerminationReport;
+import io.kubepods.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCount;
@@ -174,7 +174,7 @@ class TerminationsTest {
     }
 
     private String line() {
-        return TerminationSentences.line(TerminationReport.entry(log().all().get(0)));
+        return IncidentReporter.line(log().all().get(0));
     }
 
     private String top() {
@@ -282,7 +282,7 @@ class TerminationsTest {
         }
         pods.put(pod(1, "", "", target("TerminationByKubelet") + EVICTED));
         ticks(15);
-        assertHas("The pod used 80Mi", ExplainText.of(PodSearch.explain(sampler, "p1")));
+        assertHas("The pod used 80Mi", ExplainText.of(PodSearch.explain(sampler, "p1"), ProblemText.MAX_COLUMNS));
     }
 
     @Test
@@ -416,7 +416,7 @@ class TerminationsTest {
         pods.remove(evicted);
         second += 3_500;
         ticks(1);
-        assertHas(line(), ExplainText.of(PodSearch.explain(sampler, "shop/p1")));
+        assertHas(line(), ExplainText.of(PodSearch.explain(sampler, "shop/p1"), ProblemText.MAX_COLUMNS));
         second += 200;
         ticks(1);
         assertEquals("", causes());
@@ -480,7 +480,7 @@ class TerminationsTest {
     @Test
     void anInfeasibleResizeIsNotPending() {
         pods.put(pod(1, "", "", "conditions: [{type: PodResizePending, status: 'True', reason: Infeasible}]"));
-        String text = ExplainText.of(PodSearch.explain(sampler, "p1"));
+        String text = ExplainText.of(PodSearch.explain(sampler, "p1"), ProblemText.MAX_COLUMNS);
         assertHas("rejected a resize as infeasible", text);
         assertFalse(text.contains("until it is done"), text);
     }

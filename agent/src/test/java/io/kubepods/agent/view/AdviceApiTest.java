@@ -120,8 +120,10 @@ class AdviceApiTest {
 
     private String explain(String container) {
         PodReport report = PodSearch.explain(sampler, container);
-        assertEquals(ExplainText.of(report), ExplainText.of(Rendered.readBack(report, PodReport.class)));
-        return ExplainText.of(report);
+        assertEquals(
+                ExplainText.of(report, ProblemText.MAX_COLUMNS),
+                ExplainText.of(Rendered.readBack(report, PodReport.class), ProblemText.MAX_COLUMNS));
+        return ExplainText.of(report, ProblemText.MAX_COLUMNS);
     }
 
     @Test

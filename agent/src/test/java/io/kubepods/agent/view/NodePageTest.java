@@ -9,6 +9,7 @@ import io.kubepods.agent.http.Request;
 import io.kubepods.agent.http.Response;
 import io.kubepods.audit.Finding;
 import io.kubepods.cgroup.Value;
+import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.report.ContainerOrder;
@@ -16,9 +17,8 @@ import io.kubepods.report.ContainerReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
-import io.kubepods.report.Trouble;
+import io.kubepods.reporter.IncidentReporter;
 import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -46,13 +46,16 @@ class NodePageTest {
             String namespace, String pod, String container, double throttled, long workingSet, Finding... findings) {
         List<@Nullable Double> spans = new ArrayList<>(Collections.nCopies(59, throttled > 0 ? 0.25 : 0));
         spans.set(0, null);
-        ContainerReport row = new ContainerReport(
+        List<String> reasons =
+                throttled > 0 ? List.of("throttled in " + HumanUnits.percent(throttled) + " of periods") : List.of();
+        return new ContainerReport(
                 namespace,
                 pod,
                 container,
                 "Burstable",
                 true,
-                0,
+                (int) (70 * throttled) + (workingSet >= 900 ? 55 : 0),
+                reasons,
                 List.of(),
                 new ContainerReport.Cpu(0.1, 0.2, throttled, throttled, spans, null),
                 new ContainerReport.Memory(workingSet + 20, workingSet, 1_000L, workingSet, 0L, 10L, 10L),
@@ -65,7 +68,6 @@ class NodePageTest {
                 List.of(findings),
                 1,
                 2);
-        return row.with(Trouble.of(row, 0, NOW));
     }
 
     private static final OomIncident OOM = new OomIncident(
@@ -81,8 +83,8 @@ class NodePageTest {
             "its limits.memory",
             Value.ABSENT,
             null);
-    private static final TerminationReport OOMS = TerminationReport.of(List.of(new Termination(
-            OOM.time(), "shop", "cart", "uid", TerminationCause.OOM, List.of(), OOM, null, null, List.of())));
+    private static final TerminationReport OOMS =
+            new TerminationReport(IncidentReporter.entries(List.of(Termination.of(OOM))), List.of());
 
     private static NodeReport node(long untilEviction, List<ContainerReport> rows) {
         NodeReport.Memory memory = new NodeReport.Memory(1L << 30, 1L << 29, 100L << 20, untilEviction, 5L, 6L);

@@ -87,7 +87,7 @@ class OversizedPodTest {
             assertEquals(List.of(), large.recommended());
             assertTrue(Stream.concat(large.files().stream(), large.containers().get(0).files().stream())
                     .allMatch(file -> file.expected() == null));
-            assertTrue(ExplainText.of(large).contains("The pod has more than 64 containers"));
+            assertTrue(ExplainText.of(large, ProblemText.MAX_COLUMNS).contains("The pod has more than 64 containers"));
         }
     }
 

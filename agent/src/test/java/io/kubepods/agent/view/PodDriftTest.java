@@ -56,7 +56,7 @@ class PodDriftTest {
         String top = TopText.of(node, TopText.UNLIMITED, Integer.MAX_VALUE);
         assertTrue(top.lines().anyMatch(line -> line.startsWith("shop/resized/") && line.contains(words)), top);
         NodeQuery query = NodeQuery.of(new Request("/", Map.of(), ""));
-        NodePage page = new NodePage(node, TerminationReport.of(List.of()), query, "", "1.0", "/metrics");
+        NodePage page = new NodePage(node, new TerminationReport(List.of(), List.of()), query, "", "1.0", "/metrics");
         assertTrue(Rendered.html(page.render()).contains("<span>" + words + "</span>"));
     }
 }

@@ -132,7 +132,8 @@ class StoppedContainerTest {
                 "[{\"container\":\"cache\",\"restarts\":3,\"running\":false}]",
                 Rendered.json(cache).path("restarts").toString());
         assertTrue(
-                ExplainText.of(cache).contains("\nContainer cache is not running and was restarted 3 times.\n"),
-                ExplainText.of(cache));
+                ExplainText.of(cache, ProblemText.MAX_COLUMNS)
+                        .contains("\nContainer cache is not running and was restarted 3 times.\n"),
+                ExplainText.of(cache, ProblemText.MAX_COLUMNS));
     }
 }

@@ -4,14 +4,17 @@ import io.kubepods.GoldenFile;
 import io.kubepods.agent.Node;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.support.Fixtures;
+import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.report.ContainerOrder;
 import io.kubepods.report.ContainerReport;
+import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -60,14 +63,17 @@ class VerdictBaselineTest {
             List<ContainerReport> rows =
                     ContainerOrder.NAME.sort(sampler.nodeReport().containers());
             for (ContainerReport row : rows) {
-                row.reasons().forEach(reason -> text.append("top " + row.path() + ": " + Sentences.of(reason) + "\n"));
+                row.reasons().forEach(reason -> text.append("top " + row.path() + ": " + reason + "\n"));
             }
-            rows.stream()
-                    .map(ContainerReport::podPath)
-                    .distinct()
-                    .forEach(pod -> ExplainText.problems(PodSearch.explain(sampler, pod))
-                            .forEach(line -> text.append("explain " + pod + ": " + line + "\n")));
-            return text.toString().replaceAll("\\d{4}-\\S+Z", "TIME");
+            for (String pod :
+                    rows.stream().map(ContainerReport::podPath).distinct().toList()) {
+                PodReport report = PodSearch.explain(sampler, pod);
+                Stream.concat(report.problems().stream(), report.notes().stream())
+                        .forEach(each -> text.append(
+                                each.id() + " " + each.severity() + " " + ProblemLine.of(pod, each) + "\n"));
+            }
+
+            return text.toString().replaceAll("\\d+ days ago", "long ago");
         }
     }
 }

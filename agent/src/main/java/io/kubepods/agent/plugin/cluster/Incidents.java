@@ -1,8 +1,6 @@
 package io.kubepods.agent.plugin.cluster;
 
 import io.kubepods.agent.view.Routes;
-import io.kubepods.agent.view.Sentences;
-import io.kubepods.agent.view.TerminationSentences;
 import io.kubepods.oom.OomCause;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodName;
@@ -53,7 +51,7 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
                     end.containers().stream().map(EndedContainer::container).toList(),
                     end.cause(),
                     end.oomCause(),
-                    TerminationSentences.line(end));
+                    end.sentence() + (end.suspicion() == null ? "" : " Suspicion: " + end.suspicion()));
         }
 
         static Incident of(String node, IncidentReport.Incident oom) {
@@ -65,7 +63,7 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
                     Stream.ofNullable(oom.container()).toList(),
                     TerminationCause.OOM,
                     oom.cause(),
-                    Sentences.of(oom.sentence()));
+                    oom.sentence());
         }
     }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.view.ReportJson;
-import io.kubepods.agent.view.TerminationSentences;
+import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
@@ -76,8 +76,14 @@ class TerminationsLiveTest {
                 "victim  | .*below the threshold of 100Mi.*above its request of 50Mi.*before, lab/hog grew by 4..Mi.*Suspicion: others caused.*",
             })
     void theEvidenceIsInTheSentence(String pod, String pattern) {
-        String line = TerminationSentences.line(
-                ends.stream().filter(end -> pod.equals(end.pod())).findFirst().orElseThrow());
+        String line = ProblemLine.of(
+                pod,
+                ends.stream()
+                        .filter(end -> pod.equals(end.pod()))
+                        .findFirst()
+                        .orElseThrow()
+                        .problems()
+                        .get(0));
         assertTrue(line.matches(pattern), line);
     }
 

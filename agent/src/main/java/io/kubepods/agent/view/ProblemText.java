@@ -1,0 +1,143 @@
+package io.kubepods.agent.view;
+
+import io.kubepods.agent.text.SafeText;
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.ProblemLine;
+import io.kubepods.history.Timeline;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Formats a diagnosis for a terminal.
+ *
+ * <pre>
+ * Container checkout: OOM-killed at its memory limit of 256Mi (3 min ago)
+ *   Evidence   Its working set grew from 86Mi to 256Mi in 8 min.
+ *              The kernel killed node (pid 1182), which held 246Mi.
+ *   Memory     ▃▃▄▄▅▆▇█  up to 256Mi, in the 8 min before
+ *   Fix        Find out what fills the memory, or raise its limits.memory.
+ * </pre>
+ *
+ * @param columns of the terminal
+ * @param history for the charts
+ */
+public record ProblemText(int columns, Instant now, List<Timeline> history) {
+    /** Longer lines are hard to read, also in a wide terminal. */
+    public static final int MAX_COLUMNS = 120;
+
+    private static final int MIN_COLUMNS = 40;
+    private static final String LABEL = "  %-11s";
+
+    public ProblemText {
+        columns = Math.max(MIN_COLUMNS, Math.min(MAX_COLUMNS, columns));
+    }
+
+    /** The problems, the notes, and what was not checked, with an empty line after each part. */
+    public List<String> of(Diagnosis diagnosis) {
+        List<String> lines = new ArrayList<>();
+        if (diagnosis.problems().isEmpty()) {
+            lines.addAll(List.of("No problem found.", ""));
+        }
+        for (Problem problem : diagnosis.problems()) {
+            lines.addAll(of(problem));
+            lines.add("");
+        }
+        for (Problem note : diagnosis.notes()) {
+            lines.addAll(note.time() == null ? wrapped("Note: ", hint(note, now)) : block("Earlier, ", note));
+            lines.add("");
+        }
+        if (!diagnosis.notChecked().isEmpty()) {
+            lines.addAll(wrapped("Not checked: ", String.join("; ", diagnosis.notChecked()) + "."));
+            lines.add("");
+        }
+        return lines;
+    }
+
+    /** Only the title's first line is not indented. */
+    public List<String> of(Problem problem) {
+        return block("", problem);
+    }
+
+    private List<String> block(String prefix, Problem problem) {
+        List<String> lines = new ArrayList<>(wrapped("", "  ", capitalized(prefix + heading(problem, now))));
+        parts(problem).forEach((label, sentences) -> {
+            if (label.equals("Fix") || label.equals("Suspicion")) {
+                lines.addAll(chart(problem, label));
+            }
+            for (int i = 0; i < sentences.size(); i++) {
+                lines.addAll(wrapped(LABEL.formatted(i == 0 ? label : ""), sentences.get(i)));
+            }
+        });
+        return lines;
+    }
+
+    /** The chart stands between the facts and the conclusions. */
+    private List<String> chart(Problem problem, String nextLabel) {
+        boolean isFirstConclusion = problem.suspicion() == null || nextLabel.equals("Suspicion");
+        TextChart chart = isFirstConclusion ? TextChart.of(problem, history) : null;
+        return chart == null ? List.of() : wrapped(LABEL.formatted(chart.label()), chart.text());
+    }
+
+    /** "container cart: throttled in …" */
+    static String heading(Problem problem, Instant now) {
+        return (problem.container() == null ? "" : "container " + problem.container() + ": ")
+                + ProblemLine.title(problem, now);
+    }
+
+    /** The sentences below the title, by their label. */
+    static Map<String, List<String>> parts(Problem problem) {
+        Map<String, List<String>> parts = new LinkedHashMap<>();
+        parts.put("Evidence", problem.evidence());
+        parts.put(
+                "Before",
+                problem.before().stream().map(each -> before(each, problem)).toList());
+        parts.put("Suspicion", Stream.ofNullable(problem.suspicion()).toList());
+        parts.put("Fix", problem.fix().isEmpty() ? List.of() : List.of(problem.fix()));
+        parts.values().removeIf(List::isEmpty);
+        return parts;
+    }
+
+    private static String before(Problem earlier, Problem end) {
+        boolean needsName = end.container() == null && earlier.container() != null;
+        return capitalized((needsName ? "container " + earlier.container() + ": " : "") + earlier.title() + ".");
+    }
+
+    /** A note in one paragraph. */
+    static String hint(Problem note, Instant now) {
+        List<String> sentences = new ArrayList<>(List.of(capitalized(heading(note, now)) + "."));
+        sentences.addAll(note.evidence());
+        sentences.add(note.fix());
+        return String.join(" ", sentences).strip();
+    }
+
+    static String capitalized(String text) {
+        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
+
+    /** Breaks a text between words, and indents the further lines as far as the first. */
+    public List<String> wrapped(String label, String text) {
+        return wrapped(label, " ".repeat(label.length()), text);
+    }
+
+    private List<String> wrapped(String first, String indent, String text) {
+        List<String> lines = new ArrayList<>();
+        StringBuilder line = new StringBuilder(first);
+        int start = first.length();
+        // A number stays with its unit.
+        for (String word : SafeText.of(text).split(" (?!(%|s|min|h)\\b|%)", -1)) {
+            if (line.length() > start && line.length() + 1 + word.length() > columns) {
+                lines.add(line.toString().stripTrailing());
+                line = new StringBuilder(indent);
+                start = indent.length();
+            }
+            line.append(line.length() > start ? " " : "").append(word);
+        }
+        lines.add(line.toString());
+        return lines;
+    }
+}

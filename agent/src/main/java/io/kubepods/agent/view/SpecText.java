@@ -1,0 +1,115 @@
+package io.kubepods.agent.view;
+
+import io.kubepods.audit.Audit;
+import io.kubepods.kubelet.Resize;
+import io.kubepods.report.PodReport;
+import io.kubepods.report.Reason;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A pod's spec against the kernel's files, as text.
+ *
+ * <pre>
+ * Burstable, because container api has a CPU request of 100m, but a limit of 200m.
+ * When memory is short: evicted as number 1 of 12.
+ *
+ * Container api
+ *   FILE        ASKED               EXPECTED       KERNEL SAYS    VERDICT
+ *   cpu.max     limits.cpu 200m     20000 100000   20000 100000   as asked
+ * </pre>
+ */
+public final class SpecText {
+    private final List<String> lines = new ArrayList<>();
+
+    private SpecText() {}
+
+    public static List<String> of(PodReport pod) {
+        SpecText text = new SpecText();
+        text.spec(pod);
+        return text.lines;
+    }
+
+    private void spec(PodReport pod) {
+        PodReport.Qos qos = pod.qos();
+        if (pod.specUnknown() != null) {
+            line(Sentences.of(pod.specUnknown()));
+        }
+        if (qos.why() != null) {
+            line(Sentences.of(qos.why()));
+        }
+        mismatch(qos.computed(), qos.status(), "The API server reports QoS class");
+        mismatch(qos.computed(), qos.directory(), "The pod's cgroup belongs to QoS class");
+        pod.refused().forEach(this::line);
+        if (pod.resize().isUnderWay() && pod.resize() != Resize.INFEASIBLE) {
+            line("A resize is " + (pod.resize() == Resize.PENDING ? "pending" : "in progress")
+                    + ": files may differ from the spec until it is done.");
+        }
+        line(
+                pod.evictionRank() != null
+                        ? "When memory is short: evicted as number " + pod.evictionRank() + " of " + pod.evictionRanks()
+                                + "."
+                        : "When memory is short: not evicted, or unknown.");
+        line("");
+        line("Pod " + pod.uid());
+        files(pod.files());
+        for (PodReport.Container container : pod.containers()) {
+            line("");
+            line("Container " + container.container());
+            files(container.files());
+            if (container.oomScoreAdj() != null) {
+                line("  oom_score_adj " + Sentences.of(container.oomScoreAdj()));
+            }
+            if (container.oomRank() != null) {
+                line("  When the node is out of memory: killed as number " + container.oomRank() + " of "
+                        + container.oomRanks() + ".");
+            }
+        }
+    }
+
+    private void mismatch(@Nullable String own, @Nullable String other, String words) {
+        if (own != null && other != null && !own.equals(other)) {
+            line(words + " " + other + ", which does not match the spec.");
+        }
+    }
+
+    private void files(List<PodReport.FileCheck> files) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("FILE", "ASKED", "EXPECTED", "KERNEL SAYS", "VERDICT"));
+        List<PodReport.FileCheck> differencesFirst = new ArrayList<>(files);
+        differencesFirst.sort(Comparator.comparing(file -> !isDifferent(file)));
+        for (PodReport.FileCheck file : differencesFirst) {
+            rows.add(List.of(
+                    file.file().fileName(),
+                    dash(file.asked()),
+                    dash(file.expected()),
+                    Objects.toString(file.kernel(), "-"),
+                    AuditSentences.verdict(file)));
+        }
+        StringBuilder format = new StringBuilder();
+        for (int i = 0; i < rows.get(0).size(); i++) {
+            int column = i;
+            int width = rows.stream()
+                    .mapToInt(row -> row.get(column).length())
+                    .max()
+                    .orElse(0);
+            format.append("  %-").append(width).append('s');
+        }
+        rows.forEach(row -> line(String.format(format.toString(), row.toArray()).stripTrailing()));
+    }
+
+    private static boolean isDifferent(PodReport.FileCheck file) {
+        return file.verdict() == Audit.Verdict.DRIFT || file.verdict() == Audit.Verdict.DIFFERS;
+    }
+
+    private static String dash(@Nullable Reason<?> reason) {
+        return reason == null ? "-" : Sentences.of(reason);
+    }
+
+    private void line(String line) {
+        lines.add(line);
+    }
+}

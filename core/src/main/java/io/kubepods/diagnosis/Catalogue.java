@@ -1,0 +1,82 @@
+package io.kubepods.diagnosis;
+
+import io.kubepods.audit.Finding;
+import io.kubepods.diagnosis.checks.AuditFinding;
+import io.kubepods.diagnosis.checks.Drift;
+import io.kubepods.diagnosis.checks.IoWait;
+import io.kubepods.diagnosis.checks.ListenOverflows;
+import io.kubepods.diagnosis.checks.NotRunning;
+import io.kubepods.diagnosis.checks.ResizeInfeasible;
+import io.kubepods.diagnosis.checks.Restarted;
+import io.kubepods.diagnosis.checks.Retransmissions;
+import io.kubepods.diagnosis.checks.ThreadsNearLimit;
+import io.kubepods.diagnosis.checks.cpu.CpuContention;
+import io.kubepods.diagnosis.checks.cpu.PodThrottled;
+import io.kubepods.diagnosis.checks.cpu.Throttled;
+import io.kubepods.diagnosis.checks.cpu.ThrottledInBursts;
+import io.kubepods.diagnosis.checks.ends.Drained;
+import io.kubepods.diagnosis.checks.ends.Ended;
+import io.kubepods.diagnosis.checks.ends.Evicted;
+import io.kubepods.diagnosis.checks.ends.Exited;
+import io.kubepods.diagnosis.checks.ends.Failed;
+import io.kubepods.diagnosis.checks.ends.Killed;
+import io.kubepods.diagnosis.checks.ends.NodeOomKilled;
+import io.kubepods.diagnosis.checks.ends.OomKilled;
+import io.kubepods.diagnosis.checks.ends.Preempted;
+import io.kubepods.diagnosis.checks.ends.ProbeFailed;
+import io.kubepods.diagnosis.checks.ends.StartFailed;
+import io.kubepods.diagnosis.checks.ends.Stopped;
+import io.kubepods.diagnosis.checks.memory.LeftoverFiles;
+import io.kubepods.diagnosis.checks.memory.MemoryNearLimit;
+import io.kubepods.diagnosis.checks.memory.MemoryUnit;
+import io.kubepods.diagnosis.checks.memory.PodMemoryNearLimit;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** All checks of the agent. */
+public final class Catalogue {
+    public static final List<Check> CHECKS = Stream.concat(
+                    Stream.of(
+                            new NodeOomKilled(),
+                            new OomKilled(),
+                            new Evicted(),
+                            new Preempted(),
+                            new Drained(),
+                            new Stopped(),
+                            new StartFailed(),
+                            new ProbeFailed(),
+                            new Killed(),
+                            new Failed(),
+                            new Exited(),
+                            new Ended(),
+                            new NotRunning(),
+                            new Restarted(),
+                            new Throttled(),
+                            new PodThrottled(),
+                            new ThrottledInBursts(),
+                            new CpuContention(),
+                            new MemoryUnit(),
+                            new MemoryNearLimit(),
+                            new PodMemoryNearLimit(),
+                            new LeftoverFiles(),
+                            new ThreadsNearLimit(),
+                            new IoWait(),
+                            new ListenOverflows(),
+                            new Retransmissions(),
+                            new ResizeInfeasible(),
+                            new Drift()),
+                    Stream.of(Finding.values()).map(AuditFinding::new))
+            .toList();
+
+    private static final Map<String, Check.Kind> KINDS =
+            CHECKS.stream().map(Check::kind).collect(Collectors.toMap(Check.Kind::id, kind -> kind));
+
+    private Catalogue() {}
+
+    static boolean explains(Problem cause, Problem effect) {
+        Check.Kind kind = KINDS.get(cause.id());
+        return kind != null && kind.explains().contains(effect.id());
+    }
+}

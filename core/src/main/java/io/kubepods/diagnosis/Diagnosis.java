@@ -1,0 +1,114 @@
+package io.kubepods.diagnosis;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * What is wrong with a pod.
+ *
+ * @param problems the worst first, without those that another one explains
+ * @param notes hints and old ends, which are no trouble
+ * @param notChecked what could not be checked, with the reason in parentheses
+ */
+public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String> notChecked) {
+    private static final Comparator<Problem> WORST_FIRST = Comparator.comparingInt(Problem::severity)
+            .thenComparing(Problem::time, Comparator.nullsLast(Comparator.naturalOrder()))
+            .reversed();
+
+    /**
+     * @param current those of the pod and of each container
+     * @param ends from {@link Ends#summarize}
+     */
+    public static Diagnosis of(List<Facts> current, List<Problem> ends) {
+        List<Problem> found = new ArrayList<>(ends);
+        Set<String> notChecked = new LinkedHashSet<>();
+        for (Facts facts : current) {
+            for (Check check : Catalogue.CHECKS) {
+                Check.Result result = applies(check.kind().scope(), facts) ? check.run(facts) : Check.Result.FINE;
+                Problem problem = result.problem();
+                if (problem != null) {
+                    found.add(problem.toBuilder()
+                            .id(check.kind().id())
+                            .container(facts.container(), null)
+                            .build());
+                } else if (result.notChecked() != null) {
+                    notChecked.add(result.notChecked());
+                }
+            }
+        }
+        return ordered(found, notChecked);
+    }
+
+    private static boolean applies(Check.Scope scope, Facts facts) {
+        return switch (scope) {
+            case RUNNING_CONTAINER -> facts.isRunning();
+            case CONTAINER -> facts.container() != null;
+            case POD -> facts.container() == null;
+            case POD_AND_CONTAINERS -> true;
+            case END -> false;
+        };
+    }
+
+    /** Sorts problems and notes, and drops those that another problem explains. */
+    public static Diagnosis ordered(List<Problem> found, Collection<String> notChecked) {
+        List<Problem> causes = found.stream()
+                .filter(effect -> found.stream().noneMatch(cause -> explains(cause, effect)))
+                .map(cause -> withEffects(cause, found))
+                .sorted(WORST_FIRST)
+                .toList();
+        return new Diagnosis(
+                causes.stream().filter(each -> !each.isNote()).toList(),
+                causes.stream().filter(Problem::isNote).toList(),
+                List.copyOf(notChecked));
+    }
+
+    /** An end explains only the note that its container was restarted or is down. What is slow now has another cause. */
+    private static boolean explains(Problem cause, Problem effect) {
+        boolean isSameSubject = cause.container() == null
+                || effect.container() == null
+                || cause.container().equals(effect.container());
+        if (cause.time() != null) {
+            return isSameSubject && Ends.CONSEQUENCES.contains(effect.id());
+        }
+        return isSameSubject && !cause.isNote() && Catalogue.explains(cause, effect);
+    }
+
+    /** The cause is as severe as its worst effect. It names the effects, because an alert may have been about one of them. */
+    private static Problem withEffects(Problem cause, List<Problem> found) {
+        List<Problem> effects = found.stream()
+                .filter(effect -> cause.time() == null && !effect.isNote() && explains(cause, effect))
+                .toList();
+        if (effects.isEmpty()) {
+            return cause;
+        }
+        int worst = effects.stream().mapToInt(Problem::severity).max().orElse(0);
+        return cause.toBuilder()
+                .severity(Math.max(worst, cause.severity()))
+                .evidence(effects.stream()
+                        .map(Problem::title)
+                        .distinct()
+                        .collect(Collectors.joining("; ", "This can also explain: ", ".")))
+                .build();
+    }
+
+    /** Keeps what concerns this container or the whole pod. */
+    public Diagnosis about(String container) {
+        Predicate<Problem> concerns =
+                each -> each.container() == null || each.container().equals(container);
+        return new Diagnosis(
+                problems.stream().filter(concerns).toList(),
+                notes.stream().filter(concerns).toList(),
+                notChecked);
+    }
+
+    /** The severity of the worst problem; 0 if there is none. */
+    public int severity() {
+        return problems.isEmpty() ? 0 : problems.get(0).severity();
+    }
+}

@@ -1,0 +1,114 @@
+package io.kubepods.diagnosis;
+
+import io.kubepods.kubelet.ContainerExit;
+import io.kubepods.node.Known;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.termination.EndedContainer;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Turns the records of ends into problems. */
+public final class Ends {
+    /** An end has its full severity for this long. */
+    public static final Duration JUST_NOW = Duration.ofMinutes(10);
+
+    /** What any end explains. */
+    static final Set<String> CONSEQUENCES = Set.of("restarted", "not_running");
+
+    private static final Duration LATELY = Duration.ofHours(1);
+
+    /** An end of at most this severity was planned, and is over when the pod runs again. */
+    private static final int PLANNED = 10;
+
+    private Ends() {}
+
+    /** What has become of a container or pod since its end. */
+    public enum Since {
+        DOWN,
+        RUNS_AGAIN,
+        SUCCEEDED
+    }
+
+    /** Returns the problem of one end, with those from just before it. */
+    public static Problem problem(Termination end) {
+        EndedContainer only = end.disruption() == null && !end.containers().isEmpty()
+                ? end.containers().get(0)
+                : null;
+        OomIncident oom = end.oom();
+        String container = only != null ? only.container() : oom == null ? null : Known.text(oom.container());
+        Facts facts = Facts.ofEnd(end, container);
+        for (Check check : Catalogue.CHECKS) {
+            Problem found =
+                    check.kind().scope() == Check.Scope.END ? check.run(facts).problem() : null;
+            if (found != null) {
+                Problem problem = found.toBuilder()
+                        .id(check.kind().id())
+                        .container(container, only == null ? null : only.containerId())
+                        .time(end.time())
+                        .build();
+                return problem.toBuilder()
+                        .before(before(end).stream()
+                                .filter(each -> !Catalogue.explains(problem, each))
+                                .toList())
+                        .build();
+            }
+        }
+        throw new IllegalStateException("no check for an end with the cause " + end.cause());
+    }
+
+    /** Runs the checks on the facts from just before the end. */
+    public static List<Problem> before(Termination end) {
+        Stream<Facts> containers = end.measurements().stream().map(each -> Facts.ofEnd(end, each.container()));
+        return Diagnosis.of(
+                        Stream.concat(Stream.of(Facts.ofEnd(end, null)), containers)
+                                .toList(),
+                        List.of())
+                .problems();
+    }
+
+    /**
+     * Returns one problem for each kind of end, with a count. Its severity falls with its age.
+     *
+     * @param ends of one pod, the newest first
+     */
+    public static List<Problem> summarize(List<Termination> ends, Instant now, Function<Termination, Since> since) {
+        Map<List<?>, Problem> byKind = new LinkedHashMap<>();
+        for (Termination end : ends) {
+            Problem problem = problem(end);
+            Problem aged = problem.toBuilder()
+                    .severity(aged(problem.severity(), Duration.between(end.time(), now), since.apply(end)))
+                    .build();
+            byKind.merge(
+                    kindOf(end, problem),
+                    aged,
+                    (last, earlier) -> last.toBuilder().count(last.count() + 1).build());
+        }
+        return List.copyOf(byKind.values());
+    }
+
+    private static List<?> kindOf(Termination end, Problem problem) {
+        OomIncident oom = end.cause() == TerminationCause.OOM ? end.oom() : null;
+        List<Integer> codes = end.containers().stream()
+                .flatMap(each -> Stream.ofNullable(each.exit()))
+                .map(ContainerExit::code)
+                .toList();
+        return Arrays.asList(problem.id(), problem.container(), oom == null ? codes : oom.cause());
+    }
+
+    private static double aged(int severity, Duration age, Since since) {
+        boolean isOver = severity <= PLANNED || age.compareTo(LATELY) >= 0;
+        if (since == Since.SUCCEEDED || (since == Since.RUNS_AGAIN && isOver)) {
+            return 0;
+        }
+        return age.compareTo(JUST_NOW) < 0 ? severity : severity / 2.0;
+    }
+}

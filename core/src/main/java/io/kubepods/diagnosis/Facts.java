@@ -1,0 +1,112 @@
+package io.kubepods.diagnosis;
+
+import io.kubepods.audit.Finding;
+import io.kubepods.kubelet.Pod;
+import io.kubepods.kubelet.PodSpec;
+import io.kubepods.node.Measurements;
+import io.kubepods.termination.Termination;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a check knows about a pod or one of its containers, now or just before an end. Null means unknown.
+ *
+ * @param container null for the whole pod
+ * @param pod as the API describes it; null before an end
+ * @param running the measurements of the pod's running containers, or of those that have ended
+ * @param files the comparison of the kernel's files with the spec
+ * @param end null unless an end is checked
+ */
+public record Facts(
+        Instant time,
+        @Nullable String container,
+        @Nullable Pod pod,
+        List<Measurements> running,
+        PodCgroup podCgroup,
+        Network network,
+        Files files,
+        List<Neighbour> neighbours,
+        @Nullable Termination end) {
+    /** @param leftoverBytes files in memory volumes that no running container is charged for */
+    public record PodCgroup(
+            @Nullable Long workingSetBytes,
+            @Nullable Long activeFileBytes,
+            @Nullable Long limitBytes,
+            @Nullable Long leftoverBytes,
+            @Nullable Long threads,
+            @Nullable Long threadLimit) {
+        public static final PodCgroup UNKNOWN = new PodCgroup(null, null, null, null, null, null);
+    }
+
+    /**
+     * TCP counters since the pod started.
+     *
+     * @param isHidden true if the agent sees no process of the pod. A pod without TCP has no counters either.
+     * @param hasRecentOverflows true if an overflow is known to be of the last hour
+     */
+    public record Network(
+            boolean isHidden,
+            @Nullable Long listenOverflows,
+            boolean hasRecentOverflows,
+            @Nullable Long sentSegments,
+            @Nullable Long resentSegments) {
+        public static final Network UNKNOWN = new Network(false, null, false, null, null);
+    }
+
+    public record Files(List<Difference> differences, Set<Finding> findings) {
+        public static final Files UNKNOWN = new Files(List.of(), Set.of());
+    }
+
+    /** @param isConfirmed false while the kubelet may still be writing the files */
+    public record Difference(String file, String actual, String expected, boolean isConfirmed) {}
+
+    /**
+     * Another pod of the node.
+     *
+     * @param cores of its containers in the last minute
+     */
+    public record Neighbour(
+            String pod,
+            double cores,
+            double requestCores,
+            @Nullable Long workingSetBytes,
+            long requestBytes) {}
+
+    /** For a pod that only the API describes. */
+    public static Facts ofSpec(Instant time, @Nullable String container, Pod pod) {
+        return new Facts(
+                time, container, pod, List.of(), PodCgroup.UNKNOWN, Network.UNKNOWN, Files.UNKNOWN, List.of(), null);
+    }
+
+    static Facts ofEnd(Termination end, @Nullable String container) {
+        return new Facts(
+                end.time(),
+                container,
+                null,
+                end.measurements(),
+                PodCgroup.UNKNOWN,
+                Network.UNKNOWN,
+                Files.UNKNOWN,
+                List.of(),
+                end);
+    }
+
+    public PodSpec spec() {
+        return pod == null ? PodSpec.NONE : pod.info().spec();
+    }
+
+    public boolean isRunning() {
+        return running.stream().anyMatch(each -> each.container().equals(container));
+    }
+
+    /** Those of this container. All values are unknown if it does not run. */
+    public Measurements measured() {
+        return running.stream()
+                .filter(each -> each.container().equals(container))
+                .findFirst()
+                .orElseGet(() -> Measurements.unknown(Objects.requireNonNullElse(container, "")));
+    }
+}

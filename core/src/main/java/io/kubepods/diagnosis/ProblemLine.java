@@ -1,0 +1,57 @@
+package io.kubepods.diagnosis;
+
+import io.kubepods.termination.TerminationLog;
+import java.time.Instant;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/** Puts a problem into one line, for the log, Events, tables, and the JSON fields that are older than {@code problems}. */
+public final class ProblemLine {
+    private ProblemLine() {}
+
+    /** The title, and for an end its age and count: "failed with exit code 1 (3 times, last 2 min ago)". */
+    public static String title(Problem problem, Instant now) {
+        Instant time = problem.time();
+        if (time == null) {
+            return problem.title();
+        }
+        // The agent keeps only so many ends of one kind.
+        String atLeast = problem.count() < TerminationLog.MAX_OF_CONTAINER ? "" : "at least ";
+        String times = problem.count() <= 1 ? "" : atLeast + problem.count() + " times, last ";
+        return problem.title() + " (" + times + HumanUnits.ago(time, now) + ")";
+    }
+
+    /**
+     * Everything about the problem.
+     *
+     * @param pod namespace/name; "" if it is not known
+     */
+    public static String of(String pod, Problem problem) {
+        String suspicion = suspicion(problem);
+        return withoutSuspicion(pod, problem) + (suspicion == null ? "" : " Suspicion: " + suspicion);
+    }
+
+    /** The facts, and the fix if they prove the cause. */
+    public static String withoutSuspicion(String pod, Problem problem) {
+        StringJoiner line = new StringJoiner(" ");
+        line.add(subject(pod, problem) + ": " + problem.title() + ".");
+        problem.evidence().forEach(line::add);
+        problem.before().forEach(each -> line.add("Before: " + each.title() + "."));
+        if (problem.suspicion() == null && !problem.fix().isEmpty()) {
+            line.add(problem.fix());
+        }
+        return line.toString();
+    }
+
+    /** The suspicion with its fix; null if there is none. */
+    public static @Nullable String suspicion(Problem problem) {
+        return problem.suspicion() == null ? null : problem.suspicion() + " " + problem.fix();
+    }
+
+    private static String subject(String pod, Problem problem) {
+        if (pod.isEmpty()) {
+            return "A deleted pod";
+        }
+        return problem.container() == null ? "Pod " + pod : "Container " + pod + "/" + problem.container();
+    }
+}

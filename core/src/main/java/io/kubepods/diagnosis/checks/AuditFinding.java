@@ -1,0 +1,115 @@
+package io.kubepods.diagnosis.checks;
+
+import io.kubepods.audit.Finding;
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+
+/** Reports one {@link Finding} of the audit. Those in the spec are notes, because they may be meant. */
+public record AuditFinding(Finding finding) implements Check {
+    private static final int IN_KERNEL = 5;
+
+    /** @param details for core/PROBLEMS.md */
+    private record Words(int severity, String title, String evidence, String fix, String details) {}
+
+    @Override
+    public Kind kind() {
+        Words words = words();
+        String when = (words.severity == 0 ? "A note. " : "") + words.evidence + " " + words.details;
+        return new Kind(finding.label(), Scope.CONTAINER, when.strip(), words.fix);
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        if (!facts.files().findings().contains(finding)) {
+            return Result.FINE;
+        }
+        Words words = words();
+        return Result.of(Problem.titled(words.title)
+                .severity(words.severity)
+                .evidence(words.evidence)
+                .fix(words.fix));
+    }
+
+    public String sentence() {
+        return words().evidence;
+    }
+
+    private Words words() {
+        return switch (finding) {
+            case ONLY_CPU_MISSING_FROM_GUARANTEED ->
+                new Words(
+                        0,
+                        "with CPU limits the pod would be Guaranteed",
+                        "This container has a memory limit, but neither a CPU request nor a CPU limit.",
+                        "Set requests.cpu and limits.cpu to the same value. If the pod should be Burstable, set only the request.",
+                        "Every container of the pod has a memory limit equal to its request. As a Burstable pod, its oom_score_adj depends on its memory"
+                                + " request instead of being -997, and the container gets the lowest CPU weight.");
+            case SIDECAR_DEMOTES_POD ->
+                new Words(
+                        0,
+                        "without this container the pod would be Guaranteed",
+                        "All other containers have CPU and memory limits equal to their requests.",
+                        "Set its limits equal to its requests.",
+                        "This one, which is not the first, makes the whole pod Burstable. That also raises the main container's oom_score_adj.");
+            case MEMORY_LIMIT_IN_MEGABYTES ->
+                new Words(
+                        0,
+                        "its memory limit is in M, not Mi",
+                        "M is 1,000,000 bytes. Probably Mi (1,048,576 bytes) was meant, which is 5 % more.",
+                        "Write Mi.",
+                        "It is reported if the request uses Mi, or if the number is typical for powers of two, such as 512M.");
+            case CPU_LIMIT_BELOW_10M ->
+                new Words(
+                        0,
+                        "its CPU limit is below 10m",
+                        "The kernel accepts no lower limit, so the container gets 10m: 1 ms of CPU time in every 100 ms.",
+                        "Raise the limit, or remove it.",
+                        "");
+            case FRACTIONAL_CPU_LIMIT ->
+                new Words(
+                        0,
+                        "its CPU limit is no whole number",
+                        "The limit is above one core. Language runtimes that derive their number of threads from it round up, and the threads use up"
+                                + " the quota before the period ends.",
+                        "Set a whole number, or set the runtime's number of threads.",
+                        "");
+            case LIMIT_FAR_ABOVE_REQUEST ->
+                new Words(
+                        0,
+                        "its memory limit is far above its request",
+                        "The limit is at least four times the request, on a node where the limits of all pods exceed the memory.",
+                        "Raise the request to the memory that the container uses.",
+                        "If the pods use what their limits allow, the kernel kills the containers with the lowest requests.");
+            case OOM_GROUP_RESET ->
+                new Words(
+                        IN_KERNEL,
+                        "memory.oom.group was reset",
+                        "The kubelet had set it to 1. Now an OOM kills one process and leaves the others of the container running.",
+                        "Restart the pod. Until the container runtime is updated, do not run systemctl daemon-reload on nodes with pods.",
+                        "A reload resets the file if the runtime wrote it without telling systemd (runc up to 1.5.1). It is reported only if the file"
+                                + " was certainly 1: by the kubelet's version or configuration, by a newer container, or by an earlier read.");
+            case STALE_MEMORY_QOS ->
+                new Words(
+                        IN_KERNEL,
+                        "still has values from MemoryQoS",
+                        "MemoryQoS is now switched off in the kubelet, but memory.high, memory.low or memory.min is still set.",
+                        "Restart the pod.",
+                        "The kernel slows the container down at memory.high, which its spec does not contain. This check needs `--kubelet.config`.");
+            case MEMORY_PROTECTION_BROKEN ->
+                new Words(
+                        IN_KERNEL,
+                        "its memory protection is broken",
+                        "memory.min or memory.low has no full effect, because a parent cgroup has a lower value.",
+                        "Give the cgroups above it at least the same protection.",
+                        "In Kubernetes 1.36, kubepods has no memory.low. In kind, the pods are below a cgroup without any protection.");
+            case MEMORY_MIN_EQUALS_MAX ->
+                new Words(
+                        IN_KERNEL,
+                        "its page cache cannot be reclaimed",
+                        "memory.min equals memory.max, and at least half of it is page cache.",
+                        "Set the memory limit above the request.",
+                        "The container can be OOM-killed while its memory is full of files.");
+        };
+    }
+}

@@ -1,0 +1,34 @@
+package io.kubepods.diagnosis.checks;
+
+import static io.kubepods.diagnosis.HumanUnits.count;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+
+public final class ListenOverflows implements Check {
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "listen_overflows",
+                Scope.POD,
+                "The kernel dropped attempts to connect, because the program did not accept connections fast enough. This is only a note unless one"
+                        + " of them is known to be of the last hour.",
+                "Let the program accept connections in a thread of its own, raise its backlog, or start more replicas.");
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        Facts.Network network = facts.network();
+        Long dropped = network.listenOverflows();
+        if (dropped == null || dropped == 0) {
+            return network.isHidden()
+                    ? Result.unknown("connections", "the agent sees no process of the pod")
+                    : Result.FINE;
+        }
+        return Result.of(Problem.titled("dropped " + count(dropped, "attempt") + " to connect since it started")
+                .severity(network.hasRecentOverflows() ? 15 : 0)
+                .evidence("The program did not accept connections fast enough, so clients had to try again.")
+                .fix("Let it accept them in a thread of its own, or start more replicas."));
+    }
+}

@@ -1,0 +1,26 @@
+package io.kubepods.diagnosis.checks;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.Resize;
+
+public final class ResizeInfeasible implements Check {
+    private static final String FIX = "Undo the resize, or replace the pod.";
+
+    @Override
+    public Kind kind() {
+        return new Kind("resize_infeasible", Scope.POD, "The kubelet has rejected a resize of the pod for good.", FIX);
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        if (facts.spec().resize() != Resize.INFEASIBLE) {
+            return Result.FINE;
+        }
+        return Result.of(Problem.titled("a resize is infeasible on this node")
+                .severity(30)
+                .evidence("The kubelet will not try again. The old requests and limits still apply.")
+                .fix(FIX));
+    }
+}

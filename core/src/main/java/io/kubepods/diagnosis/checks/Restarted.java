@@ -1,0 +1,29 @@
+package io.kubepods.diagnosis.checks;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.Pod;
+import java.util.Objects;
+
+public final class Restarted implements Check {
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "restarted",
+                Scope.CONTAINER,
+                "A note: the container was restarted, but the agent knows of no abnormal end. Its spec may have changed.",
+                "`kubectl logs --previous` has the log of the last instance.");
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        Pod pod = facts.pod();
+        int restarts = pod == null ? 0 : pod.restarts(Objects.requireNonNull(facts.container()));
+        if (restarts == 0) {
+            return Result.FINE;
+        }
+        return Result.of(Problem.titled(restarts == 1 ? "restarted once" : "restarted " + restarts + " times")
+                .evidence("The agent has no record of an abnormal end."));
+    }
+}

@@ -1,0 +1,36 @@
+package io.kubepods.diagnosis.checks;
+
+import static io.kubepods.diagnosis.HumanUnits.percent;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+
+public final class Retransmissions implements Check {
+    private static final long MANY_SEGMENTS = 1_000;
+    private static final double MUCH_LOSS = 0.02;
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "retransmissions",
+                Scope.POD,
+                "Since it started, the pod has sent at least 1,000 TCP segments again, and at least 2 % of all. Attempts to connect do not count.",
+                "Look for lost packets on the way to its clients and servers.");
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        Long sent = facts.network().sentSegments();
+        Long resent = facts.network().resentSegments();
+        if (sent == null || resent == null || resent < MANY_SEGMENTS || resent < MUCH_LOSS * sent) {
+            return Result.FINE;
+        }
+        return Result.of(Problem.titled(
+                        "had to send " + percent((double) resent / Math.max(1, sent)) + " of its TCP segments again")
+                .severity(15)
+                .evidence("It has sent " + sent + " segments since it started, and repeated " + resent + ".")
+                .fix("Look for lost packets on the way to its clients and servers.")
+                .fixedBy(Problem.OPERATOR));
+    }
+}

@@ -1,0 +1,44 @@
+package io.kubepods.diagnosis.checks.cpu;
+
+import static io.kubepods.diagnosis.HumanUnits.percent;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.PodSpec;
+import io.kubepods.node.Measurements;
+import java.util.Set;
+
+public final class PodThrottled implements Check {
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "pod_throttled",
+                Scope.RUNNING_CONTAINER,
+                "Like `throttled`, but by the CPU limit that the pod's containers share. The container's own counters may show nothing.",
+                "Raise `spec.resources.limits.cpu`. If the pod has none, its limit is the sum of the containers' `limits.cpu`, so raise those.",
+                Set.of("listen_overflows"));
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        Measurements.Cpu cpu = facts.measured().cpu();
+        Measurements.Throttling pods = cpu.pods();
+        if (pods == null || !Throttled.isSteady(cpu, pods)) {
+            return Result.FINE;
+        }
+        return Result.of(Problem.titled("throttled in " + percent(pods.share()) + " of periods by the pod's CPU limit"
+                        + Throttled.of(pods))
+                .severity(70 * Throttled.share(pods))
+                .evidence(Throttled.use(cpu))
+                .fix(fix(facts.spec()))
+                .lacks(Problem.CPU)
+                .chart(Problem.THROTTLED));
+    }
+
+    static String fix(PodSpec spec) {
+        return spec.isKnown() && !spec.podLevel().limits().hasCpu()
+                ? "The pod's limit is the sum of the containers' limits.cpu, so raise those."
+                : "Raise the pod's spec.resources.limits.cpu.";
+    }
+}

@@ -1,0 +1,89 @@
+package io.kubepods.diagnosis.checks.cpu;
+
+import static io.kubepods.diagnosis.HumanUnits.cores;
+import static io.kubepods.diagnosis.HumanUnits.percent;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.node.Measurements;
+import java.util.Objects;
+import java.util.Set;
+
+public final class Throttled implements Check {
+    static final String FEWER_THREADS = ", or let it run fewer threads at once.";
+
+    private static final double OFTEN = 0.05;
+
+    /** From this share on, throttling is no matter of bursts. The alerts have the same value. */
+    private static final double MOSTLY = 0.25;
+
+    private static final double BURST = 0.5;
+
+    /** 1 % of the minute. An idle container has so few periods that one of them is a large share. */
+    private static final double MIN_WAIT_SECONDS = 0.6;
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "throttled",
+                Scope.RUNNING_CONTAINER,
+                "The container used up its own CPU limit in at least 5 % of the periods of the last minute, and waited for at least 0.6 s.",
+                "Raise `limits.cpu`, or let the program run fewer threads at once. `advise` has a value.",
+                Set.of("listen_overflows"));
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        Measurements.Cpu cpu = facts.measured().cpu();
+        Measurements.Throttling own = cpu.own();
+        if (own != null && own.share() == null && cpu.cores() == null) {
+            return Result.unknown("CPU throttling", "not watched long enough");
+        }
+        if (own == null || !isSteady(cpu, own)) {
+            return Result.FINE;
+        }
+        return Result.of(
+                Problem.titled("throttled in " + percent(own.share()) + " of periods by its CPU limit" + of(own))
+                        .severity(70 * share(own))
+                        .evidence(use(cpu))
+                        .fix("Raise its limits.cpu" + FEWER_THREADS)
+                        .lacks(Problem.CPU)
+                        .chart(Problem.THROTTLED));
+    }
+
+    static boolean isSteady(Measurements.Cpu cpu, Measurements.Throttling limit) {
+        return hasWaited(cpu) && share(limit) >= (hasWorstBurst(limit) ? MOSTLY : OFTEN);
+    }
+
+    static boolean hasBurst(Measurements.Cpu cpu, Measurements.Throttling limit) {
+        return hasWaited(cpu) && hasWorstBurst(limit);
+    }
+
+    private static boolean hasWorstBurst(Measurements.Throttling limit) {
+        Double worst = limit.worst();
+        return worst != null && worst >= BURST;
+    }
+
+    private static boolean hasWaited(Measurements.Cpu cpu) {
+        Double seconds = cpu.waitSeconds();
+        return seconds == null || seconds >= MIN_WAIT_SECONDS;
+    }
+
+    static double share(Measurements.Throttling limit) {
+        return Objects.requireNonNullElse(limit.share(), 0.0);
+    }
+
+    static String of(Measurements.Throttling limit) {
+        return limit.limitCores() == null ? "" : " of " + cores(limit.limitCores());
+    }
+
+    static String use(Measurements.Cpu cpu) {
+        Double seconds = cpu.waitSeconds();
+        if (cpu.cores() == null || seconds == null) {
+            return "";
+        }
+        return "In the last minute it used " + cores(cpu.cores()) + " on average, and its threads were stopped for "
+                + Math.round(seconds) + " s in all.";
+    }
+}

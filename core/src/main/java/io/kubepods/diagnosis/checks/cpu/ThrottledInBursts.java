@@ -1,0 +1,63 @@
+package io.kubepods.diagnosis.checks.cpu;
+
+import static io.kubepods.diagnosis.HumanUnits.count;
+import static io.kubepods.diagnosis.HumanUnits.percent;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.node.Measurements;
+import java.util.Objects;
+import java.util.Set;
+
+public final class ThrottledInBursts implements Check {
+    /** 1 % of an hour, as in the alert KubepodsThrottledInBursts. */
+    private static final int MANY_SECONDS = 36;
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "throttled_in_bursts",
+                Scope.RUNNING_CONTAINER,
+                "Less than a quarter of all periods were throttled, but at least half of them in one second of the last minute, or in 36 seconds"
+                        + " of the last hour. Requests that arrive in such a second are slow, although averages look fine.",
+                "Raise `limits.cpu` until it covers the bursts. The request can stay.",
+                Set.of("listen_overflows"));
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        Measurements.Cpu cpu = facts.measured().cpu();
+        Measurements.Throttling own = cpu.own();
+        Measurements.Throttling pods = cpu.pods();
+        if ((own != null && Throttled.isSteady(cpu, own)) || (pods != null && Throttled.isSteady(cpu, pods))) {
+            return Result.FINE;
+        }
+        if (pods != null && Throttled.hasBurst(cpu, pods)) {
+            return Result.of(problem("the pod's", cpu, pods).fix(PodThrottled.fix(facts.spec())));
+        }
+        if (own != null && (Throttled.hasBurst(cpu, own) || seconds(cpu) >= MANY_SECONDS)) {
+            return Result.of(problem("its", cpu, own).fix("Raise its limits.cpu" + Throttled.FEWER_THREADS));
+        }
+        return Result.FINE;
+    }
+
+    private static Problem.Builder problem(String owner, Measurements.Cpu cpu, Measurements.Throttling limit) {
+        Problem.Builder problem = Problem.titled("throttled in bursts by " + owner + " CPU limit" + Throttled.of(limit))
+                .severity(15 + 10 * Throttled.share(limit))
+                .lacks(Problem.CPU)
+                .chart(Problem.THROTTLED);
+        if (Throttled.hasBurst(cpu, limit)) {
+            problem.evidence("In the worst second of the last minute, " + percent(limit.worst())
+                    + " of its periods were throttled. The average was " + percent(Throttled.share(limit)) + ".");
+        }
+        if (seconds(cpu) > 0) {
+            problem.evidence("Most periods were throttled in " + count(seconds(cpu), "second") + " of the last hour.");
+        }
+        return problem;
+    }
+
+    private static int seconds(Measurements.Cpu cpu) {
+        return Objects.requireNonNullElse(cpu.burstsOfHour(), 0);
+    }
+}

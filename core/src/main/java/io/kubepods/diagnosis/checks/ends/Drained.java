@@ -1,0 +1,28 @@
+package io.kubepods.diagnosis.checks.ends;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.termination.TerminationCause;
+import java.util.Objects;
+
+public final class Drained implements Check {
+    private static final String FIX = "This is usually planned. A PodDisruptionBudget limits how many pods go at once.";
+
+    @Override
+    public Kind kind() {
+        return new Kind("drained", Scope.END, "The pod was removed through the eviction API.", FIX);
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        if (Objects.requireNonNull(facts.end()).cause() != TerminationCause.DRAINED) {
+            return Result.FINE;
+        }
+        return Result.of(Problem.titled("drained through the eviction API")
+                .severity(10)
+                .evidence("kubectl drain, autoscalers and deschedulers use this API.")
+                .fix(FIX)
+                .fixedBy(Problem.OPERATOR));
+    }
+}

@@ -1,0 +1,73 @@
+package io.kubepods.diagnosis.checks.ends;
+
+import static io.kubepods.diagnosis.HumanUnits.bytes;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.Lifecycle;
+import io.kubepods.termination.Shortage;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
+import java.util.Objects;
+
+public final class Evicted implements Check {
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "evicted",
+                Scope.END,
+                "The kubelet ended the pod, because the node was short of memory, disk space or process ids, or the pod used more storage than its limit.",
+                "For memory, the verdict names the pods that grew. Give each pod requests that cover its use.");
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        Termination end = Objects.requireNonNull(facts.end());
+        Lifecycle.Disruption disruption = end.disruption();
+        if (end.cause() != TerminationCause.EVICTED || disruption == null) {
+            return Result.FINE;
+        }
+        Problem.Builder problem = switch (Objects.requireNonNullElse(disruption.resource(), "")) {
+            case "memory" -> forMemory(end, disruption);
+            case "ephemeral-storage", "inodes" ->
+                Problem.titled("evicted for lack of disk space")
+                        .evidence(Stopped.quote(disruption))
+                        .fix(
+                                "Let it write less to its own files, logs and emptyDir volumes, or raise its ephemeral-storage.");
+            case "pids" ->
+                Problem.titled("evicted because the node was short of process ids")
+                        .evidence(Stopped.quote(disruption))
+                        .fix("Find the pod that leaks threads, and set the kubelet's podPidsLimit.")
+                        .fixedBy(Problem.OPERATOR);
+            default ->
+                Problem.titled("evicted by the kubelet")
+                        .evidence(Stopped.quote(disruption))
+                        .fix("Look at the node's conditions and Events.")
+                        .fixedBy(Problem.OPERATOR);
+        };
+        return Result.of(problem.severity(100));
+    }
+
+    private static Problem.Builder forMemory(Termination end, Lifecycle.Disruption disruption) {
+        Shortage shortage = end.shortage();
+        String signal = shortage == null || shortage.signal() == null ? "Available memory" : shortage.signal();
+        Problem.Builder problem = Problem.titled("evicted because the node was short of memory")
+                .fix(
+                        "Give it a requests.memory that covers its use. The kubelet evicts pods above their request first.")
+                .chart(Problem.MEMORY);
+        if (shortage == null || disruption.available() == null || disruption.threshold() == null) {
+            problem.evidence(Stopped.quote(disruption));
+        } else {
+            problem.evidence(signal + " was " + bytes(disruption.available()) + ", below the threshold of "
+                    + bytes(disruption.threshold()) + ".");
+        }
+        if (shortage != null && end.containers().isEmpty()) {
+            problem.evidence("None of its containers was running, and the kubelet evicts such pods first.");
+        }
+        end.containers()
+                .forEach(each -> problem.evidence(
+                        OomEvidence.growth(each, end.containers().size() > 1)));
+        return ShortageEvidence.add(problem, end);
+    }
+}

@@ -1,0 +1,33 @@
+package io.kubepods.diagnosis.checks.ends;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.termination.EndedContainer;
+import io.kubepods.termination.TerminationCause;
+
+public final class Killed implements Check {
+    private static final String FIX = "Read its log and the pod's Events.";
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "killed",
+                Scope.END,
+                "The container ended with the exit code of SIGKILL or SIGTERM, but no OOM kill or probe explains it.",
+                FIX);
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        EndedContainer container = ExitEvidence.container(facts, TerminationCause.KILLED);
+        if (container == null) {
+            return Result.FINE;
+        }
+        Problem.Builder problem = Problem.titled("ended" + ExitEvidence.withCode(container))
+                .severity(80)
+                .suspicion("A process sent that signal, or the program exited with this code by itself.")
+                .fix(FIX);
+        return Result.of(ExitEvidence.add(problem, facts, container));
+    }
+}

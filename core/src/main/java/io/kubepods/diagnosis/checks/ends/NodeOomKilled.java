@@ -1,0 +1,44 @@
+package io.kubepods.diagnosis.checks.ends;
+
+import static io.kubepods.diagnosis.HumanUnits.bytes;
+
+import io.kubepods.cgroup.Value;
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
+import java.util.Objects;
+
+public final class NodeOomKilled implements Check {
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "node_oom_killed",
+                Scope.END,
+                "The kernel killed a process of a pod that was within its own limits. The node, all pods together, or its QoS class ran out of"
+                        + " memory before the kubelet could evict a pod.",
+                "Raise the pods' `requests.memory` to what they use, and limit those that grew.",
+                OomEvidence.EXPLAINS);
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        Termination end = Objects.requireNonNull(facts.end());
+        OomIncident oom = end.oom();
+        if (end.cause() != TerminationCause.OOM || oom == null || !oom.cause().isOfNode()) {
+            return Result.FINE;
+        }
+        String limit = Value.isNumber(oom.limitBytes()) ? " of " + bytes(oom.limitBytes()) : "";
+        String title = switch (oom.cause()) {
+            case QOS_LIMIT -> "OOM-killed at the memory limit" + limit + " that its QoS class shares";
+            case NODE_ALLOCATABLE -> "OOM-killed at the memory limit" + limit + " that all pods share";
+            default -> "OOM-killed because the node ran out of memory";
+        };
+        Problem.Builder problem = Problem.titled(title)
+                .fix("Raise the pods' requests.memory to what they use, so that fewer pods are scheduled to the node.")
+                .fixedBy(Problem.OPERATOR);
+        return Result.of(ShortageEvidence.add(OomEvidence.add(problem, end), end));
+    }
+}

@@ -1,0 +1,99 @@
+package io.kubepods.diagnosis.checks.ends;
+
+import static io.kubepods.diagnosis.HumanUnits.bytes;
+import static io.kubepods.diagnosis.HumanUnits.count;
+import static io.kubepods.diagnosis.HumanUnits.duration;
+
+import io.kubepods.cgroup.Value;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.history.Growth;
+import io.kubepods.kubelet.ContainerExit;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.log.OomKill;
+import io.kubepods.oom.log.OomMemory;
+import io.kubepods.procfs.InitProcess;
+import io.kubepods.termination.EndedContainer;
+import io.kubepods.termination.Termination;
+import java.time.Duration;
+import java.util.Set;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/** What the kernel log, the history and the status say about an OOM kill. */
+final class OomEvidence {
+    /** What always happens just before a kill. */
+    static final Set<String> EXPLAINS = Set.of("reclaiming", "node_memory_short", "memory_high", "io_wait");
+
+    private OomEvidence() {}
+
+    static Problem.Builder add(Problem.Builder problem, Termination end) {
+        end.containers().forEach(each -> problem.evidence(growth(each, false)));
+        OomIncident oom = end.oom();
+        if (oom != null) {
+            problem.evidence(killed(oom)).evidence(memory(oom.victim()));
+            end.containers().forEach(each -> problem.evidence(status(each.exit())));
+        }
+        return problem.severity(100).lacks(Problem.MEMORY).chart(Problem.MEMORY);
+    }
+
+    static String growth(EndedContainer container, boolean isOneOfSeveral) {
+        Growth growth = container.memory();
+        if (growth == null) {
+            return "";
+        }
+        String subject = isOneOfSeveral ? "The working set of " + container.container() : "Its working set";
+        String time = duration(Duration.ofSeconds(growth.seconds()));
+        String range = " from " + bytes(growth.fromBytes()) + " to " + bytes(growth.toBytes());
+        return subject
+                + switch (growth.shape()) {
+                    case STEADY -> " had been near " + bytes(growth.toBytes()) + " for " + time + ".";
+                    case GRADUAL -> " grew" + range + " in " + time + ".";
+                    case JUMP -> " jumped" + range + " within " + time + ".";
+                };
+    }
+
+    private static String killed(OomIncident oom) {
+        OomKill victim = oom.victim();
+        // The kernel may have counted the first process of a group kill twice.
+        long others = Value.isNumber(oom.kills()) ? Math.max(0, oom.kills() - 2) : 0;
+        if (victim == null) {
+            return others == 0 ? "" : "At least " + (others + 1) + " processes were killed.";
+        }
+        return "The kernel killed " + victim.command() + " (pid " + victim.pid() + ")"
+                + (Value.isNumber(victim.anonRss()) ? ", which held " + bytes(victim.anonRss()) : "")
+                + (others > 0 ? ", and at least " + count(others, "other") : "") + "."
+                + (InitProcess.isOfRuntime(victim.command())
+                        ? " The container could not start within its memory limit."
+                        : "");
+    }
+
+    /** The kernel's "file" includes shmem. The parts here do not overlap. */
+    private static String memory(@Nullable OomKill victim) {
+        OomMemory memory = victim == null ? null : victim.memory();
+        if (memory == null) {
+            return "";
+        }
+        StringJoiner parts = new StringJoiner(", ", "Of " + bytes(memory.usage()) + " in use: ", ".").setEmptyValue("");
+        addPart(parts, memory.anon(), "anonymous");
+        addPart(parts, memory.shmem(), "tmpfs and shared");
+        addPart(parts, memory.file() - Math.max(0, memory.shmem()), "page cache");
+        addPart(parts, memory.kernel(), "kernel");
+        return parts.toString();
+    }
+
+    private static void addPart(StringJoiner parts, long amount, String name) {
+        if (Value.isNumber(amount) && amount > 0) {
+            parts.add(bytes(amount) + " " + name);
+        }
+    }
+
+    private static String status(@Nullable ContainerExit exit) {
+        if (exit == null || (exit.isOomKilled() && exit.code() == ContainerExit.SIGKILL)) {
+            return "";
+        }
+        return exit.isOomKilled()
+                ? "The container then ended with " + ExitEvidence.code(exit) + "."
+                : "The pod's status does not show the OOM kill: it says " + exit.reason() + " with "
+                        + ExitEvidence.code(exit) + ".";
+    }
+}

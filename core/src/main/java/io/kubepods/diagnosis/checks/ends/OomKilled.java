@@ -1,0 +1,80 @@
+package io.kubepods.diagnosis.checks.ends;
+
+import static io.kubepods.diagnosis.HumanUnits.bytes;
+import static io.kubepods.diagnosis.HumanUnits.limit;
+
+import io.kubepods.cgroup.Value;
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.termination.EndedContainer;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
+import java.util.Objects;
+
+public final class OomKilled implements Check {
+    private static final String FIND_OUT = "Find out what fills the memory, or raise ";
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "oom_killed",
+                Scope.END,
+                "The kernel killed a process at the memory limit of its container, of its pod, or of a cgroup inside the container. The"
+                        + " kernel's counters decide, because the pod's status can be wrong in both directions.",
+                "Raise the limit that was hit, or find out what fills the memory.",
+                OomEvidence.EXPLAINS);
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        Termination end = Objects.requireNonNull(facts.end());
+        if (end.cause() != TerminationCause.OOM) {
+            return Result.FINE;
+        }
+        OomIncident oom = end.oom();
+        Problem.Builder problem = oom == null ? ofStatus(end) : ofKernel(oom);
+        return Result.of(OomEvidence.add(problem, end));
+    }
+
+    private static Problem.Builder ofStatus(Termination end) {
+        boolean wasWatched = end.containers().stream().anyMatch(EndedContainer::watched);
+        return Problem.titled("OOM-killed, according to its status")
+                .evidence(
+                        wasWatched
+                                ? "The agent saw no OOM kill of this container in the kernel's counters."
+                                : "The agent was not running then, so it does not know whose limit was hit.")
+                .fix("Compare its memory with its limits.memory, and with the node's.");
+    }
+
+    private static Problem.Builder ofKernel(OomIncident oom) {
+        String limit = Value.isNumber(oom.limitBytes()) ? " of " + limit(oom.limitBytes()) : "";
+        String source = oom.limitSource().isEmpty() ? "the limit" : oom.limitSource();
+        return switch (oom.cause()) {
+            case CONTAINER_LIMIT ->
+                Problem.titled("OOM-killed at its memory limit" + limit).fix(FIND_OUT + source + ".");
+            case POD_LIMIT -> atPodLimit(oom, limit, source);
+            case INNER_LIMIT ->
+                Problem.titled("OOM kill at a memory limit" + limit + " inside the container")
+                        .evidence(
+                                oom.limitSource().isEmpty()
+                                        ? ""
+                                        : "The limit is that of the cgroup " + oom.limitSource() + ".")
+                        .fix("Raise that limit, not the container's.");
+            default ->
+                Problem.titled("OOM-killed at an unknown limit")
+                        .fix("Compare its memory with its limits.memory, and with the node's.");
+        };
+    }
+
+    private static Problem.Builder atPodLimit(OomIncident oom, String limit, String source) {
+        Problem.Builder problem = Problem.titled("OOM-killed at the pod's memory limit" + limit);
+        if (!Value.isNumber(oom.unattributedBytes())) {
+            return problem.fix(FIND_OUT + source + ".");
+        }
+        return problem.evidence(
+                        bytes(oom.unattributedBytes()) + " of that are files of earlier containers in memory volumes.")
+                .fix("Delete these files, or raise " + source + ".");
+    }
+}

@@ -1,0 +1,70 @@
+package io.kubepods.diagnosis.checks.ends;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.Lifecycle;
+import io.kubepods.termination.EndedContainer;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** After a failed probe the kubelet sends SIGTERM, which a program can answer with any exit code. Only Events prove that a probe has failed. */
+public final class ProbeFailed implements Check {
+    /** Less is unlikely to make a probe miss its timeout several times in a row. */
+    private static final int SLOW = 15;
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "probe_failed",
+                Scope.END,
+                "The kubelet killed the container, because its liveness or startup probe failed. The agent only suspects this: after a signal, an exit"
+                        + " with 0, or any end of a container that was very slow. The plugin proves or refutes it with the pod's Events.",
+                "If the container was slow, fix that or raise the probe's `timeoutSeconds`. For a slow start, raise the startup probe's `failureThreshold`.");
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        Termination end = Objects.requireNonNull(facts.end());
+        EndedContainer container = ExitEvidence.container(
+                facts,
+                TerminationCause.KILLED,
+                TerminationCause.EXITED,
+                TerminationCause.ERROR,
+                TerminationCause.UNKNOWN);
+        if (container == null || container.probes().isEmpty()) {
+            return Result.FINE;
+        }
+        Optional<Problem> slowness = slowness(Ends.before(end));
+        boolean looksAskedToEnd = end.cause() == TerminationCause.KILLED || end.cause() == TerminationCause.EXITED;
+        if (slowness.isEmpty() && !looksAskedToEnd) {
+            return Result.FINE;
+        }
+        Lifecycle.Probe probe = container.probes().get(0);
+        Problem.Builder problem = Problem.titled("ended" + ExitEvidence.withCode(container)
+                        + ", probably after a failed " + probe.type() + " probe")
+                .severity(80);
+        ExitEvidence.add(problem, facts, container)
+                .evidence("It has a " + probe.type() + " probe with a timeout of " + probe.timeoutSeconds() + " s.");
+        if (slowness.isEmpty()) {
+            return Result.of(problem.suspicion("The probe failed. The pod's Events say so if it did.")
+                    .fix("Find out why the program does not pass the probe."));
+        }
+        Problem slow = slowness.get();
+        return Result.of(problem.suspicion("It was too slow to answer the probe. The pod's Events say so if it was.")
+                .fix(slow.fix() + " A higher timeoutSeconds of the probe also helps.")
+                .lacks(slow.resource())
+                .chart(slow.chart()));
+    }
+
+    /** Returns the problem from before an end that can have made a probe time out. */
+    public static Optional<Problem> slowness(List<Problem> before) {
+        return before.stream()
+                .filter(each -> !each.id().equals("throttled_in_bursts") && each.severity() >= SLOW)
+                .findFirst();
+    }
+}

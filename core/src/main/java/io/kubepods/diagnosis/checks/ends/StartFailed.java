@@ -1,0 +1,31 @@
+package io.kubepods.diagnosis.checks.ends;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.ContainerExit;
+import io.kubepods.termination.EndedContainer;
+import io.kubepods.termination.TerminationCause;
+
+public final class StartFailed implements Check {
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "start_failed",
+                Scope.END,
+                "The container runtime could not start the container's command.",
+                "Check the command, the image and the mounts. The plugin shows the runtime's message.");
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        EndedContainer container = ExitEvidence.container(facts, TerminationCause.ERROR);
+        ContainerExit exit = container == null ? null : container.exit();
+        if (exit == null || !exit.reason().matches("StartError|ContainerCannotRun")) {
+            return Result.FINE;
+        }
+        return Result.of(Problem.titled("could not start")
+                .severity(80)
+                .fix("Check its command, image and mounts against the runtime's message in the pod's status."));
+    }
+}

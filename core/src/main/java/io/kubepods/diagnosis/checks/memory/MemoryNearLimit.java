@@ -1,0 +1,73 @@
+package io.kubepods.diagnosis.checks.memory;
+
+import static io.kubepods.diagnosis.HumanUnits.bytes;
+import static io.kubepods.diagnosis.HumanUnits.limit;
+import static io.kubepods.diagnosis.HumanUnits.percent;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.PodSpec;
+import io.kubepods.node.LimitUse;
+import io.kubepods.node.Measurements;
+import java.util.Objects;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+public final class MemoryNearLimit implements Check {
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "memory_near_limit",
+                Scope.RUNNING_CONTAINER,
+                "The container's memory is at 90 % of its limit, not counting page cache that the kernel can free. An OOM kill is close.",
+                "Raise `limits.memory`, or let the program use less.");
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        Measurements.Memory memory = facts.measured().memory();
+        Long limit = memory.limitBytes();
+        if (limit != null && memory.workingSetBytes() == null) {
+            return Result.unknown("memory", "its files cannot be read");
+        }
+        if (limit == null || !isNear(facts.measured(), facts.spec())) {
+            return Result.FINE;
+        }
+        double share = share(memory.workingSetBytes(), null, limit);
+        return Result.of(Problem.titled("at " + percent(share) + " of its memory limit of " + limit(limit))
+                .severity(60 * Math.min(1, share))
+                .evidence(parts(memory))
+                .fix("Raise its limits.memory, or let it use less.")
+                .lacks(Problem.MEMORY)
+                .chart(Problem.MEMORY));
+    }
+
+    static boolean isNear(Measurements container, PodSpec spec) {
+        Measurements.Memory memory = container.memory();
+        return spec.hasOwnMemoryLimit(container.container())
+                && LimitUse.isNear(share(memory.workingSetBytes(), memory.activeFileBytes(), memory.limitBytes()));
+    }
+
+    /** Returns NaN without a working set or a limit. */
+    static double share(@Nullable Long workingSet, @Nullable Long cache, @Nullable Long limit) {
+        return workingSet == null || limit == null
+                ? Double.NaN
+                : LimitUse.share(workingSet - Objects.requireNonNullElse(cache, 0L), limit);
+    }
+
+    private static String parts(Measurements.Memory memory) {
+        StringJoiner parts = new StringJoiner(", ", "It has ", ".").setEmptyValue("");
+        add(parts, memory.anonBytes(), "anonymous memory");
+        add(parts, memory.shmemBytes(), "tmpfs and shared memory");
+        add(parts, memory.cacheBytes(), "page cache");
+        add(parts, memory.kernelBytes(), "kernel memory");
+        return parts.toString();
+    }
+
+    private static void add(StringJoiner parts, @Nullable Long amount, String name) {
+        if (amount != null && amount > 0) {
+            parts.add(bytes(amount) + " of " + name);
+        }
+    }
+}

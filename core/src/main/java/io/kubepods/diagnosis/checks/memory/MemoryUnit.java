@@ -1,0 +1,70 @@
+package io.kubepods.diagnosis.checks.memory;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.QuantityText;
+import io.kubepods.kubelet.Resources;
+import java.math.BigDecimal;
+import java.util.Set;
+
+public final class MemoryUnit implements Check {
+    /** No container runtime starts a process with less. */
+    private static final BigDecimal LEAST_LIMIT = BigDecimal.valueOf(1 << 20);
+
+    /** A request of a few Ki is odd, but may be meant. */
+    private static final BigDecimal LEAST_REQUEST = BigDecimal.valueOf(100_000);
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "memory_unit",
+                Scope.POD_AND_CONTAINERS,
+                "A memory limit is below 1Mi, or a request below 100k. `512m` means 0.512 bytes, and `512` means 512 bytes.",
+                "Write `512Mi`.",
+                Set.of(
+                        "leftover_files",
+                        "memory_near_limit",
+                        "pod_memory_near_limit",
+                        "drift",
+                        "oom_killed",
+                        "start_failed",
+                        "not_running",
+                        "not_started"));
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        String container = facts.container();
+        Resources resources = container == null
+                ? facts.spec().podLevel()
+                : facts.spec().container(container).resources();
+        BigDecimal limit = resources.limits().memoryBytes();
+        BigDecimal request = resources.requests().memoryBytes();
+        if (limit != null && isBelow(limit, LEAST_LIMIT)) {
+            return Result.of(problem("limit", limit)
+                    .evidence("No container can start with so little.")
+                    .severity(100));
+        }
+        if (request != null && isBelow(request, LEAST_REQUEST)) {
+            return Result.of(problem("request", request).evidence("The scheduler reserves no memory for it."));
+        }
+        return Result.FINE;
+    }
+
+    private static boolean isBelow(BigDecimal amount, BigDecimal least) {
+        return amount.signum() > 0 && amount.compareTo(least) < 0;
+    }
+
+    /** The API server writes 2000m as 2, so a small whole number may have had either unit. */
+    private static Problem.Builder problem(String setting, BigDecimal amount) {
+        boolean isFraction = amount.stripTrailingZeros().scale() > 0;
+        String written = isFraction
+                ? amount.movePointRight(3).stripTrailingZeros().toPlainString() + "m"
+                : QuantityText.bytes(amount.longValue());
+        String number = written.replaceFirst("\\D+$", "");
+        return Problem.titled("its memory " + setting + " of " + written + " has the wrong unit")
+                .evidence(written + " means " + amount.stripTrailingZeros().toPlainString() + " bytes.")
+                .fix("Write " + number + "Mi for " + number + " mebibytes.");
+    }
+}

@@ -1,0 +1,48 @@
+package io.kubepods.diagnosis.checks.memory;
+
+import static io.kubepods.diagnosis.HumanUnits.bytes;
+import static io.kubepods.diagnosis.HumanUnits.limit;
+import static io.kubepods.diagnosis.HumanUnits.percent;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.PodMemoryLimit;
+import io.kubepods.node.LimitUse;
+import java.util.StringJoiner;
+
+public final class PodMemoryNearLimit implements Check {
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "pod_memory_near_limit",
+                Scope.POD,
+                "Like `memory_near_limit`, for the limit that the pod's containers share.",
+                "Raise `spec.resources.limits.memory`. If the pod has none, its limit is the sum of the containers' `limits.memory`, so raise those.");
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        Facts.PodCgroup pod = facts.podCgroup();
+        Long limit = pod.limitBytes();
+        PodMemoryLimit source = PodMemoryLimit.of(facts.spec());
+        boolean isContainersProblem = source != PodMemoryLimit.POD_LEVEL
+                && facts.running().stream().anyMatch(each -> MemoryNearLimit.isNear(each, facts.spec()));
+        if (limit == null
+                || isContainersProblem
+                || !LimitUse.isNear(MemoryNearLimit.share(pod.workingSetBytes(), pod.activeFileBytes(), limit))) {
+            return Result.FINE;
+        }
+        double share = MemoryNearLimit.share(pod.workingSetBytes(), null, limit);
+        StringJoiner users = new StringJoiner(", ", "Working sets: ", ".").setEmptyValue("");
+        facts.running().stream()
+                .filter(each -> each.memory().workingSetBytes() != null)
+                .forEach(each ->
+                        users.add(each.container() + " " + bytes(each.memory().workingSetBytes())));
+        return Result.of(Problem.titled("at " + percent(share) + " of the pod's memory limit of " + limit(limit))
+                .severity(60 * Math.min(1, share))
+                .evidence(users.toString())
+                .fix("Find out what fills the memory, or raise " + source.setting() + ".")
+                .lacks(Problem.MEMORY));
+    }
+}

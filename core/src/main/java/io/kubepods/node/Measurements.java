@@ -1,0 +1,155 @@
+package io.kubepods.node;
+
+import io.kubepods.cgroup.Cgroup;
+import io.kubepods.cgroup.CgroupFile;
+import io.kubepods.cgroup.CgroupSample;
+import io.kubepods.cgroup.CpuMax;
+import io.kubepods.cgroup.MemoryStat;
+import io.kubepods.cgroup.Pressure;
+import io.kubepods.cgroup.Value;
+import io.kubepods.history.CpuHistory;
+import io.kubepods.kubelet.PodSpec;
+import java.util.Comparator;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The numbers of one container, now or just before its end. Null means unknown. Shares are from 0 to 1, and cover about a minute. The state file
+ * stores these records, so a new component must be nullable.
+ *
+ * @param ioWait the share of the time in which all its tasks waited for I/O
+ */
+public record Measurements(
+        String container, Cpu cpu, Memory memory, @Nullable Double ioWait) {
+    /** Throttling in the last half minute says more about an end than the whole minute. */
+    private static final long BEFORE_END_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /**
+     * @param own null if it has no CPU limit of its own
+     * @param pods null if the pod has no CPU limit that the container could reach before its own
+     * @param waitSeconds how long these limits have held it back, summed over CPUs
+     * @param burstsOfHour the ticks of the last hour in which most periods were throttled, without its start
+     * @param contention the share of the time in which it waited for CPUs that others used
+     */
+    public record Cpu(
+            @Nullable Double cores,
+            @Nullable Throttling own,
+            @Nullable Throttling pods,
+            @Nullable Double waitSeconds,
+            @Nullable Integer burstsOfHour,
+            @Nullable Double contention) {
+        public static final Cpu UNKNOWN = new Cpu(null, null, null, null, null, null);
+
+        /** The share of periods in which either limit held it back. */
+        public @Nullable Double throttled() {
+            return Stream.concat(Stream.ofNullable(own), Stream.ofNullable(pods))
+                    .flatMap(limit -> Stream.ofNullable(limit.share()))
+                    .max(Comparator.naturalOrder())
+                    .orElse(null);
+        }
+    }
+
+    /**
+     * What one CPU limit did.
+     *
+     * @param share of the periods; null if there were too few
+     * @param worst the share in the worst tick
+     */
+    public record Throttling(
+            @Nullable Double limitCores,
+            @Nullable Double share,
+            @Nullable Double worst) {}
+
+    /**
+     * @param limitBytes null also if it has none
+     * @param activeFileBytes the page cache that is part of the working set
+     * @param cacheBytes all page cache, without shmem
+     * @param waiting the share of the time in which all its tasks waited for memory
+     */
+    public record Memory(
+            @Nullable Long workingSetBytes,
+            @Nullable Long limitBytes,
+            @Nullable Long activeFileBytes,
+            @Nullable Long anonBytes,
+            @Nullable Long shmemBytes,
+            @Nullable Long cacheBytes,
+            @Nullable Long kernelBytes,
+            @Nullable Double waiting) {
+        public static final Memory UNKNOWN = new Memory(null, null, null, null, null, null, null, null);
+    }
+
+    public static Measurements unknown(String container) {
+        return new Measurements(container, Cpu.UNKNOWN, Memory.UNKNOWN, null);
+    }
+
+    /** The API may name a container only after its end. */
+    public Measurements named(String name) {
+        return new Measurements(name, cpu, memory, ioWait);
+    }
+
+    /** Call after a sample. */
+    public static Measurements of(ContainerState container) {
+        CgroupSample sample = container.cgroup().sample();
+        long file = sample.memoryStat(MemoryStat.FILE);
+        long shmem = sample.memoryStat(MemoryStat.SHMEM);
+        Memory memory = new Memory(
+                Known.amount(sample.workingSet()),
+                Known.amount(container.limit(CgroupFile.MEMORY_MAX)),
+                Known.amount(sample.memoryStat(MemoryStat.ACTIVE_FILE)),
+                Known.amount(sample.memoryStat(MemoryStat.ANON)),
+                Known.amount(shmem),
+                file < 0 ? null : Math.max(0, file - Math.max(0, shmem)),
+                Known.amount(sample.memoryStat(MemoryStat.KERNEL)),
+                waiting(sample, CgroupFile.MEMORY_PRESSURE));
+        Cpu cpu = cpu(container, container.throttle().ratio(), container.podThrottleRatio());
+        return new Measurements(container.name(), cpu, memory, waiting(sample, CgroupFile.IO_PRESSURE));
+    }
+
+    /** Leaves out the amounts of memory, because the last sample may be minutes old. */
+    public static Measurements beforeEnd(ContainerState container, long now) {
+        CgroupSample sample = container.cgroup().sample();
+        long since = now - BEFORE_END_NANOS;
+        double byPod =
+                container.podThrottleRatio() > 0 ? container.pod().throttle().ratioSince(since) : Double.NaN;
+        Long limit = Known.amount(container.limit(CgroupFile.MEMORY_MAX));
+        return new Measurements(
+                container.name(),
+                cpu(container, container.throttle().ratioSince(since), byPod),
+                new Memory(null, limit, null, null, null, null, null, waiting(sample, CgroupFile.MEMORY_PRESSURE)),
+                waiting(sample, CgroupFile.IO_PRESSURE));
+    }
+
+    private static Cpu cpu(ContainerState container, double byOwnQuota, double byPodsQuota) {
+        Throttling own =
+                throttling(container.cpuMax(), byOwnQuota, container.throttle().worst());
+        Cgroup podCgroup = container.pod().cgroup();
+        Throttling pods = podCgroup == null || !container.pod().isCpuLimitShared()
+                ? null
+                : throttling(podCgroup.sample().cpuMax(), byPodsQuota, container.podThrottleWorst());
+        PodSpec spec = container.pod().spec();
+        // The kubelet gives a container without a limit the pod's quota.
+        if (spec.podLevel().limits().hasCpu()
+                && !spec.container(container.name()).resources().limits().hasCpu()) {
+            pods = pods == null || byOwnQuota > byPodsQuota || Double.isNaN(byPodsQuota) ? own : pods;
+            own = null;
+        }
+        CpuHistory history = container.history();
+        return new Cpu(
+                Known.number(Double.isNaN(history.coresLastMinute()) ? history.coresNow() : history.coresLastMinute()),
+                own,
+                pods,
+                container.throttle().throttledMicros() / 1e6,
+                container.bursts.get(),
+                Known.number(container.contention()));
+    }
+
+    private static @Nullable Throttling throttling(CpuMax quota, double share, double worst) {
+        return quota.hasQuota() ? new Throttling(quota.cores(), Known.number(share), Known.number(worst)) : null;
+    }
+
+    private static @Nullable Double waiting(CgroupSample sample, CgroupFile file) {
+        Pressure pressure = sample.pressure(file);
+        return pressure.fullMicros() == Value.ABSENT ? null : pressure.fullLastMinute();
+    }
+}

@@ -1,0 +1,128 @@
+package io.kubepods.reporter;
+
+import io.kubepods.audit.Audit;
+import io.kubepods.audit.EnforcedFile;
+import io.kubepods.audit.Expectation;
+import io.kubepods.audit.Finding;
+import io.kubepods.cgroup.Cgroup;
+import io.kubepods.cgroup.CgroupFile;
+import io.kubepods.cgroup.CgroupSample;
+import io.kubepods.cgroup.MemoryStat;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.kubelet.PodResources;
+import io.kubepods.kubelet.Quantities;
+import io.kubepods.node.ContainerState;
+import io.kubepods.node.Known;
+import io.kubepods.node.Measurements;
+import io.kubepods.node.NodeModel;
+import io.kubepods.node.PodState;
+import io.kubepods.oom.UnattributedMemory;
+import io.kubepods.procfs.NetworkNamespace;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the facts about the pods of one sample. */
+final class FactsReader {
+    private static final Duration RECENT = Duration.ofHours(1);
+
+    private final NodeModel model;
+    private final Instant now;
+    private final Map<PodState, Facts.Neighbour> uses = new LinkedHashMap<>();
+
+    FactsReader(NodeModel model, Instant now) {
+        this.model = model;
+        this.now = now;
+        model.shownPods().stream().filter(pod -> pod.spec().isKnown()).forEach(pod -> uses.put(pod, use(pod)));
+    }
+
+    /** Leaves out the sandbox and ended containers, whose histories have stopped. */
+    private Facts.Neighbour use(PodState pod) {
+        Quantities requests = PodResources.of(pod.spec()).requests();
+        Cgroup cgroup = pod.cgroup();
+        return new Facts.Neighbour(
+                pod.toString(),
+                model.shownContainersOf(pod).stream()
+                        .mapToDouble(each -> each.history().coresLastMinute())
+                        .filter(Double::isFinite)
+                        .sum(),
+                Math.max(0, requests.cpuMillis()) / 1e3,
+                cgroup == null ? null : Known.amount(cgroup.sample().workingSet()),
+                Math.max(0, requests.memoryBytes()));
+    }
+
+    /** Those of the pod, and of each container that runs or is in the spec. */
+    List<Facts> of(PodState pod) {
+        List<ContainerState> containers = model.shownContainersOf(pod);
+        List<Measurements> running = containers.stream().map(Measurements::of).toList();
+        Facts.PodCgroup cgroup = cgroup(pod.cgroup());
+        Facts.Network network = network(pod, containers);
+        List<Facts.Neighbour> others = new ArrayList<>(uses.size());
+        uses.forEach((other, use) -> {
+            if (other != pod) {
+                others.add(use);
+            }
+        });
+        Map<@Nullable String, Facts.Files> files = new LinkedHashMap<>();
+        files.put(null, files(pod.audit()));
+        pod.spec().allContainers().forEach(each -> files.put(each.name(), Facts.Files.UNKNOWN));
+        containers.forEach(each -> files.put(each.name(), files(each.audit())));
+        return files.entrySet().stream()
+                .map(each -> new Facts(
+                        now, each.getKey(), pod.pod(), running, cgroup, network, each.getValue(), others, null))
+                .toList();
+    }
+
+    private static Facts.PodCgroup cgroup(@Nullable Cgroup pod) {
+        if (pod == null) {
+            return Facts.PodCgroup.UNKNOWN;
+        }
+        CgroupSample sample = pod.sample();
+        return new Facts.PodCgroup(
+                Known.amount(sample.workingSet()),
+                Known.amount(sample.memoryStat(MemoryStat.ACTIVE_FILE)),
+                Known.amount(sample.single(CgroupFile.MEMORY_MAX)),
+                Known.amount(UnattributedMemory.of(pod)),
+                Known.amount(sample.single(CgroupFile.PIDS_CURRENT)),
+                Known.amount(sample.single(CgroupFile.PIDS_MAX)));
+    }
+
+    private Facts.Network network(PodState pod, List<ContainerState> containers) {
+        NetworkNamespace network = pod.network();
+        Instant since = now.minus(RECENT);
+        boolean isYoung = containers.stream()
+                .flatMap(each -> Stream.ofNullable(each.container()))
+                .anyMatch(each -> each.restarts() == 0
+                        && each.startedAt() != null
+                        && each.startedAt().isAfter(since));
+        return new Facts.Network(
+                !containers.isEmpty() && pod.containers().stream().allMatch(each -> each.init() == null),
+                Known.amount(network.listenOverflows()),
+                isYoung || network.hasOverflowedWithin(RECENT),
+                Known.amount(network.sentSegments()),
+                Known.amount(network.retransmittedInConnections()));
+    }
+
+    private static Facts.Files files(Audit audit) {
+        List<Facts.Difference> differences = new ArrayList<>();
+        for (EnforcedFile file : EnforcedFile.values()) {
+            Audit.Verdict verdict = audit.verdict(file);
+            Expectation expected = audit.expectation(file);
+            if (expected != null && (verdict == Audit.Verdict.DRIFT || verdict == Audit.Verdict.DIFFERS)) {
+                differences.add(new Facts.Difference(
+                        file.fileName(),
+                        PodReporter.content(audit, file),
+                        expected.accepted().toString(),
+                        verdict == Audit.Verdict.DRIFT));
+            }
+        }
+        return new Facts.Files(
+                differences, Stream.of(Finding.values()).filter(audit::has).collect(Collectors.toSet()));
+    }
+}

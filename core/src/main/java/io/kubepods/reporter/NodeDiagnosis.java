@@ -1,0 +1,80 @@
+package io.kubepods.reporter;
+
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.Pod;
+import io.kubepods.node.NodeModel;
+import io.kubepods.node.PodState;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Diagnoses the pods of one sample, so that all reports show the same problems. */
+final class NodeDiagnosis {
+    private final NodeModel model;
+    private final Function<String, @Nullable Pod> pods;
+    private final Instant now;
+    private final FactsReader facts;
+
+    /** The newest first. */
+    private final List<Termination> ends;
+
+    /** @param pods finds a pod by its uid; null if the API does not have it */
+    NodeDiagnosis(
+            NodeModel model,
+            List<OomIncident> ooms,
+            List<Termination> terminations,
+            Function<String, @Nullable Pod> pods,
+            Instant now) {
+        this.model = model;
+        this.pods = pods;
+        this.now = now;
+        facts = new FactsReader(model, now);
+        // An OOM incident is kept longer than its termination, and is known some seconds earlier.
+        Stream<Termination> otherOoms = ooms.stream()
+                .filter(oom -> terminations.stream().noneMatch(end -> end.isCausedBy(oom)))
+                .map(Termination::of);
+        ends = Stream.concat(terminations.stream(), otherOoms)
+                .sorted(Comparator.comparing(Termination::time).reversed())
+                .toList();
+    }
+
+    Diagnosis of(PodState pod) {
+        return Diagnosis.of(facts.of(pod), ends(pod.uid(), pod.namespace(), pod.name()));
+    }
+
+    /** For a pod without a cgroup. */
+    Diagnosis ofEnded(String uid, String namespace, String name) {
+        return Diagnosis.ordered(ends(uid, namespace, name), List.of());
+    }
+
+    /** Includes those of earlier pods with this name. */
+    private List<Problem> ends(String uid, String namespace, String name) {
+        List<Termination> own =
+                ends.stream().filter(end -> end.belongsTo(uid, namespace, name)).toList();
+        return Ends.summarize(own, now, end -> end.podUid().equals(uid) ? since(end) : Ends.Since.RUNS_AGAIN);
+    }
+
+    private Ends.Since since(Termination end) {
+        Pod pod = pods.apply(end.podUid());
+        boolean isOfContainer = end.disruption() == null && !end.containers().isEmpty();
+        if (pod != null
+                && isOfContainer
+                && end.cause() != TerminationCause.EXITED
+                && pod.hasSucceeded(end.containers().get(0).container())) {
+            return Ends.Since.SUCCEEDED;
+        }
+        PodState state = model.findPod(end.podUid());
+        boolean runs = state != null
+                && end.disruption() == null
+                && model.shownContainersOf(state).stream().anyMatch(each -> end.concerns(each.name()));
+        return runs ? Ends.Since.RUNS_AGAIN : Ends.Since.DOWN;
+    }
+}

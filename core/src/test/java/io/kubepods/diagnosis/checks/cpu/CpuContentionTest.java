@@ -1,0 +1,20 @@
+package io.kubepods.diagnosis.checks.cpu;
+
+import io.kubepods.diagnosis.FactsText;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CpuContentionTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            cpu.contention=0.5, neighbours.0.pod=ml/job, neighbours.0.cores=2, neighbours.0.requestCores=0.5 | 30 waited 50 % of the time for CPUs…ml/job uses 2 and requests 500m. Raise its requests.cpu.
+            cpu.contention=0.5, neighbours.0.pod=ml/job, neighbours.0.cores=0.011 | …No other pod is known…
+            cpu.contention=0.24, neighbours.0.pod=ml/job, neighbours.0.cores=2 | fine
+            cpu.cores=0, ioWait=0 | fine
+            cpu.cores=1, ioWait=0 | not checked: waits for CPU (no value yet)
+            cpu.cores=1 | not checked: …no pressure files)
+            """)
+    void verdicts(String facts, String verdict) {
+        FactsText.assertVerdict(verdict, FactsText.verdict(new CpuContention(), facts));
+    }
+}

@@ -1,0 +1,48 @@
+package io.kubepods.diagnosis.checks.cpu;
+
+import io.kubepods.diagnosis.FactsText;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The three checks of throttling share their thresholds. */
+class ThrottledTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            cpu.own.limitCores=0.2, cpu.own.share=0.9, cpu.own.worst=1, cpu.cores=0.19, cpu.waitSeconds=41 | 63 throttled in 90 % of periods by its CPU limit of 200m. …used 190m…41 s…Raise its limits.cpu…
+            cpu.own.limitCores=0.2, cpu.own.share=0.05, cpu.own.worst=0.2, cpu.waitSeconds=1 | 4 throttled in 5 % …
+            cpu.own.limitCores=0.2, cpu.own.share=0.04, cpu.own.worst=0.2, cpu.waitSeconds=1 | fine
+            cpu.own.limitCores=0.2, cpu.own.share=0.3, cpu.own.worst=0.3, cpu.waitSeconds=0.2 | fine
+            cpu.own.limitCores=0.2, cpu.own.share=0.2, cpu.own.worst=1, cpu.waitSeconds=9 | fine
+            cpu.pods.limitCores=0.2, cpu.pods.share=0.9 | fine
+            cpu.own.limitCores=0.2, cpu.cores=0 | fine
+            cpu.own.limitCores=0.2 | not checked: CPU throttling (not watched long enough)
+            """)
+    void byItsOwnLimit(String facts, String verdict) {
+        FactsText.assertVerdict(verdict, FactsText.verdict(new Throttled(), facts));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            pod cpu=/500m; app | cpu.pods.limitCores=0.5, cpu.pods.share=1 | 70 throttled in 100 % of periods by the pod's CPU limit of 500m. Raise the pod's spec.resources.limits.cpu.
+            app cpu=/500m | cpu.pods.limitCores=0.5, cpu.pods.share=1 | …sum of the containers' limits.cpu…
+            pod cpu=/500m; app | cpu.pods.limitCores=0.5, cpu.pods.share=0.04 | fine
+            pod cpu=/500m; app | cpu.own.limitCores=0.5, cpu.own.share=1 | fine
+            """)
+    void byThePodsLimit(String spec, String facts, String verdict) {
+        FactsText.assertVerdict(verdict, FactsText.verdict(new PodThrottled(), spec, facts));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            cpu.own.limitCores=1, cpu.own.share=0.02, cpu.own.worst=0.6 | 16 throttled in bursts by its CPU limit of 1. …worst second…60 %…average was 2 %…
+            cpu.own.limitCores=1, cpu.own.share=0.02, cpu.own.worst=0.4 | fine
+            cpu.own.limitCores=1, cpu.own.share=0, cpu.burstsOfHour=36 | 15 throttled in bursts…36 seconds of the last hour…
+            cpu.own.limitCores=1, cpu.own.share=0, cpu.burstsOfHour=35 | fine
+            cpu.own.limitCores=1, cpu.own.share=0.9, cpu.own.worst=1, cpu.burstsOfHour=999 | fine
+            cpu.pods.limitCores=1, cpu.pods.share=0.02, cpu.pods.worst=0.6 | 16 throttled in bursts by the pod's CPU limit…
+            cpu.burstsOfHour=99 | fine
+            """)
+    void inBursts(String facts, String verdict) {
+        FactsText.assertVerdict(verdict, FactsText.verdict(new ThrottledInBursts(), facts));
+    }
+}

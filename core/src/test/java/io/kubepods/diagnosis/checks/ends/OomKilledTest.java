@@ -1,0 +1,30 @@
+package io.kubepods.diagnosis.checks.ends;
+
+import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.FactsText;
+import io.kubepods.diagnosis.Problem;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OomKilledTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            oom.cause=CONTAINER_LIMIT, oom.limitBytes=64Mi, oom.limitSource=its limits.memory | oom_killed 100 OOM-killed at its memory limit of 64Mi. Find out what fills the memory, or raise its limits.memory.
+            oom.cause=POD_LIMIT, oom.limitBytes=64Mi, oom.limitSource=spec.resources.limits.memory | oom_killed 100 OOM-killed at the pod's memory limit of 64Mi. …raise spec.resources.limits.memory.
+            oom.cause=POD_LIMIT, oom.unattributedBytes=200Mi | …200Mi of that are files of earlier containers…Delete these files, or raise the limit.
+            oom.cause=INNER_LIMIT, oom.limitBytes=64Mi, oom.limitSource=docker/3f2a | …limit of 64Mi inside the container. …cgroup docker/3f2a. Raise that limit, not the container's.
+            oom.cause=QOS_LIMIT, oom.limitBytes=64Mi | node_oom_killed 100 …of 64Mi that its QoS class shares…
+            oom.cause=NODE_ALLOCATABLE, oom.limitBytes=1148317696 | node_oom_killed 100 …of 1.07Gi that all pods share. Raise the pods' requests.memory…
+            oom.cause=NODE | node_oom_killed 100 OOM-killed because the node ran out of memory…
+            oom.cause=UNKNOWN, oom.kills=2 | oom_killed 100 OOM-killed at an unknown limit. Compare…
+            oom.cause=UNKNOWN, oom.kills=3 | …At least 2 processes were killed…
+            oom.kills=4, oom.victim.pid=4711, oom.victim.command=java, oom.victim.anonRss=4Mi | …The kernel killed java (pid 4711), which held 4Mi, and at least 2 others…
+            oom.victim.command=runc:[2:INIT] | …The container could not start within its memory limit…
+            oom.victim.memory.usage=8Mi, oom.victim.memory.anon=5Mi, oom.victim.memory.file=3Mi, oom.victim.memory.shmem=1Mi | …Of 8Mi in use: 5Mi anonymous, 1Mi tmpfs and shared, 2Mi page cache…
+            exit.code=137, exit.reason=OOMKilled | oom_killed 100 OOM-killed, according to its status. The agent was not running then…
+            """)
+    void verdicts(String facts, String verdict) {
+        Problem problem = Ends.problem(FactsText.end("cause=OOM, " + facts));
+        FactsText.assertVerdict(verdict, problem.id() + " " + FactsText.line(problem));
+    }
+}

@@ -1,0 +1,50 @@
+package io.kubepods.diagnosis.checks.memory;
+
+import io.kubepods.diagnosis.FactsText;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MemoryNearLimitTest {
+    private static final String FULL = "memory.workingSetBytes=95Mi, memory.limitBytes=100Mi";
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "app mem=/100Mi | " + FULL
+                        + ", memory.anonBytes=90Mi | 57 at 95 % of its memory limit of 100Mi. It has 90Mi of anonymous memory. Raise its limits.memory…",
+                "app mem=/100Mi | " + FULL + ", memory.activeFileBytes=6Mi | fine",
+                "app mem=/100Mi | memory.workingSetBytes=89Mi, memory.limitBytes=100Mi | fine",
+                "pod mem=/100Mi; app | " + FULL + " | fine",
+                "app mem=/100Mi | memory.limitBytes=100Mi | not checked: memory (its files cannot be read)",
+            })
+    void ofTheContainer(String spec, String facts, String verdict) {
+        FactsText.assertVerdict(verdict, FactsText.verdict(new MemoryNearLimit(), spec, facts));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "pod mem=/100Mi; app | " + FULL
+                        + " | 58 at 96 % of the pod's memory limit of 100Mi. Working sets: app 95Mi. …raise spec.resources.limits.memory.",
+                "pod mem=/100Mi; app mem=/100Mi | " + FULL + " | 58 at 96 %…",
+                "app mem=/100Mi | " + FULL + " | fine",
+                "app mem=/100Mi | memory.workingSetBytes=9Mi | …the containers' limits.memory…",
+                "pod mem=/100Mi; app | podCgroup.activeFileBytes=7Mi | fine",
+            })
+    void ofThePod(String spec, String facts, String verdict) {
+        String pod = ", podCgroup.workingSetBytes=96Mi, podCgroup.limitBytes=100Mi";
+        FactsText.assertVerdict(verdict, FactsText.verdict(new PodMemoryNearLimit(), spec, facts + pod));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            podCgroup.leftoverBytes=32Mi, podCgroup.limitBytes=64Mi | 30 old files take 32Mi of the pod's memory limit of 64Mi…
+            podCgroup.leftoverBytes=7Mi, podCgroup.limitBytes=64Mi | fine
+            podCgroup.leftoverBytes=0, podCgroup.limitBytes=0 | fine
+            """)
+    void leftoverFiles(String facts, String verdict) {
+        FactsText.assertVerdict(verdict, FactsText.verdict(new LeftoverFiles(), facts));
+    }
+}
