@@ -29,7 +29,9 @@ import io.kubepods.diagnosis.checks.ends.Stopped;
 import io.kubepods.diagnosis.checks.memory.LeftoverFiles;
 import io.kubepods.diagnosis.checks.memory.MemoryNearLimit;
 import io.kubepods.diagnosis.checks.memory.MemoryUnit;
+import io.kubepods.diagnosis.checks.memory.NodeMemoryShort;
 import io.kubepods.diagnosis.checks.memory.PodMemoryNearLimit;
+import io.kubepods.diagnosis.checks.memory.Reclaiming;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -60,6 +62,8 @@ public final class Catalogue {
                             new MemoryUnit(),
                             new MemoryNearLimit(),
                             new PodMemoryNearLimit(),
+                            new Reclaiming(),
+                            new NodeMemoryShort(),
                             new LeftoverFiles(),
                             new ThreadsNearLimit(),
                             new IoWait(),

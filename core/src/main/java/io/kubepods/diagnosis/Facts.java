@@ -29,6 +29,7 @@ public record Facts(
         Network network,
         Files files,
         List<Neighbour> neighbours,
+        Node node,
         @Nullable Termination end) {
     /** @param leftoverBytes files in memory volumes that no running container is charged for */
     public record PodCgroup(
@@ -75,10 +76,36 @@ public record Facts(
             @Nullable Long workingSetBytes,
             long requestBytes) {}
 
+    /**
+     * The node's memory.
+     *
+     * @param availableBytes MemAvailable, which includes the page cache
+     * @param podsLimitBytes of all pods together
+     */
+    public record Node(
+            @Nullable Long totalBytes,
+            @Nullable Long availableBytes,
+            @Nullable Long podsLimitBytes,
+            List<Service> services) {
+        public static final Node UNKNOWN = new Node(null, null, null, List.of());
+    }
+
+    /** A cgroup outside the pods. */
+    public record Service(String cgroup, long workingSetBytes) {}
+
     /** For a pod that only the API describes. */
     public static Facts ofSpec(Instant time, @Nullable String container, Pod pod) {
         return new Facts(
-                time, container, pod, List.of(), PodCgroup.UNKNOWN, Network.UNKNOWN, Files.UNKNOWN, List.of(), null);
+                time,
+                container,
+                pod,
+                List.of(),
+                PodCgroup.UNKNOWN,
+                Network.UNKNOWN,
+                Files.UNKNOWN,
+                List.of(),
+                Node.UNKNOWN,
+                null);
     }
 
     static Facts ofEnd(Termination end, @Nullable String container) {
@@ -91,6 +118,7 @@ public record Facts(
                 Network.UNKNOWN,
                 Files.UNKNOWN,
                 List.of(),
+                Node.UNKNOWN,
                 end);
     }
 

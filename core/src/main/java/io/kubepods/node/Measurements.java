@@ -9,6 +9,7 @@ import io.kubepods.cgroup.Pressure;
 import io.kubepods.cgroup.Value;
 import io.kubepods.history.CpuHistory;
 import io.kubepods.kubelet.PodSpec;
+import io.kubepods.usage.Waits;
 import java.util.Comparator;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -66,6 +67,7 @@ public record Measurements(
      * @param activeFileBytes the page cache that is part of the working set
      * @param cacheBytes all page cache, without shmem
      * @param waiting the share of the time in which all its tasks waited for memory
+     * @param reclaim null also if it has neither reached a limit nor waited for memory
      */
     public record Memory(
             @Nullable Long workingSetBytes,
@@ -75,8 +77,9 @@ public record Measurements(
             @Nullable Long shmemBytes,
             @Nullable Long cacheBytes,
             @Nullable Long kernelBytes,
-            @Nullable Double waiting) {
-        public static final Memory UNKNOWN = new Memory(null, null, null, null, null, null, null, null);
+            @Nullable Double waiting,
+            @Nullable Reclaim reclaim) {
+        public static final Memory UNKNOWN = new Memory(null, null, null, null, null, null, null, null, null);
     }
 
     public static Measurements unknown(String container) {
@@ -101,14 +104,15 @@ public record Measurements(
                 Known.amount(shmem),
                 file < 0 ? null : Math.max(0, file - Math.max(0, shmem)),
                 Known.amount(sample.memoryStat(MemoryStat.KERNEL)),
-                waiting(sample, CgroupFile.MEMORY_PRESSURE));
+                waiting(container, Waits.Counter.MEMORY_WAIT, CgroupFile.MEMORY_PRESSURE),
+                Reclaim.of(container));
         Cpu cpu = cpu(container, container.throttle().ratio(), container.podThrottleRatio());
-        return new Measurements(container.name(), cpu, memory, waiting(sample, CgroupFile.IO_PRESSURE));
+        return new Measurements(
+                container.name(), cpu, memory, waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE));
     }
 
     /** Leaves out the amounts of memory, because the last sample may be minutes old. */
     public static Measurements beforeEnd(ContainerState container, long now) {
-        CgroupSample sample = container.cgroup().sample();
         long since = now - BEFORE_END_NANOS;
         double byPod =
                 container.podThrottleRatio() > 0 ? container.pod().throttle().ratioSince(since) : Double.NaN;
@@ -116,8 +120,17 @@ public record Measurements(
         return new Measurements(
                 container.name(),
                 cpu(container, container.throttle().ratioSince(since), byPod),
-                new Memory(null, limit, null, null, null, null, null, waiting(sample, CgroupFile.MEMORY_PRESSURE)),
-                waiting(sample, CgroupFile.IO_PRESSURE));
+                new Memory(
+                        null,
+                        limit,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        waiting(container, Waits.Counter.MEMORY_WAIT, CgroupFile.MEMORY_PRESSURE),
+                        Reclaim.of(container)),
+                waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE));
     }
 
     private static Cpu cpu(ContainerState container, double byOwnQuota, double byPodsQuota) {
@@ -148,8 +161,13 @@ public record Measurements(
         return quota.hasQuota() ? new Throttling(quota.cores(), Known.number(share), Known.number(worst)) : null;
     }
 
-    private static @Nullable Double waiting(CgroupSample sample, CgroupFile file) {
-        Pressure pressure = sample.pressure(file);
+    /** Without a history, as in a command that runs once, this is the kernel's own average. */
+    private static @Nullable Double waiting(ContainerState container, Waits.Counter counter, CgroupFile file) {
+        WaitsReader.Track track = container.waits;
+        if (track != null && track.hasHistory()) {
+            return Known.number(track.waits.share(counter));
+        }
+        Pressure pressure = container.cgroup().sample().pressure(file);
         return pressure.fullMicros() == Value.ABSENT ? null : pressure.fullLastMinute();
     }
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,7 @@ public final class NodeModel {
     private boolean isNodeOutdated;
     private NodeStatus status = NodeStatus.UNKNOWN;
     private String podsProblem = "";
+    private Supplier<Map<String, Long>> services = Map::of;
 
     NodeModel(String kernel, int pageSize, NodeMemory memory, BlockDevices disks, Auditor auditor) {
         this.disks = disks;
@@ -124,6 +126,15 @@ public final class NodeModel {
     /** Cgroups outside the kubepods trees: {@code /system.slice}, {@code /system.slice/kubelet.service}, … */
     public List<Cgroup> shownSystemCgroups() {
         return shownSystemCgroups;
+    }
+
+    /** The last known working set of each system service, by the path of its cgroup. */
+    public Map<String, Long> serviceWorkingSets() {
+        return services.get();
+    }
+
+    public void findServicesWith(Supplier<Map<String, Long>> workingSets) {
+        services = workingSets;
     }
 
     void setSystemCgroups(List<Cgroup> cgroups) {

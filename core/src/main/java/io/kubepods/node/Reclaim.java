@@ -47,7 +47,7 @@ public record Reclaim(Amounts amounts, Hits hits, @Nullable Rates rates) {
     /** Returns null if the container was not short of memory. */
     static @Nullable Reclaim of(ContainerState container) {
         WaitsReader.Track track = container.waits;
-        if (track == null || track.waits.seconds() == 0) {
+        if (track == null || !track.hasHistory()) {
             return ofLastSample(container);
         }
         Waits waits = track.waits;
@@ -94,11 +94,12 @@ public record Reclaim(Amounts amounts, Hits hits, @Nullable Rates rates) {
     }
 
     private static Amounts amounts(long usage, long cache, long limit, long podLimit, long high) {
-        return new Amounts(amount(usage), amount(cache), amount(limit), amount(podLimit), amount(high));
-    }
-
-    private static @Nullable Long amount(long value) {
-        return Value.isNumber(value) ? value : null;
+        return new Amounts(
+                Known.amount(usage),
+                Known.amount(cache),
+                Known.amount(limit),
+                Known.amount(podLimit),
+                Known.amount(high));
     }
 
     static long cache(CgroupSample sample) {

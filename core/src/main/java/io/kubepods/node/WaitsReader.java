@@ -85,6 +85,10 @@ final class WaitsReader {
         private Track(boolean isSeenFromBirth, long now) {
             waits = new Waits(isSeenFromBirth, now);
         }
+
+        boolean hasHistory() {
+            return waits.seconds() > 0;
+        }
     }
 
     WaitsReader(NodeModel model, CgroupReader reader) {

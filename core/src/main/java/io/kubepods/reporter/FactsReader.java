@@ -14,6 +14,7 @@ import io.kubepods.kubelet.Quantities;
 import io.kubepods.node.ContainerState;
 import io.kubepods.node.Known;
 import io.kubepods.node.Measurements;
+import io.kubepods.node.NodeMemory;
 import io.kubepods.node.NodeModel;
 import io.kubepods.node.PodState;
 import io.kubepods.oom.UnattributedMemory;
@@ -34,12 +35,18 @@ final class FactsReader {
 
     private final NodeModel model;
     private final Instant now;
+    private final Facts.Node node;
     private final Map<PodState, Facts.Neighbour> uses = new LinkedHashMap<>();
 
     FactsReader(NodeModel model, Instant now) {
         this.model = model;
         this.now = now;
         model.shownPods().stream().filter(pod -> pod.spec().isKnown()).forEach(pod -> uses.put(pod, use(pod)));
+        NodeMemory memory = model.node().get(0).memory();
+        List<Facts.Service> services = new ArrayList<>();
+        model.serviceWorkingSets().forEach((cgroup, bytes) -> services.add(new Facts.Service(cgroup, bytes)));
+        node = new Facts.Node(
+                Known.amount(memory.total()), Known.amount(memory.available()), Known.amount(memory.limit()), services);
     }
 
     /** Leaves out the sandbox and ended containers, whose histories have stopped. */
@@ -75,7 +82,7 @@ final class FactsReader {
         containers.forEach(each -> files.put(each.name(), files(each.audit())));
         return files.entrySet().stream()
                 .map(each -> new Facts(
-                        now, each.getKey(), pod.pod(), running, cgroup, network, each.getValue(), others, null))
+                        now, each.getKey(), pod.pod(), running, cgroup, network, each.getValue(), others, node, null))
                 .toList();
     }
 

@@ -282,6 +282,19 @@ final class Evidence {
         return all.isEmpty() ? null : new Shortage(signal, byUid.get(victimUid), Shortage.suspects(all));
     }
 
+    Map<String, Long> serviceWorkingSets() {
+        Map<String, Long> sets = new TreeMap<>();
+        for (Cgroup service : memories.services()) {
+            long[] values = Objects.requireNonNull(memories.of(service))
+                    .before(clock.nowNanos())
+                    .values();
+            if (values.length > 0) {
+                sets.put(service.path(), values[values.length - 1]);
+            }
+        }
+        return sets;
+    }
+
     private Shortage.@Nullable Use use(SeenPod seen, Instant time) {
         Pod pod = pods.find(seen.uid);
         return Shortage.Use.of(

@@ -25,6 +25,7 @@ public final class Terminations {
         memories = new MemoryHistories(reader);
         evidence = new Evidence(model, memories, pods, clock);
         detector = new TerminationDetector(pods, evidence, log, clock);
+        model.findServicesWith(evidence::serviceWorkingSets);
     }
 
     /** @param container null if the cgroup is none */

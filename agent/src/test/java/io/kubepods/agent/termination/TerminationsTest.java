@@ -17,6 +17,8 @@ import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.PodSearch;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.TopText;
+import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.reporter.IncidentReporter;
@@ -159,6 +161,16 @@ class TerminationsTest {
         ticks(15);
     }
 
+    private void waitForIo(int seconds, double share) {
+        for (int i = 0; i <= seconds; i++) {
+            String line = " avg10=0.00 avg60=0.00 avg300=0.00 total=" + Math.round(i * share * 1e6) + "\n";
+            PlainNode.upwards(containerPath(1, 1))
+                    .forEach(at -> node.write(at, "io.pressure", "some" + line + "full" + line));
+            node.write(containerPath(1, 1), "cpu.stat", PlainNode.cpuStat(1_000_000 + i * 1_000L, 0, 0, 0));
+            ticks(1);
+        }
+    }
+
     private TerminationLog log() {
         return sampler.terminations(Terminations::log);
     }
@@ -183,6 +195,21 @@ class TerminationsTest {
 
     private static void assertHas(String part, String text) {
         assertTrue(text.contains(part), text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.7, waited 70 % of the time for I/O", "0.02, ''"})
+    void anEndKeepsTheWaitBeforeItWithoutAnyScrape(double share, String before) throws IOException {
+        waitForIo(0, 0);
+        restartAgent();
+        waitForIo(90, share);
+        end("", "", exit(1, 137, "Error"));
+        restartAgent();
+        assertEquals(
+                before,
+                Ends.problem(log().all().get(0)).before().stream()
+                        .map(Problem::title)
+                        .collect(Collectors.joining()));
     }
 
     @ParameterizedTest

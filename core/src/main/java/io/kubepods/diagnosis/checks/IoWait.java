@@ -17,8 +17,8 @@ public final class IoWait implements Check {
         return new Kind(
                 "io_wait",
                 Scope.RUNNING_CONTAINER,
-                "In at least 10 % of the last minute, all tasks of the container waited for I/O.",
-                "Look at the disks and network file systems that it uses.");
+                "In at least 10 % of the last minute, all tasks of the container waited for I/O. If it lacks memory for its files, that is reported instead.",
+                "Look at the latency of its volumes, and at other pods that use the same disks.");
     }
 
     @Override
@@ -32,6 +32,8 @@ public final class IoWait implements Check {
         }
         return Result.of(Problem.titled("waited " + percent(share) + " of the time for I/O")
                 .severity(50 * share)
-                .fix("Look at the disks and network file systems that it uses."));
+                .evidence(
+                        "In that time, none of its threads could go on before a disk or a network file system had answered.")
+                .fix("Look at the latency of its volumes, and at other pods that use the same disks."));
     }
 }

@@ -1,0 +1,150 @@
+package io.kubepods.diagnosis.checks.memory;
+
+import static io.kubepods.diagnosis.HumanUnits.bytes;
+import static io.kubepods.diagnosis.HumanUnits.limit;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.IoWait;
+import io.kubepods.node.Reclaim;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+public final class NodeMemoryShort implements Check {
+    private static final double MUCH_WAITING = 0.1;
+    /** Freeing one's own cache takes less. */
+    private static final double MOSTLY_WAITING = 0.5;
+
+    private static final double LITTLE_AVAILABLE = 0.1;
+    private static final long MUCH_RECLAIMED_BYTES = 1 << 30;
+    private static final long MIN_HOLDER_BYTES = 32 << 20;
+    private static final int MAX_HOLDERS = 3;
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "node_memory_short",
+                Scope.RUNNING_CONTAINER,
+                "The container waits 10 % of the time for memory, or rereads its files, although it is not at a limit of its own or of its pod."
+                        + " The machine is full, or all pods together have reached their limit.",
+                "Free memory on the node. Give pods requests that cover what they use, and reserve enough for the system.",
+                Set.of("io_wait", "cpu_contention", "listen_overflows"));
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        if (facts.measured().memory().waiting() == null) {
+            return IoWait.NO_PRESSURE;
+        }
+        MemoryShortage shortage = MemoryShortage.of(facts.measured());
+        if (shortage == null || !suffers(shortage)) {
+            return Result.FINE;
+        }
+        return switch (shortage.cause()) {
+            case NODE -> ofNode(facts, shortage);
+            case UNKNOWN ->
+                unknown(
+                        shortage.reclaim().rates() == null
+                                ? "not watched long enough"
+                                : "it has set memory limits inside itself");
+            case LIMIT, HIGH -> Result.FINE;
+        };
+    }
+
+    /** On a node whose cache is full, a container that streams through files frees its own cache. That is no shortage. */
+    private static boolean suffers(MemoryShortage shortage) {
+        boolean mayStream = !shortage.isHarmful()
+                && shortage.waiting() < MOSTLY_WAITING
+                && shortage.reclaimedBytes() >= Math.min(MUCH_RECLAIMED_BYTES, shortage.cacheBytes());
+        return shortage.rereads() || (shortage.waiting() >= MUCH_WAITING && !mayStream);
+    }
+
+    private static Result unknown(String why) {
+        return Result.unknown("why it waits for memory", why);
+    }
+
+    private static boolean isFull(Facts.Node node) {
+        return node.availableBytes() != null
+                && node.totalBytes() != null
+                && node.availableBytes() < LITTLE_AVAILABLE * node.totalBytes();
+    }
+
+    private static Result ofNode(Facts facts, MemoryShortage shortage) {
+        Reclaim reclaim = shortage.reclaim();
+        boolean isAtLimitOfPods = reclaim.hits().slices() > 0;
+        boolean isProven = isAtLimitOfPods || shortage.reclaimedBytes() > 0 || isFull(facts.node());
+        if (!isProven && shortage.waiting() < MOSTLY_WAITING) {
+            return unknown("nothing shows that the node is full");
+        }
+        return Result.of(Problem.titled(
+                        shortage.symptom() + (isProven ? "," : ", probably") + " because the node is short of memory")
+                .severity(shortage.severity())
+                .evidence(shortage.cost())
+                .evidence(ownUse(reclaim.amounts()))
+                .evidence(isAtLimitOfPods ? limitOfPods(facts.node()) : available(facts.node()))
+                .evidence(pods(facts.neighbours()))
+                .evidence(isAtLimitOfPods ? "" : services(facts.node()))
+                .suspicion(
+                        isProven
+                                ? null
+                                : "The agent has not seen the kernel take memory from it. It may also read back what it lost earlier, or wait for huge pages.")
+                .fix(
+                        "Free memory on the node: move or limit what holds it, or raise the requests of such pods to what they use.")
+                .fixedBy(Problem.OPERATOR)
+                .lacks(Problem.MEMORY));
+    }
+
+    private static String ownUse(Reclaim.Amounts amounts) {
+        if (amounts.usage() == null) {
+            return "";
+        }
+        return "It uses " + bytes(amounts.usage())
+                + (amounts.limit() == null
+                        ? " and has no limit."
+                        : " of its limit of " + limit(amounts.limit()) + ", so a higher limit does not help.");
+    }
+
+    private static String limitOfPods(Facts.Node node) {
+        return "The pods together have reached a limit that the kubelet sets for them"
+                + (node.podsLimitBytes() == null ? "." : "; all pods may use " + bytes(node.podsLimitBytes()) + ".");
+    }
+
+    private static String available(Facts.Node node) {
+        return node.availableBytes() == null || node.totalBytes() == null
+                ? ""
+                : "The node has " + bytes(node.availableBytes()) + " of " + bytes(node.totalBytes())
+                        + " available, page cache included.";
+    }
+
+    private static String pods(List<Facts.Neighbour> all) {
+        List<String> holders = all.stream()
+                .filter(each -> excess(each) >= MIN_HOLDER_BYTES)
+                .sorted(Comparator.comparingLong(NodeMemoryShort::excess).reversed())
+                .limit(MAX_HOLDERS)
+                .map(each -> each.pod() + " uses " + bytes(each.workingSetBytes()) + " and requests "
+                        + request(each.requestBytes()))
+                .toList();
+        return holders.isEmpty() ? "" : "Furthest above their requests: " + String.join("; ", holders) + ".";
+    }
+
+    private static long excess(Facts.Neighbour pod) {
+        return Objects.requireNonNullElse(pod.workingSetBytes(), 0L) - pod.requestBytes();
+    }
+
+    private static String request(long bytes) {
+        return bytes == 0 ? "none" : limit(bytes);
+    }
+
+    private static String services(Facts.Node node) {
+        List<String> holders = node.services().stream()
+                .filter(each -> each.workingSetBytes() >= MIN_HOLDER_BYTES)
+                .sorted(Comparator.comparingLong(Facts.Service::workingSetBytes).reversed())
+                .limit(MAX_HOLDERS)
+                .map(each -> each.cgroup() + " uses " + bytes(each.workingSetBytes()))
+                .toList();
+        return holders.isEmpty() ? "" : "The largest system services: " + String.join("; ", holders) + ".";
+    }
+}

@@ -1,0 +1,105 @@
+package io.kubepods.diagnosis.checks.memory;
+
+import static io.kubepods.diagnosis.HumanUnits.limit;
+import static io.kubepods.diagnosis.HumanUnits.percent;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.PodMemoryLimit;
+import io.kubepods.node.Measurements;
+import io.kubepods.node.Reclaim;
+import java.util.Set;
+
+public final class Reclaiming implements Check {
+    static final Result NO_RATE = Result.unknown("rereading of files at a memory limit", "not watched long enough");
+
+    /** Reading a gibibyte into the page cache takes about a second of CPU time. So this is at least a quarter of what it used. */
+    private static final double MUCH_REREAD_PER_CPU_SECOND = 256 << 20;
+
+    private static final double OFTEN_THROTTLED = 0.05;
+    /** Above any throttling. */
+    private static final double BEFORE_THROTTLING = 71;
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "reclaiming",
+                Scope.RUNNING_CONTAINER,
+                "At its own or its pod's memory limit, the container reads the same files again and again, or waits 5 % of the time for memory"
+                        + " with hardly any page cache left. If it only passes new files through its cache, that wait is a note.",
+                "Raise `limits.memory`, or the pod's limit if that is the one it reaches. `advise` has a value.",
+                Set.of("io_wait", "cpu_contention", "listen_overflows"));
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        MemoryShortage shortage = MemoryShortage.of(facts.measured());
+        if (shortage == null || shortage.cause() != MemoryShortage.Cause.LIMIT) {
+            return Result.FINE;
+        }
+        boolean isOwn = isOwnLimit(facts, shortage);
+        Long bytes = isOwn
+                ? shortage.reclaim().amounts().limit()
+                : shortage.reclaim().amounts().podLimit();
+        String limit = (isOwn ? "its" : "the pod's") + " memory limit" + (bytes == null ? "" : " of " + limit(bytes));
+        if (!shortage.isHarmful()) {
+            return harmless(shortage, limit);
+        }
+        boolean causesThrottling = causesThrottling(shortage);
+        return Result.of(Problem.titled(shortage.symptom() + " at " + limit)
+                .severity(causesThrottling ? BEFORE_THROTTLING : shortage.severity())
+                .evidence(shortage.cost())
+                .evidence(shortage.use())
+                .evidence(
+                        causesThrottling
+                                ? "Rereading takes CPU time, so it adds to the throttling. Raise the memory limit first."
+                                : "")
+                .fix("Raise " + setting(facts, shortage, isOwn) + ".")
+                .lacks(Problem.MEMORY)
+                .chart(Problem.MEMORY));
+    }
+
+    private static Result harmless(MemoryShortage shortage, String limit) {
+        if (shortage.reclaim().rates() == null) {
+            return NO_RATE;
+        }
+        if (!shortage.waits()) {
+            return Result.FINE;
+        }
+        return Result.of(
+                Problem.titled("spends " + percent(shortage.waiting()) + " of the time freeing page cache at " + limit)
+                        .evidence("It hardly rereads anything, so it reads or writes new files.")
+                        .fix("Nothing. A higher limit would only fill with more cache."));
+    }
+
+    /** A pod's limit that is the sum of its containers' is often reached first, because it also covers the sandbox. */
+    private static boolean isOwnLimit(Facts facts, MemoryShortage shortage) {
+        Reclaim reclaim = shortage.reclaim();
+        if (reclaim.hits().pod() > reclaim.hits().own()) {
+            return PodMemoryLimit.of(facts.spec()) != PodMemoryLimit.POD_LEVEL
+                    && shortage.isNear(reclaim.amounts().limit());
+        }
+        return facts.spec().hasOwnMemoryLimit(facts.measured().container());
+    }
+
+    private static String setting(Facts facts, MemoryShortage shortage, boolean isOwn) {
+        if (isOwn) {
+            return "its limits.memory";
+        }
+        boolean isOwnNext = facts.spec().hasOwnMemoryLimit(facts.measured().container())
+                && shortage.isNear(shortage.reclaim().amounts().limit());
+        return PodMemoryLimit.of(facts.spec()).setting() + (isOwnNext ? " and the container's limits.memory" : "");
+    }
+
+    private static boolean causesThrottling(MemoryShortage shortage) {
+        Measurements.Cpu cpu = shortage.measured().cpu();
+        Double throttled = cpu.throttled();
+        Reclaim.Rates rates = shortage.reclaim().rates();
+        if (rates == null || cpu.cores() == null || throttled == null) {
+            return false;
+        }
+        return throttled >= OFTEN_THROTTLED
+                && shortage.rereadBytes() >= MUCH_REREAD_PER_CPU_SECOND * cpu.cores() * rates.seconds();
+    }
+}
