@@ -37,8 +37,8 @@ metadata:
   name: kubepods-exporter-plugin
 rules:
   - {apiGroups: [""], resources: [pods, nodes, namespaces, events, limitranges, services], verbs: [list]}
-  - {apiGroups: [apps], resources: [deployments, statefulsets, daemonsets], verbs: [list]}
-  - {apiGroups: [batch], resources: [cronjobs], verbs: [list]}
+  - {apiGroups: [apps], resources: [deployments, replicasets, statefulsets, daemonsets], verbs: [list]}
+  - {apiGroups: [batch], resources: [jobs, cronjobs], verbs: [list]}
   - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], verbs: [list]}
 ---
 # Source: kubepods-exporter/templates/rbac.yaml

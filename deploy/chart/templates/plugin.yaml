@@ -27,8 +27,8 @@ rules:
 {{- if and .Values.rbac.create $plugin.rbac }}
 {{- include "kubepods-exporter.role" (list . $name "" $plugin.subjects) }}
   - {apiGroups: [""], resources: [pods, nodes, namespaces, events, limitranges, services], verbs: [list]}
-  - {apiGroups: [apps], resources: [deployments, statefulsets, daemonsets], verbs: [list]}
-  - {apiGroups: [batch], resources: [cronjobs], verbs: [list]}
+  - {apiGroups: [apps], resources: [deployments, replicasets, statefulsets, daemonsets], verbs: [list]}
+  - {apiGroups: [batch], resources: [jobs, cronjobs], verbs: [list]}
   - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], verbs: [list]}
 {{- include "kubepods-exporter.role" (list . $name .Release.Namespace $plugin.subjects) }}
   - {apiGroups: [""], resources: [pods], verbs: [list]}

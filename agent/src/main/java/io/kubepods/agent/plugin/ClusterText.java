@@ -1,5 +1,6 @@
 package io.kubepods.agent.plugin;
 
+import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.plugin.cluster.Agents.Coverage;
 import io.kubepods.agent.plugin.cluster.Explanation;
 import io.kubepods.agent.plugin.cluster.Explanation.Replica;
@@ -27,7 +28,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The text of {@code top}, {@code incidents} and {@code explain}. */
+/** The text of {@code top} and {@code incidents}, and what any answer lacks. */
 record ClusterText(Terminal terminal, boolean isWide) {
     private static final int MAX_NODES = 20;
     private static final int MAX_PODS = 5;
@@ -40,7 +41,7 @@ record ClusterText(Terminal terminal, boolean isWide) {
                     + count(coverage.nodes(), "node") + ".");
             groups(coverage.unanswered().entrySet(), Map.Entry::getValue)
                     .forEach(same -> lines.add(
-                            "  " + names(same.stream().map(Map.Entry::getKey).toList(), MAX_NODES) + ": "
+                            "  " + names(same.stream().map(Map.Entry::getKey).toList(), isWide ? Integer.MAX_VALUE : MAX_NODES) + ": "
                                     + same.get(0).getValue()));
         }
         return lines;
@@ -58,7 +59,7 @@ record ClusterText(Terminal terminal, boolean isWide) {
             List<String> pods = top.podsWithoutData().entrySet().stream()
                     .map(pod -> pod.getKey() + " (" + pod.getValue() + ")")
                     .toList();
-            coverage = coverage.with("No data about " + count(pods.size(), "pod") + ": " + names(pods, MAX_PODS) + ".");
+            coverage = coverage.with("No data about " + count(pods.size(), "pod") + ": " + names(pods, isWide ? pods.size() : MAX_PODS) + ".");
         }
         if (top.total() > 0) {
             int below = 1
@@ -90,149 +91,31 @@ record ClusterText(Terminal terminal, boolean isWide) {
         coverage(coverage);
     }
 
-    void incidents(Incidents report, String scope) {
+    void incidents(Incidents report, String scope, int columns) {
         Coverage coverage = report.coverage();
         if (coverage.answered() > 0 || coverage.nodes() == 0) {
             terminal.line(count(report.incidents().size(), "incident") + scope + on(coverage) + " since "
                     + report.since() + ".");
+            terminal.line("");
         }
-        List<List<Incident>> groups = groups(
-                report.incidents(),
-                each -> isWide ? each : List.of(each.podPath(), each.containers(), cause(each), each.node()));
-        List<List<String>> rows =
-                new ArrayList<>(List.of(List.of("LAST SEEN", "CAUSE", "COUNT", "POD", "CONTAINER", "NODE")));
-        for (List<Incident> same : groups) {
-            Incident last = same.get(0);
-            String time = isWide
-                    ? last.time().truncatedTo(ChronoUnit.SECONDS).toString()
-                    : HumanUnits.duration(Duration.between(last.time(), Instant.now())) + " ago";
-            rows.add(List.of(
-                    time,
-                    cause(last),
-                    Integer.toString(same.size()),
-                    last.podPath(),
-                    String.join(",", last.containers()),
-                    last.node()));
-        }
-        List<String> table = Terminal.table(rows);
-        for (int i = 0; i < groups.size(); i++) {
-            if (i == 0) {
-                terminal.line(table.get(0));
+        ProblemText text = new ProblemText(columns, Instant.now(), List.of());
+        for (List<Incident> ofPod : groups(report.incidents(), each -> isWide ? each : List.of(each.podPath(), each.node()))) {
+            Incident last = ofPod.get(0);
+            terminal.heading("Pod " + last.podPath() + " on node " + last.node()
+                    + (isWide ? ", at " + last.time().truncatedTo(ChronoUnit.SECONDS) : ""));
+            for (List<Incident> same : groups(ofPod, ClusterText::kind)) {
+                terminal.problems(text.of(same.get(0).problems().get(0).toBuilder().count(same.size()).build()));
             }
-            terminal.heading(table.get(i + 1));
-            terminal.line("  " + groups.get(i).get(0).sentence());
+            terminal.line("");
         }
         coverage(coverage);
     }
 
-    private static String cause(Incident incident) {
-        return incident.cause().label()
-                + (incident.oomCause() == null ? "" : ":" + incident.oomCause().label());
+    private static Object kind(Incident incident) {
+        return Arrays.asList(incident.problems().get(0).id(), incident.containers(), incident.cause(), incident.oomCause());
     }
 
-    void explanation(Explanation explanation) {
-        List<Replica> pods = explanation.pods();
-        if (isWide || pods.stream().map(Replica::pod).distinct().count() <= 1) {
-            for (Replica pod : pods.stream()
-                    .sorted(Comparator.comparing(each -> !each.isDeleted()))
-                    .toList()) {
-                terminal.heading("Pod " + pod.podPath() + (pod.node().isEmpty() ? "" : " on node " + pod.node()) + ": "
-                        + pod.status());
-                verdict(pod).forEach(terminal::line);
-                if (pod.report() != null && !pod.report().hasEnded()) {
-                    if (isWide) {
-                        SpecText.of(pod.report()).forEach(terminal::line);
-                    }
-                    ExplainText.recommended(pod.report()).forEach(terminal::line);
-                }
-                terminal.line("");
-            }
-        } else {
-            replicas(pods);
-        }
-        coverage(explanation.coverage());
-    }
-
-    private void replicas(List<Replica> pods) {
-        List<List<Replica>> groups = groups(pods, ClusterText::kindOfVerdict);
-        groups.sort(Comparator.comparing(
-                        (List<Replica> same) -> problems(same.get(0)).isEmpty())
-                .thenComparing(same -> -same.size()));
-        for (List<Replica> same : groups) {
-            Replica first = same.get(0);
-            List<String> states = same.stream().map(Replica::status).distinct().toList();
-            terminal.heading(same.size() + " of " + count(pods.size(), "pod") + " (" + String.join(", ", states) + "): "
-                    + names(same.stream().map(Replica::pod).toList(), MAX_PODS));
-            if (!problems(first).isEmpty() && !first.node().isEmpty()) {
-                terminal.line("  " + (same.size() > 1 ? "For example " + first.pod() + " on" : "On") + " node "
-                        + first.node() + ":");
-            }
-            verdict(first).forEach(line -> terminal.line("  " + line));
-            terminal.line("");
-        }
-        Replica worst = groups.get(0).get(0);
-        terminal.line("Details: kubectl kubepods explain " + worst.pod() + " -n " + worst.namespace());
-    }
-
-    private List<String> verdict(Replica pod) {
-        // A crash loop has the same end several times. Lines about ends begin with the time.
-        List<String> problems =
-                groups(problems(pod), line -> isWide || !line.matches("\\d.*") ? line : withoutNumbers(line)).stream()
-                        .map(same -> same.get(0))
-                        .toList();
-        return problems.isEmpty()
-                ? List.of("No limit holds it back, and the agent knows of no abnormal end.")
-                : problems;
-    }
-
-    private static List<String> problems(Replica pod) {
-        List<String> lines = new ArrayList<>(
-                pod.report() == null
-                        ? List.of()
-                        : ReportedProblems.of(pod.report()).problems().stream()
-                                .map(each -> ProblemLine.of(pod.podPath(), each))
-                                .toList());
-        pod.ooms().stream()
-                .limit(MAX_PODS)
-                .forEach(oom -> lines.add(oom.time().truncatedTo(ChronoUnit.SECONDS) + " " + oom.sentence()));
-        if (pod.report() == null && lines.isEmpty()) {
-            lines.add(pod.node().isEmpty() ? "It is not scheduled." : "Unknown: no report from the agent of its node.");
-        }
-        if (!pod.message().isEmpty()
-                && (pod.report() == null || pod.report().terminations().isEmpty())) {
-            lines.add("Kubernetes says: " + pod.message());
-        }
-        return lines;
-    }
-
-    /** Equal for replicas that differ only in numbers. The last end decides, because a crash loop passes through many states. */
-    private static Object kindOfVerdict(Replica pod) {
-        PodReport report = pod.report();
-        if (report == null) {
-            return List.of(pod.status(), pod.ooms().isEmpty());
-        }
-        List<Object> kind = new ArrayList<>();
-        report.terminations().stream().limit(1).forEach(end -> {
-            kind.addAll(Arrays.asList(end.cause(), end.oomCause(), end.suspicion()));
-            end.containers()
-                    .forEach(each -> kind.addAll(Arrays.asList(
-                            each.container(),
-                            end.oomCause() != null || each.exit() == null
-                                    ? null
-                                    : each.exit().code())));
-        });
-        return !kind.isEmpty()
-                ? kind
-                : problems(pod).stream()
-                        .map(line -> withoutNumbers(line.replace(pod.pod(), "").replaceFirst("\\. .*", "")))
-                        .collect(Collectors.toSet());
-    }
-
-    private static String withoutNumbers(String line) {
-        return line.replaceAll("(^| )(once|\\d\\S*( times)?)", "");
-    }
-
-    private static <T> List<List<T>> groups(Collection<T> all, Function<T, Object> key) {
+    static <T> List<List<T>> groups(Collection<T> all, Function<T, Object> key) {
         return new ArrayList<>(all.stream()
                 .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
                 .values());
@@ -243,8 +126,8 @@ record ClusterText(Terminal terminal, boolean isWide) {
                 + count(coverage.nodes(), "node");
     }
 
-    private String names(List<String> names, int most) {
-        return isWide || names.size() <= most
+    static String names(List<String> names, int most) {
+        return names.size() <= most
                 ? String.join(", ", names)
                 : String.join(", ", names.subList(0, most)) + " and " + (names.size() - most) + " more (-o wide)";
     }

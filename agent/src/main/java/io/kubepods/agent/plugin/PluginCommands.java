@@ -45,6 +45,7 @@ import picocli.CommandLine.Parameters;
         })
 final class PluginCommands {
     private static final int INCOMPLETE = 2;
+    private static final String EXAMPLES = "%nExamples:%n";
     /** For each 100 nodes, because all reports pass through the API server. */
     private static final Duration REFRESH = Duration.ofSeconds(10);
 
@@ -103,19 +104,35 @@ final class PluginCommands {
         this.terminal = terminal;
     }
 
-    @Command(mixinStandardHelpOptions = true, description = "Say what happened to a pod or a workload, and why.")
+    @Command(
+            mixinStandardHelpOptions = true,
+            description = "Say what is wrong with a pod or a workload, and why.",
+            footerHeading = EXAMPLES,
+            footer = {
+                "  kubectl kubepods explain cart-0 -n shop",
+                "  kubectl kubepods explain deploy/cart -c app",
+                "  kubectl kubepods explain job/backup -o json"
+            })
     int explain(
             @Parameters(
                             paramLabel = "NAME",
                             arity = "1..2",
                             hideParamSyntax = true,
                             description = "A pod, also a deleted one, or a workload such as deploy/cart.")
-                    List<String> words)
+                    List<String> words,
+            @Option(names = {"-c", "--container"}, paramLabel = "NAME", defaultValue = "", description = "Only the problems of this container and of the whole pod.")
+                    String container)
             throws IOException, InterruptedException {
         try (Cluster cluster = connect()) {
-            Explanation report = Explanation.ask(cluster, agents(cluster), target(words));
-            return print(report, report.coverage(), () -> text().explanation(report));
+            Explanation report = Explanation.ask(cluster, agents(cluster), target(words), container);
+            int columns = terminal.size().columns();
+            return print(report, report.coverage(), () -> printText(report, columns));
         }
+    }
+
+    private void printText(Explanation report, int columns) {
+        new ExplanationText(terminal, format == Format.WIDE, columns, Instant.now()).print(report);
+        text().coverage(report.coverage());
     }
 
     @Command(
@@ -123,7 +140,9 @@ final class PluginCommands {
             description = {
                 "Show the containers with the worst problems.",
                 "THROT is the share of throttled periods in the last minute, WORST that in its worst second."
-            })
+            },
+            footerHeading = EXAMPLES,
+            footer = {"  kubectl kubepods top -A", "  kubectl kubepods top -l app=cart --once", "  kubectl kubepods top --node node-3 --sort-by eviction"})
     int top(
             @Mixin Scope scope,
             @Option(names = "--once", description = "Print once, also on a terminal.") boolean once,
@@ -166,7 +185,8 @@ final class PluginCommands {
         }
     }
 
-    @Command(mixinStandardHelpOptions = true, description = "List OOM kills, evictions and other abnormal ends.")
+    @Command(mixinStandardHelpOptions = true, description = "List OOM kills, evictions and other abnormal ends.", footerHeading = EXAMPLES,
+ footer = {"  kubectl kubepods incidents -n shop", "  kubectl kubepods incidents -A --since 30m -o json"})
     int incidents(
             @Mixin Scope scope,
             @Option(
@@ -184,11 +204,13 @@ final class PluginCommands {
                     selection,
                     Instant.now().minus(since).truncatedTo(ChronoUnit.SECONDS));
             checkIfEmpty(report.incidents(), cluster, selection);
-            return print(report, report.coverage(), () -> text().incidents(report, words(selection)));
+            int columns = terminal.size().columns();
+            return print(report, report.coverage(), () -> text().incidents(report, words(selection), columns));
         }
     }
 
-    @Command(mixinStandardHelpOptions = true, description = "Recommend requests and limits by workload.")
+    @Command(mixinStandardHelpOptions = true, description = "Recommend requests and limits by workload.", footerHeading = EXAMPLES,
+ footer = {"  kubectl kubepods advise -n shop", "  kubectl kubepods advise deploy/cart -o patch"})
     int advise(
             @Parameters(
                             paramLabel = "KIND/NAME",
@@ -249,7 +271,7 @@ final class PluginCommands {
         return exitCode(report.coverage());
     }
 
-    @Command(mixinStandardHelpOptions = true, description = "Serve a pod's page on a local port, until Ctrl-C.")
+    @Command(mixinStandardHelpOptions = true, description = "Serve a pod's page on a local port, until Ctrl-C.", footerHeading = EXAMPLES, footer = "  kubectl kubepods open cart-0 --port 8080")
     int open(
             @Parameters(
                             paramLabel = "POD",
@@ -265,13 +287,13 @@ final class PluginCommands {
         }
         try (Cluster cluster = connect()) {
             Agents agents = agents(cluster);
-            Explanation found = Explanation.ask(cluster, agents, target(words));
+            Explanation found = Explanation.ask(cluster, agents, target(words), "");
             Explanation.Replica pod = found.pods().stream()
                     .filter(each -> each.report() != null)
                     .findFirst()
                     .orElse(null);
             if (pod == null) {
-                text().explanation(found);
+                printText(found, terminal.size().columns());
                 throw new IOException("No agent has a page for " + String.join("/", words) + ".");
             }
             try (PageProxy proxy = new PageProxy(agents.connect(pod.node()), port)) {

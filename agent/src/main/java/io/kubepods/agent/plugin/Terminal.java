@@ -38,6 +38,19 @@ final class Terminal {
         styled("1", text);
     }
 
+    /** Prints the lines of a {@code ProblemText}, of which only the titles are not indented. */
+    void problems(List<String> lines) {
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i);
+            boolean hasDetails = i + 1 < lines.size() && lines.get(i + 1).matches("  \\S.*");
+            if (hasDetails && !line.startsWith(" ")) {
+                heading(line);
+            } else {
+                line(line);
+            }
+        }
+    }
+
     void warning(String text) {
         styled("33", text);
     }

@@ -1,6 +1,7 @@
 package io.kubepods.agent.contract;
 
 import io.kubepods.GoldenFile;
+import io.kubepods.agent.plugin.evidence.PluginKind;
 import io.kubepods.diagnosis.Catalogue;
 import io.kubepods.diagnosis.Check;
 import java.io.IOException;
@@ -35,7 +36,8 @@ class ProblemsPageTest {
                 Path.of("../core/PROBLEMS.md"),
                 HEAD
                         + section("Why it ended", kinds.stream().filter(kind -> kind.scope() == Check.Scope.END))
-                        + section("What is wrong now", kinds.stream().filter(kind -> kind.scope() != Check.Scope.END)));
+                        + section("What is wrong now", kinds.stream().filter(kind -> kind.scope() != Check.Scope.END))
+ + section("What only the plugin finds", Stream.of(PluginKind.values()).map(PluginKind::kind)));
     }
 
     private static String section(String title, Stream<Check.Kind> kinds) {

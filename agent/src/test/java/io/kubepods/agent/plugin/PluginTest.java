@@ -115,7 +115,7 @@ class PluginTest {
                 "shop/Deployment/cart")) {
             cluster.run("explain -o wide " + name)
                     .exits(0)
-                    .has("^Pod shop/" + CART + " on node oak: Running\n.*200m")
+                    .has("^Pod shop/" + CART + " on node oak: Running\n\n.*200m")
                     .has("cpu.max");
             assertEquals(List.of("agent-oak"), List.copyOf(cluster.asked));
         }
@@ -124,9 +124,9 @@ class PluginTest {
     @Test
     void aDeletedPodIsFoundWithAndWithoutEvents() throws IOException {
         cluster.addAgent("elm", Map.of("/api/v1/oom", "incidents: []"));
-        cluster.run("explain " + EVICTED).exits(0).has("on node oak: Deleted\n.*was evicted by the kubelet");
+        cluster.run("explain " + EVICTED).exits(0).has("on node oak: Deleted\n\nEvicted because");
         addEvent();
-        cluster.run("explain " + EVICTED).has("was evicted");
+        cluster.run("explain " + EVICTED).has("Evicted because");
         assertEquals(List.of("agent-oak"), List.copyOf(cluster.asked));
     }
 
@@ -134,7 +134,7 @@ class PluginTest {
     void anEarlierPodOfTheSameNameIsFoundOnAnotherNode() {
         addEvent();
         cluster.addPod("sessions", EVICTED, "", "");
-        cluster.run("explain " + EVICTED).has("was evicted").has("It is not scheduled");
+        cluster.run("explain " + EVICTED).has("Evicted because").has("Not scheduled");
     }
 
     @Test
@@ -143,7 +143,7 @@ class PluginTest {
         cluster.addPod("sessions", "sessions-new", "", "");
         cluster.run("explain deploy sessions")
                 .has("1 of 2 pods \\(Deleted\\): " + EVICTED)
-                .has("was evicted");
+                .has("Evicted because");
     }
 
     @Test
@@ -154,7 +154,7 @@ class PluginTest {
                         YAMLMapper.shared()
                                 .readTree(
                                         "containerStatuses: [{name: c, restartCount: 9, lastState: {terminated: {containerID: a, exitCode: 137, reason: OOMKilled}}}]"));
-        cluster.run("explain web-0").exits(2).has("OOMKilled \\(exit code 137, restarts: 9");
+        cluster.run("explain web-0").exits(2).has("9 restarts\n\nContainer c: OOM-killed");
     }
 
     @Test
@@ -183,15 +183,19 @@ class PluginTest {
         cluster.addPod("web", "web-3", "bare", "");
         assertEquals("""
                 2 of 4 pods (Running): web-1, web-2
-                  For example web-1 on node n1:
-                  Throttled in 40 % of periods.
+                For example web-1 on node n1: Running
 
-                1 of 4 pods (Running): web-3
-                  On node bare:
-                  Unknown: no report from the agent of its node.
+                Throttled in 40 % of periods.
 
                 1 of 4 pods (Running): web-0
-                  No limit holds it back, and the agent knows of no abnormal end.
+
+                No problem found.
+
+                1 of 4 pods (Running): web-3
+
+                No problem found.
+
+                Not checked: CPU, memory and the kernel's OOM kills (no report from the agent of its node).
 
                 Details: kubectl kubepods explain web-1 -n shop
                 INCOMPLETE: no full answer from 1 of 4 nodes.
@@ -257,8 +261,8 @@ class PluginTest {
     void incidentsHaveEachOomOnce() {
         cluster.run("incidents")
                 .exits(0)
-                .has("oom:container_limit +1 +shop/checkout-.* oak\n  .*working set")
-                .has("evicted +1 +shop/sessions")
+                .has("shop/checkout-.* oak\n.*OOM-killed at its memory limit of 256Mi \\(\\d.*\n  .*working set")
+                .has("shop/sessions.*\nEvicted")
                 .has("(?s)^(?!.*ml/trainer)");
         cluster.run("incidents -A -o yaml").has("cause: \"preempted\"");
         cluster.run("incidents --since 1s").has("(?s)^(?!.*shop/sessions)");
@@ -277,7 +281,7 @@ class PluginTest {
     void anOlderAgentGivesItsOoms() throws IOException {
         cluster.addAgent("old", Map.of("/api/v1/oom", OLD_OOMS.formatted(Instant.now(), "It hit 64Mi.")));
         cluster.run("incidents").exits(0).has("It hit 64Mi").has("Older agents .*: 1 of 2");
-        cluster.run("explain gone").exits(0).has("on node old: Deleted\n.*It hit 64Mi");
+        cluster.run("explain gone").exits(0).has("on node old: Deleted\n\nIt hit 64Mi");
     }
 
     @Test
@@ -286,7 +290,7 @@ class PluginTest {
                 "old", Map.of("/api/v1/oom", OLD_OOMS.formatted(Instant.now(), "a\\e[2J\\x9b\\x7f\\r\\n\\u202ez")));
         for (String format : List.of("text", "json", "yaml")) {
             String out = cluster.run("incidents --node old -o " + format)
-                    .has("a.*2J.*z")
+                    .has("(?i)a.*2J.*z")
                     .out();
             assertTrue(out.matches("[ -~\n]*"), out);
         }

@@ -1,5 +1,9 @@
 package io.kubepods.agent.plugin.cluster;
 
+import java.util.ArrayList;
+import java.util.Map;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.agent.view.ReportedProblems;
 import io.kubepods.agent.view.Routes;
 import io.kubepods.oom.OomCause;
 import io.kubepods.report.IncidentReport;
@@ -30,7 +34,8 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
 
     /**
      * @param oomCause the limit that was hit; null for other causes
-     * @param sentence the facts, and what they suggest
+     * @param sentence the agent's facts, and what they suggest
+     * @param problems one, with Kubernetes' evidence
      */
     public record Incident(
             Instant time,
@@ -40,7 +45,7 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
             List<String> containers,
             TerminationCause cause,
             @Nullable OomCause oomCause,
-            String sentence)
+            String sentence, List<Problem> problems)
             implements PodName {
         static Incident of(String node, TerminationReport.Entry end) {
             return new Incident(
@@ -51,7 +56,7 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
                     end.containers().stream().map(EndedContainer::container).toList(),
                     end.cause(),
                     end.oomCause(),
-                    end.sentence() + (end.suspicion() == null ? "" : " Suspicion: " + end.suspicion()));
+                    end.sentence() + (end.suspicion() == null ? "" : " Suspicion: " + end.suspicion()), List.of(ReportedProblems.of(end)));
         }
 
         static Incident of(String node, IncidentReport.Incident oom) {
@@ -63,7 +68,11 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
                     Stream.ofNullable(oom.container()).toList(),
                     TerminationCause.OOM,
                     oom.cause(),
-                    oom.sentence());
+                    oom.sentence(), List.of(ReportedProblems.of(oom)));
+        }
+
+        Incident with(Problem problem) {
+            return new Incident(time, node, namespace, pod, containers, cause, oomCause, sentence, List.of(problem));
         }
     }
 
@@ -74,6 +83,7 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
         List<ClusterPod> pods = hasLabels ? selection.pods(cluster) : List.of();
         Predicate<PodName> isSelected = selection.filter(pods);
         Queue<Incident> found = new ConcurrentLinkedQueue<>();
+        Map<Incident, TerminationReport.Entry> records = new ConcurrentHashMap<>();
         AtomicInteger old = new AtomicInteger();
         AtomicInteger unnamed = new AtomicInteger();
         Set<String> incomplete = ConcurrentHashMap.newKeySet();
@@ -85,7 +95,11 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
                     .anyMatch(gap -> !gap.until().isBefore(since) && selection.mayLack(gap, pods))) {
                 incomplete.add(node);
             }
-            merge(node, ends.map(TerminationReport::terminations).orElse(List.of()), ooms.incidents())
+            List<TerminationReport.Entry> entries = ends.map(TerminationReport::terminations).orElse(List.of());
+            entries.stream()
+                    .filter(end -> end.oomCause() == null && !end.time().isBefore(since) && isSelected.test(end))
+                    .forEach(end -> records.put(Incident.of(node, end), end));
+            merge(node, entries, ooms.incidents())
                     .filter(each -> !each.time.isBefore(since))
                     .forEach(each -> {
                         if (isSelected.test(each)) {
@@ -105,12 +119,13 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
         if (unnamed.get() > 0) {
             coverage = coverage.with("Incidents whose pod has no known name: " + unnamed + ". -A shows them.");
         }
-        return new Incidents(
-                since,
-                coverage.with(RETENTION).withIncomplete(incomplete, Routes.DROPPED),
-                found.stream()
-                        .sorted(Comparator.comparing(Incident::time).reversed())
-                        .toList());
+        List<Incident> incidents = new ArrayList<>(found);
+        incidents.sort(Comparator.comparing(Incident::time).reversed());
+        Set<String> notChecked = new IncidentEvidence(incidents, records).join(cluster);
+        if (!notChecked.isEmpty()) {
+            coverage = coverage.with("Not checked: " + String.join("; ", notChecked) + ".");
+        }
+        return new Incidents(since, coverage.with(RETENTION).withIncomplete(incomplete, Routes.DROPPED), incidents);
     }
 
     /** An agent keeps an OOM kill longer than its termination, which says more. */

@@ -1,5 +1,6 @@
 package io.kubepods.agent.plugin.cluster;
 
+import io.kubepods.kubelet.Memory;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kubepods.report.ContainerOrder;
 import io.kubepods.report.ContainerReport;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param total the number of selected containers, of which {@code containers} has the worst
  * @param nodeMemory null unless one node was selected
- * @param podsWithoutData the status of each selected pod that its agent does not show, or that has no node
+ * @param podsWithoutData the status of each selected pod without a row, such as one that is starting
  */
 public record TopReport(
         Instant time,
@@ -39,14 +40,11 @@ public record TopReport(
             throws IOException, InterruptedException {
         boolean isEveryPod =
                 selection.namespace().isEmpty() && selection.labels().isEmpty();
-        List<ClusterPod> pods = isEveryPod
-                ? pending(cluster, selection)
-                : selection.pods(cluster).stream()
-                        .filter(pod -> !pod.status().equals("Succeeded"))
-                        .toList();
+        StatusRows statuses = new StatusRows();
+        List<ClusterPod> pods = pods(cluster, selection, isEveryPod, statuses);
         Predicate<PodName> isSelected = selection.filter(pods);
-        Ranking ranking = new Ranking(order, limit);
-        pods.forEach(pod -> ranking.unseen.put(pod.podPath(), pod.status()));
+        Ranking ranking = new Ranking(order, limit, statuses);
+        pods.stream().filter(pod -> !statuses.has(pod.podPath())).forEach(pod -> ranking.unseen.put(pod.podPath(), pod.status()));
         Agents.Question question = (node, agent) -> {
             NodeReport report = agent.report("/api/v1/node", NodeReport.class);
             if (report.containers().isEmpty()) { // older agents do not say that they are blind
@@ -59,6 +57,7 @@ public record TopReport(
         };
         Agents.Coverage coverage =
                 isEveryPod ? selection.askNodes(agents, question) : agents.ask(ClusterPod.nodes(pods), question);
+        ranking.add(statuses.rest(Instant.now()));
         return new TopReport(
                 Instant.now(),
                 order == ContainerOrder.EVICTION ? coverage.with(EVICTION_ORDER) : coverage,
@@ -69,17 +68,28 @@ public record TopReport(
                 ranking.worst);
     }
 
-    /** A list of all pods would take longer than asking the agents. */
-    private static List<ClusterPod> pending(Cluster cluster, Selection selection)
+    /** A list of all pods would take longer than asking the agents, which know the running ones. */
+    private static List<ClusterPod> pods(Cluster cluster, Selection selection, boolean onlyPending, StatusRows statuses)
             throws IOException, InterruptedException {
-        try {
-            return cluster.pods(
-                    "",
-                    "",
-                    "status.phase=Pending" + (selection.node().isEmpty() ? "" : ",spec.nodeName=" + selection.node()));
-        } catch (Cluster.ForbiddenException e) {
-            return List.of(); // they have no containers to show
+        List<String> fields = new ArrayList<>(onlyPending ? List.of("status.phase=Pending") : List.of());
+        if (!selection.node().isEmpty()) {
+            fields.add("spec.nodeName=" + selection.node());
         }
+        List<ClusterPod> pods = new ArrayList<>();
+        Instant now = Instant.now();
+        try {
+            cluster.list("pods", selection.namespace(), selection.labels(), String.join(",", fields), json -> ClusterPod.of(json)
+                    .filter(pod -> !pod.status().equals("Succeeded"))
+                    .ifPresent(pod -> {
+                        pods.add(pod);
+                        statuses.add(pod, json, now);
+                    }));
+        } catch (Cluster.ForbiddenException e) {
+            if (!onlyPending) {
+                throw e;
+            }
+        }
+        return pods;
     }
 
     /** Keeps only the worst rows. All rows of 500 nodes would take hundreds of MiB. */
@@ -88,21 +98,28 @@ public record TopReport(
         final Map<String, String> unseen = new TreeMap<>();
         final Comparator<Row> order;
         final int limit;
+        final StatusRows statuses;
         int total;
         int inTrouble;
         NodeReport.@Nullable Memory nodeMemory;
 
-        Ranking(ContainerOrder order, int limit) {
+        Ranking(ContainerOrder order, int limit, StatusRows statuses) {
+            this.statuses = statuses;
             this.order = Comparator.comparing(Row::container, order.withNames());
             this.limit = limit;
         }
 
         synchronized void add(String node, List<ContainerReport> containers) {
-            for (ContainerReport container : containers) {
+            Instant now = Instant.now();
+            add(containers.stream().map(each -> new Row(node, statuses.join(each, now))).toList());
+        }
+
+        synchronized void add(List<Row> rows) {
+            for (Row row : rows) {
+                ContainerReport container = row.container();
                 total++;
                 inTrouble += container.trouble() > 0 ? 1 : 0;
                 unseen.remove(container.podPath());
-                Row row = new Row(node, container);
                 if (worst.size() < limit || order.compare(row, worst.get(limit - 1)) < 0) {
                     worst.add(row);
                 }

@@ -1,0 +1,61 @@
+package io.kubepods.agent.plugin.evidence;
+
+import java.time.Instant;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.kubepods.agent.text.SafeText;
+import static io.kubepods.agent.kube.KubernetesJson.text;
+import static io.kubepods.agent.kube.KubernetesJson.find;
+import java.time.OffsetDateTime;
+import java.time.DateTimeException;
+
+/** Reads times, conditions and messages of Kubernetes objects. */
+final class Api {
+    /** Characters of a quoted message. A termination message can have 4,096. */
+    private static final int MAX_MESSAGE = 800;
+
+    private Api() {}
+
+    /** Returns null if the field has no time. The kubelet writes 1970 for a container that never started. */
+    static @Nullable Instant time(JsonNode object, String field) {
+        try {
+            Instant time = OffsetDateTime.parse(text(object, field)).toInstant();
+            return time.getEpochSecond() > 0 ? time : null;
+        } catch (DateTimeException e) {
+            return null;
+        }
+    }
+
+    static Instant time(JsonNode object, String field, Instant otherwise) {
+        return Objects.requireNonNullElse(time(object, field), otherwise);
+    }
+
+    /** Returns a missing node unless the condition has this status. */
+    static JsonNode condition(JsonNode object, String type, String status) {
+        JsonNode condition = find(object.path("status"), "conditions", "type", type);
+        return text(condition, "status").equals(status) ? condition : MissingNode.getInstance();
+    }
+
+    static String says(String message) {
+        return quote("Kubernetes says", message);
+    }
+
+    /** Returns one line. A long message loses its middle, because a log ends with the error. */
+    static String bounded(String message) {
+        String line = SafeText.joined(message, Integer.MAX_VALUE);
+        int half = MAX_MESSAGE / 2;
+        return line.length() <= MAX_MESSAGE ? line : SafeText.of(line.substring(0, half) + " … " + line.substring(line.length() - half));
+    }
+
+    /** Returns a sentence, or "" without a message. */
+    static String quote(String source, String message) {
+        String line = bounded(message);
+        return line.isEmpty() ? "" : source + ": " + line + (line.endsWith(".") ? "" : ".");
+    }
+
+    static String times(long number) {
+        return number == 1 ? "once" : number + " times";
+    }
+}

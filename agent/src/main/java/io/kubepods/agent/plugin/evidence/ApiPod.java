@@ -1,0 +1,92 @@
+package io.kubepods.agent.plugin.evidence;
+
+import static io.kubepods.agent.kube.KubernetesJson.text;
+import java.time.Duration;
+import java.time.Instant;
+import tools.jackson.databind.JsonNode;
+import java.util.List;
+import tools.jackson.databind.node.MissingNode;
+import java.util.Optional;
+import io.kubepods.kubelet.Pod;
+import io.kubepods.agent.pods.PodReader;
+import java.util.Set;
+import java.util.stream.Stream;
+import static io.kubepods.agent.kube.KubernetesJson.elements;
+import static io.kubepods.diagnosis.HumanUnits.duration;
+/**
+ * A pod as the API server has it at one time.
+ *
+ * @param parsed as an agent reads it
+ * @param events those of this pod, without those of earlier pods of its name
+ */
+record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
+    static Optional<ApiPod> of(JsonNode json, Events events, Instant now) {
+        // The kubelet's Events about a static pod have its hash, not the uid of its mirror.
+        return PodReader.read(json, Set.of())
+                .map(pod -> new ApiPod(json, pod, events.where(each -> each.uid().equals(pod.uid()) || each.uid().equals(pod.apiUid())), now));
+    }
+
+    JsonNode spec() {
+        return json.path("spec");
+    }
+
+    JsonNode status() {
+        return json.path("status");
+    }
+
+    String node() {
+        return text(spec(), "nodeName");
+    }
+
+    boolean hasEnded() {
+        return parsed.info().hasEnded();
+    }
+
+    boolean isDeleted() {
+        return parsed.lifecycle().isDeleted();
+    }
+
+    /** The deletionTimestamp is the end of the grace period. */
+    Instant deletedAt() {
+        JsonNode metadata = json.path("metadata");
+        return Api.time(metadata, "deletionTimestamp", now).minusSeconds(metadata.path("deletionGracePeriodSeconds").asInt(0));
+    }
+
+    Instant created() {
+        return Api.time(json.path("metadata"), "creationTimestamp", now);
+    }
+
+    List<JsonNode> statuses() {
+        return elements(status(), "initContainerStatuses", "containerStatuses");
+    }
+
+    JsonNode statusOf(String container) {
+        return named(statuses(), container);
+    }
+
+    JsonNode specOf(String container) {
+        return named(elements(spec(), "initContainers", "containers"), container);
+    }
+
+    /** Returns the status of an instance that has ended, or a missing node. */
+    JsonNode terminated(String containerId) {
+        return statuses().stream()
+                .flatMap(each -> Stream.of(each.at("/state/terminated"), each.at("/lastState/terminated")))
+                .filter(each -> text(each, "containerID").endsWith("://" + containerId))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
+    }
+
+    /** Formats the time from then until now. */
+    String since(Instant time) {
+        return duration(Duration.between(time, now));
+    }
+
+    boolean isOlder(Instant time, Duration age) {
+        return !time.plus(age).isAfter(now);
+    }
+
+    static JsonNode named(List<JsonNode> containers, String name) {
+        return containers.stream().filter(each -> text(each, "name").equals(name)).findFirst().orElse(MissingNode.getInstance());
+    }
+}

@@ -1,0 +1,209 @@
+package io.kubepods.agent.plugin.evidence;
+
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import io.kubepods.kubelet.ContainerExit;
+import java.time.Duration;
+import io.kubepods.termination.EndedContainer;
+import io.kubepods.diagnosis.Ends;
+import java.time.Instant;
+import io.kubepods.kubelet.Lifecycle;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.kubepods.kubelet.Pod;
+import io.kubepods.report.PodReport;
+import io.kubepods.diagnosis.Problem;
+import java.util.Set;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
+import io.kubepods.report.TerminationReport;
+import io.kubepods.termination.Verdicts;
+/**
+ * An abnormal end, before Events are considered.
+ *
+ * @param facts what the pod's status says or said about it
+ */
+record End(Problem problem, Termination facts) {
+    /** An agent records an end within seconds. An older end that it lacks was planned, such as the restart for a new image. */
+    private static final Duration UNRECORDED = Duration.ofMinutes(1);
+
+    /** Returns the instance whose own end this is; null if the whole pod was stopped. */
+    @Nullable
+    EndedContainer instance() {
+        return facts.disruption() == null && !facts.containers().isEmpty() ? facts.containers().get(0) : null;
+    }
+
+    /** Returns the problem that remains if no probe has failed. */
+    Problem withoutProbe() {
+        Problem plain = Ends.problem(facts);
+        return plain.toBuilder()
+                .severity(Math.min(plain.severity(), problem.severity()))
+                .count(problem.count())
+                .before(problem.before())
+                .build();
+    }
+
+    /** Returns null if the report has no record of it. */
+    static @Nullable End ofAgent(Problem problem, PodReport report) {
+        return report.terminations().stream()
+                .filter(entry -> entry.problems().stream().anyMatch(each -> isSame(each, problem)))
+                .findFirst()
+                .map(entry -> ofAgent(problem, entry))
+                .orElse(null);
+    }
+
+    static End ofAgent(Problem problem, TerminationReport.Entry entry) {
+        return new End(problem, facts(entry));
+    }
+
+    private static boolean isSame(Problem a, Problem b) {
+        return a.id().equals(b.id()) && Objects.equals(a.time(), b.time()) && Objects.equals(a.containerId(), b.containerId());
+    }
+
+    /** A released agent has only a sentence, which includes the fix. */
+    static End ofReleasedAgent(TerminationReport.Entry entry, @Nullable ApiPod pod, Instant now) {
+        Termination facts = facts(entry);
+        Problem plain = aged(facts, pod, now);
+        boolean wasThrottled = entry.containers().stream().anyMatch(EndedContainer::wasThrottled);
+        boolean suspectsProbe = entry.suspicion() != null
+                && facts.disruption() == null
+                && entry.containers().stream().anyMatch(each -> !each.probes().isEmpty())
+                && facts.cause() != TerminationCause.OOM;
+        Problem problem = withoutEvidence(plain)
+                .title(facts.cause() == TerminationCause.OOM ? "OOM-killed" : plain.title())
+                .id(suspectsProbe ? ProbeKill.ID : plain.id())
+                .evidence(entry.sentence())
+                .suspicion(entry.suspicion())
+                .fix("")
+                .before(wasThrottled ? plain.before() : List.of())
+                .build();
+        return new End(problem, facts);
+    }
+
+    private static Termination facts(TerminationReport.Entry entry) {
+        List<EndedContainer> containers = entry.containers().stream()
+                .map(each -> new EndedContainer(
+                        each.container(), each.containerId(), each.startedAt(), each.ended(), each.exit(), each.watched(),
+                        each.throttledRatio(), each.contentionRatio(), null, List.of()))
+                .toList();
+        return termination(entry.time(), Objects.toString(entry.podUid(), ""), entry.cause(), containers, entry.disruption());
+    }
+
+    /** Returns the ends in the pod's status that the agent has not recorded. */
+    static List<End> ofStatus(ApiPod pod, @Nullable PodReport report) {
+        Pod parsed = pod.parsed();
+        List<TerminationReport.Entry> recorded = report == null ? List.of() : report.terminations();
+        List<Termination> found = new ArrayList<>();
+        Lifecycle.Disruption disruption = parsed.lifecycle().disruption();
+        if (disruption != null && recorded.stream().noneMatch(each -> each.disruption() != null && parsed.uid().equals(each.podUid()))) {
+            Instant time = Objects.requireNonNullElse(disruption.time(), parsed.lastExit().orElse(pod.created()));
+            found.add(termination(time, parsed.uid(), Verdicts.of(disruption), List.of(), disruption));
+        }
+        Set<String> known = recorded.stream()
+                .flatMap(each -> each.containers().stream())
+                .map(EndedContainer::containerId)
+                .collect(Collectors.toSet());
+        boolean isWatched = report != null && report.time() != null;
+        parsed.containers().forEach((id, instance) -> {
+            Termination end = known.contains(id) ? null : ofInstance(pod, id, instance);
+            if (end != null && (!isWatched || !pod.isOlder(end.time(), UNRECORDED) || since(end, pod) == Ends.Since.DOWN)) {
+                found.add(end);
+            }
+        });
+        return found.stream().map(end -> new End(unrecorded(end, pod), end)).toList();
+    }
+
+    /** The checks would say that no agent was running, which the plugin does not know. */
+    private static Problem unrecorded(Termination end, ApiPod pod) {
+        Problem plain = aged(end, pod, pod.now());
+        if (end.containers().isEmpty()) {
+            return plain;
+        }
+        EndedContainer instance = end.containers().get(0);
+        Problem.Builder problem = withoutEvidence(plain);
+        if (instance.startedAt() != null) {
+            problem.evidence("It had run for " + duration(Duration.between(instance.startedAt(), end.time())) + ".");
+        }
+        if (end.cause() == TerminationCause.OOM) {
+            String limit = pod.specOf(instance.container()).at("/resources/limits/memory").asString("not set");
+            problem.evidence("Its limits.memory is " + limit + ". No agent has a record of whose limit was hit.");
+        } else if (instance.exit() != null && instance.exit().isOomKilled()) {
+            problem.evidence("Its status says OOMKilled, so the kernel may have killed another of its processes.");
+        }
+        return problem.build();
+    }
+
+    private static Problem.Builder withoutEvidence(Problem problem) {
+        return Problem.titled(problem.title())
+                .id(problem.id())
+                .severity(problem.severity())
+                .container(problem.container(), problem.containerId())
+                .suspicion(problem.suspicion())
+                .fix(problem.fix())
+                .fixedBy(problem.fixedBy())
+                .lacks(problem.resource())
+                .chart(problem.chart())
+                .time(problem.time());
+    }
+
+    private static @Nullable Termination ofInstance(ApiPod pod, String id, Pod.Container instance) {
+        ContainerExit exit = instance.exit();
+        if (exit == null) {
+            return null;
+        }
+        Instant time = Objects.requireNonNullElse(exit.finishedAt(), pod.created());
+        boolean isOom = Verdicts.isOom(exit, null);
+        boolean isStopped = pod.parsed().lifecycle().disruption() != null && instance.current();
+        if (!isOom && (isStopped || wasDeletedBy(pod, time))) {
+            return null;
+        }
+        TerminationCause cause = isOom ? TerminationCause.OOM : Verdicts.of(pod.parsed(), instance.name(), exit, time);
+        EndedContainer container = new EndedContainer(instance.name(), id, instance.startedAt(), true, exit, false, null, null, null, List.of());
+        return cause == null ? null : termination(time, pod.parsed().uid(), cause, List.of(container), null);
+    }
+
+    private static boolean wasDeletedBy(ApiPod pod, Instant time) {
+        return pod.isDeleted() && !time.isBefore(pod.deletedAt());
+    }
+
+    /** For a pod that only Events remember. */
+    static List<End> ofEvents(Events events, Instant now) {
+        return events.withReason("Preempted", "Preempting", "Evicted").newest().stream()
+                .map(event -> {
+                    boolean isEvicted = event.reason().equals("Evicted");
+                    Lifecycle.Disruption disruption =
+                            new Lifecycle.Disruption(event.reason(), Api.bounded(event.message()), !event.node().isEmpty(), event.last(), null, null, null);
+                    TerminationCause cause = isEvicted ? TerminationCause.EVICTED : TerminationCause.PREEMPTED;
+                    Termination facts = termination(event.last(), event.uid(), cause, List.of(), disruption);
+                    return new End(aged(facts, null, now), facts);
+                })
+                .toList();
+    }
+
+    private static Termination termination(
+            Instant time, String uid, TerminationCause cause, List<EndedContainer> containers, Lifecycle.@Nullable Disruption disruption) {
+        return new Termination(time, "", "", uid, cause, containers, null, disruption, null, List.of());
+    }
+
+    private static Problem aged(Termination end, @Nullable ApiPod pod, Instant now) {
+        return Ends.summarize(List.of(end), now, each -> since(each, pod)).get(0);
+    }
+
+    private static Ends.Since since(Termination end, @Nullable ApiPod pod) {
+        if (pod == null) {
+            return Ends.Since.DOWN;
+        }
+        if (!end.podUid().equals(pod.parsed().uid())) {
+            return Ends.Since.RUNS_AGAIN;
+        }
+        if (end.disruption() != null || end.containers().isEmpty()) {
+            return Ends.Since.DOWN;
+        }
+        String name = end.containers().get(0).container();
+        if (end.cause() != TerminationCause.EXITED && pod.parsed().hasSucceeded(name)) {
+            return Ends.Since.SUCCEEDED;
+        }
+        return pod.statusOf(name).path("state").has("running") ? Ends.Since.RUNS_AGAIN : Ends.Since.DOWN;
+    }
+}

@@ -1,0 +1,85 @@
+package io.kubepods.agent.plugin.evidence;
+
+import java.time.Duration;
+import tools.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.regex.Pattern;
+import io.kubepods.diagnosis.checks.ends.ProbeFailed;
+import io.kubepods.diagnosis.Problem;
+/**
+ * One probe of a container, and the Events about its failures (the kubelet's prober.go).
+ *
+ * @param type liveness, startup or readiness
+ * @param spec a missing node if the container has no such probe, or the pod no longer exists
+ */
+record Probe(String type, JsonNode spec, Events failures) {
+    /** How Go's HTTP client, a TCP dial, the container runtimes and gRPC report a timeout. */
+    private static final Pattern TIMEOUT =
+            Pattern.compile("context deadline exceeded|Client\\.Timeout|i/o timeout|command .*timed out|^timeout: ");
+
+    /** @param events of the container */
+    static Probe of(String type, JsonNode container, Events events) {
+        // A probe that "errored" does not count towards failureThreshold.
+        String prefix = type + " probe failed:";
+        return new Probe(
+                type,
+                container.path(type + "Probe"),
+                events.withReason("Unhealthy").where(event -> event.message().regionMatches(true, 0, prefix, 0, prefix.length())));
+    }
+
+    static boolean timedOut(Event failure) {
+        return TIMEOUT.matcher(output(failure)).find();
+    }
+
+    static boolean wasRefused(Event failure) {
+        return output(failure).contains("connection refused");
+    }
+
+    private static String output(Event failure) {
+        return failure.message().substring(failure.message().indexOf(':') + 1).strip();
+    }
+
+    boolean exists() {
+        return !spec.isMissingNode();
+    }
+
+    int threshold() {
+        return spec.path("failureThreshold").asInt(3);
+    }
+
+    private long period() {
+        return spec.path("periodSeconds").asInt(10);
+    }
+
+    private long delay() {
+        return spec.path("initialDelaySeconds").asInt(0);
+    }
+
+    /** The least age at which it can have failed often enough. */
+    Duration earliestFailure() {
+        return Duration.ofSeconds(delay() + (threshold() - 1) * period());
+    }
+
+    /** A container that never passes has failed often enough by this age. */
+    Duration latestFirstFailure() {
+        return Duration.ofSeconds(delay() + (threshold() + 1L) * Math.max(period(), spec.path("timeoutSeconds").asInt(1)));
+    }
+
+    /** Returns "" if they are unknown. */
+    String settings() {
+        if (!exists()) {
+            return "";
+        }
+        return "The " + type + " probe allows " + threshold() + " × " + period() + " s" + (delay() == 0 ? "" : " after a delay of " + delay() + " s")
+                + ", with a timeout of " + spec.path("timeoutSeconds").asInt(1) + " s.";
+    }
+
+    /** Gives a probe that timed out the fix of what made the container slow. */
+    static Problem.Builder fixTimeout(Problem.Builder problem, List<Problem> slow) {
+        Problem cause = ProbeFailed.slowness(slow).orElse(null);
+        if (cause == null) {
+            return problem.fix("Find out why the program answers late, or raise the probe's timeoutSeconds.");
+        }
+        return problem.fix(cause.fix() + " A higher timeoutSeconds of the probe also helps.").lacks(cause.resource()).chart(cause.chart());
+    }
+}

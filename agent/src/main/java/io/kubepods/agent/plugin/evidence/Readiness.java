@@ -1,0 +1,95 @@
+package io.kubepods.agent.plugin.evidence;
+
+import java.util.ArrayList;
+import java.time.Duration;
+import java.time.Instant;
+import tools.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Optional;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.Unready;
+import static io.kubepods.agent.kube.KubernetesJson.text;
+import static io.kubepods.agent.kube.KubernetesJson.objects;
+/** Says why a pod whose containers run is not ready. */
+final class Readiness {
+    private static final String ID = "not_ready";
+    private static final int SEVERITY = 60;
+    private static final Duration FIRST_PROBES = Duration.ofSeconds(30);
+
+    private Readiness() {}
+
+    /** @param known the pod's other problems */
+    static List<Problem> problems(ApiPod pod, List<Problem> known) {
+        List<Problem> found = new ArrayList<>();
+        for (Unready unready : pod.parsed().lifecycle().unready()) {
+            if (unready.container().isEmpty()) {
+                found.add(gates(pod, unready));
+            } else if (unready.waiting() == null) {
+                List<Problem> own = known.stream().filter(each -> unready.container().equals(each.container())).toList();
+                container(pod, unready, own).ifPresent(problem -> found.add(problem.container(unready.container(), null).build()));
+            }
+        }
+        JsonNode ready = Api.condition(pod.json(), "Ready", "False");
+        // The node controller sets only this condition.
+        if (found.isEmpty() && !ready.isMissingNode() && !Api.condition(pod.json(), "ContainersReady", "True").isMissingNode()) {
+            found.add(notReady(pod, Api.time(ready, "lastTransitionTime", pod.now()), ", although its containers are")
+                    .evidence(pod.events().withReason("NodeNotReady").sentence(pod.now()))
+                    .suspicion("Its node is or was not ready.")
+                    .fix("Look at the node: kubectl describe node " + pod.node() + ".")
+                    .fixedBy(Problem.OPERATOR)
+                    .build());
+        }
+        return found;
+    }
+
+    private static Optional<Problem.Builder> container(ApiPod pod, Unready unready, List<Problem> known) {
+        String name = unready.container();
+        JsonNode status = pod.statusOf(name);
+        JsonNode spec = pod.specOf(name);
+        boolean hasStarted = status.path("started").asBoolean(true) || !spec.has("startupProbe");
+        Events events = pod.events().ofContainer(name).since(Api.time(status.at("/state/running"), "startedAt", unready.since()));
+        Probe probe = Probe.of(hasStarted ? "readiness" : "startup", spec, events);
+        Event failure = probe.failures().newest().orElse(null);
+        // The status does not say when the startup probe succeeded, but the first failed readiness probe does.
+        boolean failsAfterStartup = hasStarted
+                && spec.has("startupProbe")
+                && status.path("restartCount").asInt(0) == 0
+                && failure != null
+                && failure.count() >= probe.threshold()
+                && pod.isOlder(failure.first(), FIRST_PROBES);
+        if (!unready.isOverdue(pod.now()) && !failsAfterStartup) {
+            return Optional.of(PluginKind.STARTING
+                    .note("starting for " + pod.since(unready.since()) + ", not ready yet")
+                    .evidence(probe.failures().sentence(pod.now())));
+        }
+        if (!hasStarted && known.stream().anyMatch(each -> each.id().equals(ProbeKill.ID) && !each.isNote())) {
+            return Optional.empty();
+        }
+        if (!probe.exists()) {
+            return Optional.of(notReady(pod, unready.since(), "").fix("It has no readiness probe, so read the kubelet's log."));
+        }
+        Problem.Builder problem = notReady(pod, unready.since(), ": its " + probe.type() + " probe fails")
+                .evidence((failure == null ? events.withReason("Unhealthy").where(each -> each.message().contains("probe errored")) : probe.failures())
+                        .sentence(pod.now()))
+                .evidence(probe.settings());
+        if (failure != null && Probe.timedOut(failure)) {
+            return Optional.of(Probe.fixTimeout(problem, known.stream().filter(each -> each.time() == null).toList()));
+        }
+        return Optional.of(problem.fix("Read its log to see why it fails the probe, and check the probe's port, path or command."));
+    }
+
+    private static Problem gates(ApiPod pod, Unready unready) {
+        Problem.Builder problem = unready.isOverdue(pod.now())
+                ? notReady(pod, unready.since(), ": a readiness gate is closed").fix("Look at the controller that should set this condition.")
+                : PluginKind.STARTING.note("waiting for a readiness gate");
+        problem.evidence(Api.says(text(Api.condition(pod.json(), "Ready", "False"), "message")));
+        objects(pod.spec(), "readinessGates")
+                .map(gate -> Api.condition(pod.json(), text(gate, "conditionType"), "False"))
+                .forEach(closed -> problem.evidence(Api.quote("Its controller says", text(closed, "message"))));
+        return problem.build();
+    }
+
+    private static Problem.Builder notReady(ApiPod pod, Instant since, String why) {
+        return Problem.titled("not ready for " + pod.since(since) + why).id(ID).severity(SEVERITY);
+    }
+}

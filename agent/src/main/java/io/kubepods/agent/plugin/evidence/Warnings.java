@@ -1,0 +1,78 @@
+package io.kubepods.agent.plugin.evidence;
+
+import java.time.Duration;
+import java.time.Instant;
+import tools.jackson.databind.JsonNode;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import io.kubepods.diagnosis.Problem;
+import java.util.Set;
+import static io.kubepods.agent.kube.KubernetesJson.text;
+/** Passes on the warnings among a pod's Events that no problem accounts for. */
+final class Warnings {
+    private static final int MAX_NOTES = 3;
+
+    /** These keep a pod from starting, and are over once it runs. A running pod can get FailedMount too. */
+    private static final Set<String> OF_SETUP = Set.of(
+            "FailedMount",
+            "FailedMapVolume",
+            "FailedAttachVolume",
+            "FailedCreatePodSandBox",
+            "FailedPodSandBoxStatus",
+            "FailedCreatePodContainer",
+            "FailedPrepareDynamicResources",
+            "NetworkNotReady",
+            "Failed");
+
+    /** The pod's status shows whether these still hold. */
+    private static final Set<String> IN_STATUS = Set.of(
+            "FailedScheduling", "BackOff", "InspectFailed", "ErrImageNeverPull", "Evicted", "Preempting", "ResizeDeferred", "ResizeInfeasible", "ResizeError");
+
+    /** Failures this soon after the start of a container are part of it. */
+    private static final Duration START = Duration.ofSeconds(30);
+
+    private Warnings() {}
+
+    static boolean blocksSetup(Event event) {
+        return OF_SETUP.contains(event.reason());
+    }
+
+    static List<Problem> notes(ApiPod pod, List<Problem> known) {
+        Map<List<String>, Problem> notes = new LinkedHashMap<>();
+        for (Event event : pod.events().all()) {
+            String sentence = event.sentence(pod.now());
+            boolean isQuoted = known.stream().anyMatch(problem -> problem.evidence().contains(sentence));
+            if (event.isWarning() && !isQuoted && isNews(pod, event, known)) {
+                notes.putIfAbsent(
+                        List.of(event.container(), event.reason()),
+                        PluginKind.WARNING
+                                .note("a warning of Kubernetes: " + event.reason())
+                                .container(event.container().isEmpty() ? null : event.container(), null)
+                                .evidence(sentence)
+                                .build());
+            }
+        }
+        return notes.values().stream().limit(MAX_NOTES).toList();
+    }
+
+    private static boolean isNews(ApiPod pod, Event event, List<Problem> known) {
+        if (IN_STATUS.contains(event.reason()) || event.reason().equals(text(pod.status(), "reason"))) {
+            return false;
+        }
+        if (blocksSetup(event)) {
+            JsonNode ready = Api.condition(pod.json(), "Ready", "True");
+            return event.last().isAfter(Api.time(ready, "lastTransitionTime", Instant.MAX));
+        }
+        if (!event.reason().equals("Unhealthy")) {
+            return true;
+        }
+        Instant startedAt = Api.time(pod.statusOf(event.container()).at("/state/running"), "startedAt");
+        boolean isReadiness = event.message().startsWith("Readiness");
+        return startedAt != null
+                && !pod.isDeleted()
+                && !event.message().startsWith("Startup")
+                && event.last().isAfter(isReadiness ? startedAt.plus(START) : startedAt)
+                && known.stream().noneMatch(each -> isReadiness && each.id().equals("not_ready"));
+    }
+}

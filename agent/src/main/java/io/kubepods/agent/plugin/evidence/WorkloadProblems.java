@@ -1,0 +1,170 @@
+package io.kubepods.agent.plugin.evidence;
+
+import java.util.ArrayList;
+import java.time.Duration;
+import java.time.Instant;
+import tools.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Optional;
+import io.kubepods.diagnosis.Problem;
+import static io.kubepods.agent.kube.KubernetesJson.text;
+import static io.kubepods.diagnosis.HumanUnits.ago;
+import static io.kubepods.diagnosis.HumanUnits.count;
+/** Reads the problems of a workload from its conditions and Events. */
+public final class WorkloadProblems {
+    private static final int FAILED = 80;
+    /** A controller retries at least this often. */
+    private static final Duration LONGEST_BACKOFF = Duration.ofMinutes(17);
+
+    private final Controller workload;
+    private final JsonNode spec;
+    private final JsonNode status;
+    private final Events events;
+    private final Instant now;
+    private final List<Problem> found = new ArrayList<>();
+
+    private WorkloadProblems(Controller workload, Events events, Instant now) {
+        this.workload = workload;
+        this.events = events.about(workload.uid());
+        this.now = now;
+        spec = workload.json().path("spec");
+        status = workload.json().path("status");
+    }
+
+    /** Returns problems and notes. Each title names the workload. */
+    public static List<Problem> of(Controller workload, Events events, Instant now) {
+        WorkloadProblems problems = new WorkloadProblems(workload, events, now);
+        switch (workload.kind()) {
+            case "Job" -> problems.job();
+            case "CronJob" -> problems.cronJob();
+            case "DaemonSet" -> problems.daemonSet();
+            default -> problems.replicated();
+        }
+        return List.copyOf(problems.found);
+    }
+
+    /** For a Deployment, ReplicaSet or StatefulSet. */
+    private void replicated() {
+        int wanted = spec.path("replicas").asInt(1);
+        JsonNode failure = condition("ReplicaFailure", "True");
+        JsonNode stalled = condition("Progressing", "False");
+        String ready = status.path("readyReplicas").asInt(0) + " of " + count(wanted, "pod") + " ready.";
+        if (text(failure, "reason").equals("FailedCreate")) {
+            cannotCreate(Api.says(text(failure, "message")), "It has " + ready);
+        } else if (workload.kind().equals("StatefulSet") && status.path("replicas").asInt(0) < wanted) {
+            failedCreate("It has " + ready);
+        } else if (!stalled.isMissingNode()) {
+            add(PluginKind.WORKLOAD_FAILED
+                    .problem(FAILED, workload + " is stuck in its rollout")
+                    .evidence(Api.quote(text(stalled, "reason"), text(stalled, "message")))
+                    .evidence("It has " + ready + " Pods with the new template: " + status.path("updatedReplicas").asInt(0) + ".")
+                    .fix("Fix the problems of its new pods, or go back: kubectl rollout undo."));
+        }
+        if (wanted == 0) {
+            idle("is scaled to 0");
+        } else if (spec.path("paused").asBoolean(false)) {
+            idle("is paused, so changes of its template are not rolled out");
+        }
+    }
+
+    private void daemonSet() {
+        int wanted = status.path("desiredNumberScheduled").asInt(0);
+        int existing = status.path("currentNumberScheduled").asInt(0);
+        // The controller may not get to write the status while it cannot create pods.
+        if (existing < wanted || !status.has("observedGeneration")) {
+            failedCreate(wanted == 0 ? "" : "It has pods on " + existing + " of " + count(wanted, "node") + ".");
+        } else if (wanted == 0) {
+            idle("matches no node: see its nodeSelector, affinity and tolerations");
+        }
+    }
+
+    private void job() {
+        // FailureTarget comes first, and Failed when all pods have ended.
+        JsonNode failed = condition("Failed", "True").isMissingNode() ? condition("FailureTarget", "True") : condition("Failed", "True");
+        if (!failed.isMissingNode()) {
+            add(failedJob(failed).time(Api.time(failed, "lastTransitionTime")));
+        } else if (!condition("Complete", "True").isMissingNode()) {
+            add(PluginKind.COMPLETED.note(workload + " completed " + ago(Api.time(status, "completionTime", now), now)));
+        } else if (spec.path("suspend").asBoolean(false)) {
+            idle("is suspended");
+        } else {
+            int parallelism = spec.path("parallelism").asInt(1);
+            int left = spec.path("completions").asInt(parallelism) - status.path("succeeded").asInt(0);
+            if (status.path("active").asInt(0) < Math.min(parallelism, left)) {
+                failedCreate("");
+            }
+        }
+    }
+
+    private Problem.Builder failedJob(JsonNode failed) {
+        String says = Api.says(text(failed, "message"));
+        if (text(failed, "reason").equals("DeadlineExceeded")) {
+            return PluginKind.DEADLINE_EXCEEDED
+                    .problem(FAILED, workload + " was stopped at its deadline of " + text(spec, "activeDeadlineSeconds") + " s")
+                    .evidence(says)
+                    .evidence(lastRefusal().map(event -> event.sentence(now)).orElse("Its controller deletes the pods that still run then."))
+                    .fix("Raise its activeDeadlineSeconds, or find out why it took longer.");
+        }
+        return PluginKind.WORKLOAD_FAILED
+                .problem(FAILED, workload + " failed with " + text(failed, "reason"))
+                .evidence(says)
+                .evidence("Failed pods: " + status.path("failed").asInt(0) + ". Its backoffLimit is " + spec.path("backoffLimit").asInt(6) + ".")
+                .fix("Fix what ended its pods, and create the Job again.");
+    }
+
+    private void cronJob() {
+        if (spec.path("suspend").asBoolean(false)) {
+            idle("is suspended");
+            return;
+        }
+        Instant lastRun = Api.time(status, "lastScheduleTime");
+        Events since = lastRun == null ? events : events.since(lastRun.plusSeconds(1));
+        Instant created = since.withReason("SuccessfulCreate").newest().map(Event::last).orElse(Instant.MIN);
+        Events obstacles = since.withReason(
+                        "FailedCreate", "MissSchedule", "UnparseableSchedule", "InvalidSchedule", "UnknownTimeZone")
+                .where(event -> event.last().isAfter(created));
+        if (!obstacles.isEmpty()) {
+            add(PluginKind.WORKLOAD_FAILED
+                    .problem(FAILED, workload + " has not started its Job")
+                    .evidence(obstacles.sentence(now))
+                    .fix("Fix what the message names."));
+        } else if (status.path("active").isEmpty()) {
+            idle("runs no Job now; its schedule is " + text(spec, "schedule"));
+        } else if (!since.withReason("JobAlreadyActive").isEmpty()) {
+            add(PluginKind.WARNING.note(workload + " skips runs").evidence(since.withReason("JobAlreadyActive").sentence(now)));
+        }
+    }
+
+    /** These controllers have no condition for it. */
+    private void failedCreate(String state) {
+        lastRefusal()
+                .filter(event -> event.last().plus(LONGEST_BACKOFF).isAfter(now))
+                .ifPresent(event -> cannotCreate(event.sentence(now), state));
+    }
+
+    /** A controller can create one pod and fail at the next in the same second. */
+    private Optional<Event> lastRefusal() {
+        Instant created = events.withReason("SuccessfulCreate").newest().map(Event::last).orElse(Instant.MIN);
+        return events.withReason("FailedCreate").since(created).newest();
+    }
+
+    private void cannotCreate(String message, String state) {
+        add(PluginKind.PODS_NOT_CREATED
+                .problem(FAILED, workload + " cannot create pods")
+                .evidence(message)
+                .evidence(state)
+                .fix("Change its template, or the quota, policy or account that the message names. The controller keeps trying."));
+    }
+
+    private void idle(String why) {
+        add(PluginKind.WORKLOAD_IDLE.note(workload + " " + why));
+    }
+
+    private JsonNode condition(String type, String value) {
+        return Api.condition(workload.json(), type, value);
+    }
+
+    private void add(Problem.Builder problem) {
+        found.add(problem.build());
+    }
+}
