@@ -1,26 +1,16 @@
 package io.kubepods.agent.plugin;
 
-import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.plugin.cluster.Agents.Coverage;
-import io.kubepods.agent.plugin.cluster.Explanation;
-import io.kubepods.agent.plugin.cluster.Explanation.Replica;
 import io.kubepods.agent.plugin.cluster.Incidents;
 import io.kubepods.agent.plugin.cluster.Incidents.Incident;
 import io.kubepods.agent.plugin.cluster.TopReport;
-import io.kubepods.agent.view.ExplainText;
-import io.kubepods.agent.view.ReportedProblems;
-import io.kubepods.agent.view.SpecText;
+import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.TopText;
-import io.kubepods.diagnosis.HumanUnits;
-import io.kubepods.diagnosis.ProblemLine;
-import io.kubepods.report.PodReport;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,9 +30,11 @@ record ClusterText(Terminal terminal, boolean isWide) {
             lines.add("INCOMPLETE: no full answer from " + coverage.unanswered().size() + " of "
                     + count(coverage.nodes(), "node") + ".");
             groups(coverage.unanswered().entrySet(), Map.Entry::getValue)
-                    .forEach(same -> lines.add(
-                            "  " + names(same.stream().map(Map.Entry::getKey).toList(), isWide ? Integer.MAX_VALUE : MAX_NODES) + ": "
-                                    + same.get(0).getValue()));
+                    .forEach(same -> lines.add("  "
+                            + names(
+                                    same.stream().map(Map.Entry::getKey).toList(),
+                                    isWide ? Integer.MAX_VALUE : MAX_NODES)
+                            + ": " + same.get(0).getValue()));
         }
         return lines;
     }
@@ -59,7 +51,8 @@ record ClusterText(Terminal terminal, boolean isWide) {
             List<String> pods = top.podsWithoutData().entrySet().stream()
                     .map(pod -> pod.getKey() + " (" + pod.getValue() + ")")
                     .toList();
-            coverage = coverage.with("No data about " + count(pods.size(), "pod") + ": " + names(pods, isWide ? pods.size() : MAX_PODS) + ".");
+            coverage = coverage.with("No data about " + count(pods.size(), "pod") + ": "
+                    + names(pods, isWide ? pods.size() : MAX_PODS) + ".");
         }
         if (top.total() > 0) {
             int below = 1
@@ -99,12 +92,15 @@ record ClusterText(Terminal terminal, boolean isWide) {
             terminal.line("");
         }
         ProblemText text = new ProblemText(columns, Instant.now(), List.of());
-        for (List<Incident> ofPod : groups(report.incidents(), each -> isWide ? each : List.of(each.podPath(), each.node()))) {
+        for (List<Incident> ofPod :
+                groups(report.incidents(), each -> isWide ? each : List.of(each.podPath(), each.node()))) {
             Incident last = ofPod.get(0);
             terminal.heading("Pod " + last.podPath() + " on node " + last.node()
                     + (isWide ? ", at " + last.time().truncatedTo(ChronoUnit.SECONDS) : ""));
             for (List<Incident> same : groups(ofPod, ClusterText::kind)) {
-                terminal.problems(text.of(same.get(0).problems().get(0).toBuilder().count(same.size()).build()));
+                terminal.problems(text.of(same.get(0).problems().get(0).toBuilder()
+                        .count(same.size())
+                        .build()));
             }
             terminal.line("");
         }
@@ -112,7 +108,8 @@ record ClusterText(Terminal terminal, boolean isWide) {
     }
 
     private static Object kind(Incident incident) {
-        return Arrays.asList(incident.problems().get(0).id(), incident.containers(), incident.cause(), incident.oomCause());
+        return Arrays.asList(
+                incident.problems().get(0).id(), incident.containers(), incident.cause(), incident.oomCause());
     }
 
     static <T> List<List<T>> groups(Collection<T> all, Function<T, Object> key) {

@@ -1,20 +1,21 @@
 package io.kubepods.agent.plugin;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import io.kubepods.diagnosis.Diagnosis;
-import io.kubepods.agent.view.ExplainText;
+import static io.kubepods.diagnosis.HumanUnits.count;
+
 import io.kubepods.agent.plugin.cluster.Explanation;
-import java.time.Instant;
-import java.util.List;
-import io.kubepods.report.PodReport;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.agent.plugin.cluster.Explanation.Replica;
+import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.SpecText;
-import static io.kubepods.diagnosis.HumanUnits.count;
-import io.kubepods.agent.plugin.cluster.Explanation.Replica;
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.report.PodReport;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** The text of {@code explain}. */
 record ExplanationText(Terminal terminal, boolean isWide, int columns, Instant now) {
@@ -32,10 +33,15 @@ record ExplanationText(Terminal terminal, boolean isWide, int columns, Instant n
             replicas(pods);
         }
         for (Problem note : explanation.notes()) {
-            text.wrapped("Note: ", String.join(" ", note.title() + ".", String.join(" ", note.evidence())).strip()).forEach(terminal::line);
+            text.wrapped(
+                            "Note: ",
+                            String.join(" ", note.title() + ".", String.join(" ", note.evidence()))
+                                    .strip())
+                    .forEach(terminal::line);
         }
         if (!explanation.notChecked().isEmpty()) {
-            text.wrapped("Not checked: ", String.join("; ", explanation.notChecked()) + ".").forEach(terminal::line);
+            text.wrapped("Not checked: ", String.join("; ", explanation.notChecked()) + ".")
+                    .forEach(terminal::line);
         }
     }
 
@@ -43,11 +49,14 @@ record ExplanationText(Terminal terminal, boolean isWide, int columns, Instant n
         if (!explanation.problems().isEmpty()) {
             return text.of(new Diagnosis(explanation.problems(), List.of(), List.of()));
         }
-        return explanation.coverage().unanswered().isEmpty() ? List.of("No problem found, and no pods.", "") : List.of();
+        return explanation.coverage().unanswered().isEmpty()
+                ? List.of("No problem found, and no pods.", "")
+                : List.of();
     }
 
     private void pod(Replica pod) {
-        terminal.heading("Pod " + pod.podPath() + (pod.node().isEmpty() ? "" : " on node " + pod.node()) + ": " + status(pod));
+        terminal.heading(
+                "Pod " + pod.podPath() + (pod.node().isEmpty() ? "" : " on node " + pod.node()) + ": " + status(pod));
         terminal.line("");
         verdict(pod);
         PodReport report = pod.report();
@@ -63,7 +72,8 @@ record ExplanationText(Terminal terminal, boolean isWide, int columns, Instant n
 
     private void verdict(Replica pod) {
         PodReport report = pod.report();
-        terminal.problems(new ProblemText(columns, now, report == null ? List.of() : report.history()).of(pod.diagnosis()));
+        terminal.problems(
+                new ProblemText(columns, now, report == null ? List.of() : report.history()).of(pod.diagnosis()));
     }
 
     private static String status(Replica pod) {
@@ -71,14 +81,17 @@ record ExplanationText(Terminal terminal, boolean isWide, int columns, Instant n
     }
 
     private void replicas(List<Replica> pods) {
-        List<Replica> worstFirst = pods.stream().sorted(Comparator.comparing(pod -> -pod.diagnosis().severity())).toList();
+        List<Replica> worstFirst = pods.stream()
+                .sorted(Comparator.comparing(pod -> -pod.diagnosis().severity()))
+                .toList();
         for (List<Replica> same : ClusterText.groups(worstFirst, ExplanationText::kindOfVerdict)) {
             Replica first = same.get(0);
             List<String> states = same.stream().map(Replica::status).distinct().toList();
             terminal.heading(same.size() + " of " + count(pods.size(), "pod") + " (" + String.join(", ", states) + "): "
                     + ClusterText.names(same.stream().map(Replica::pod).toList(), MAX_PODS));
             if (!first.problems().isEmpty() && !first.node().isEmpty()) {
-                terminal.line((same.size() > 1 ? "For example " + first.pod() + " on" : "On") + " node " + first.node() + ": " + status(first));
+                terminal.line((same.size() > 1 ? "For example " + first.pod() + " on" : "On") + " node " + first.node()
+                        + ": " + status(first));
             }
             terminal.line("");
             verdict(first);
@@ -92,6 +105,8 @@ record ExplanationText(Terminal terminal, boolean isWide, int columns, Instant n
         if (pod.problems().isEmpty()) {
             return Arrays.asList(pod.status(), pod.report() == null);
         }
-        return pod.problems().stream().map(each -> Arrays.asList(each.id(), each.container())).collect(Collectors.toSet());
+        return pod.problems().stream()
+                .map(each -> Arrays.asList(each.id(), each.container()))
+                .collect(Collectors.toSet());
     }
 }

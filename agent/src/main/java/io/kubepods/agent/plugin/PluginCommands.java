@@ -120,13 +120,19 @@ final class PluginCommands {
                             hideParamSyntax = true,
                             description = "A pod, also a deleted one, or a workload such as deploy/cart.")
                     List<String> words,
-            @Option(names = {"-c", "--container"}, paramLabel = "NAME", defaultValue = "", description = "Only the problems of this container and of the whole pod.")
+            @Option(
+                            names = {"-c", "--container"},
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Only the problems of this container and of the whole pod.")
                     String container)
             throws IOException, InterruptedException {
         try (Cluster cluster = connect()) {
             Explanation report = Explanation.ask(cluster, agents(cluster), target(words), container);
             int columns = terminal.size().columns();
-            return print(report, report.coverage(), () -> printText(report, columns));
+            int code = print(report, report.coverage(), () -> printText(report, columns));
+if (report.error() != null) { throw new IOException(report.error()); }
+return code;
         }
     }
 
@@ -142,7 +148,11 @@ final class PluginCommands {
                 "THROT is the share of throttled periods in the last minute, WORST that in its worst second."
             },
             footerHeading = EXAMPLES,
-            footer = {"  kubectl kubepods top -A", "  kubectl kubepods top -l app=cart --once", "  kubectl kubepods top --node node-3 --sort-by eviction"})
+            footer = {
+                "  kubectl kubepods top -A",
+                "  kubectl kubepods top -l app=cart --once",
+                "  kubectl kubepods top --node node-3 --sort-by eviction"
+            })
     int top(
             @Mixin Scope scope,
             @Option(names = "--once", description = "Print once, also on a terminal.") boolean once,
@@ -185,8 +195,11 @@ final class PluginCommands {
         }
     }
 
-    @Command(mixinStandardHelpOptions = true, description = "List OOM kills, evictions and other abnormal ends.", footerHeading = EXAMPLES,
- footer = {"  kubectl kubepods incidents -n shop", "  kubectl kubepods incidents -A --since 30m -o json"})
+    @Command(
+            mixinStandardHelpOptions = true,
+            description = "List OOM kills, evictions and other abnormal ends.",
+            footerHeading = EXAMPLES,
+            footer = {"  kubectl kubepods incidents -n shop", "  kubectl kubepods incidents -A --since 30m -o json"})
     int incidents(
             @Mixin Scope scope,
             @Option(
@@ -209,8 +222,11 @@ final class PluginCommands {
         }
     }
 
-    @Command(mixinStandardHelpOptions = true, description = "Recommend requests and limits by workload.", footerHeading = EXAMPLES,
- footer = {"  kubectl kubepods advise -n shop", "  kubectl kubepods advise deploy/cart -o patch"})
+    @Command(
+            mixinStandardHelpOptions = true,
+            description = "Recommend requests and limits by workload.",
+            footerHeading = EXAMPLES,
+            footer = {"  kubectl kubepods advise -n shop", "  kubectl kubepods advise deploy/cart -o patch"})
     int advise(
             @Parameters(
                             paramLabel = "KIND/NAME",
@@ -271,7 +287,11 @@ final class PluginCommands {
         return exitCode(report.coverage());
     }
 
-    @Command(mixinStandardHelpOptions = true, description = "Serve a pod's page on a local port, until Ctrl-C.", footerHeading = EXAMPLES, footer = "  kubectl kubepods open cart-0 --port 8080")
+    @Command(
+            mixinStandardHelpOptions = true,
+            description = "Serve a pod's page on a local port, until Ctrl-C.",
+            footerHeading = EXAMPLES,
+            footer = "  kubectl kubepods open cart-0 --port 8080")
     int open(
             @Parameters(
                             paramLabel = "POD",

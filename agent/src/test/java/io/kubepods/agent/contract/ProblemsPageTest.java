@@ -37,7 +37,9 @@ class ProblemsPageTest {
                 HEAD
                         + section("Why it ended", kinds.stream().filter(kind -> kind.scope() == Check.Scope.END))
                         + section("What is wrong now", kinds.stream().filter(kind -> kind.scope() != Check.Scope.END))
- + section("What only the plugin finds", Stream.of(PluginKind.values()).map(PluginKind::kind)));
+                        + section(
+                                "What only the plugin finds",
+                                Stream.of(PluginKind.values()).map(PluginKind::kind)));
     }
 
     private static String section(String title, Stream<Check.Kind> kinds) {

@@ -1,33 +1,34 @@
 package io.kubepods.agent.plugin.cluster;
 
-import static io.kubepods.agent.kube.KubernetesJson.text;
 import static io.kubepods.agent.kube.KubernetesJson.elements;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.Comparator;
+import static io.kubepods.agent.kube.KubernetesJson.find;
+import static io.kubepods.agent.kube.KubernetesJson.text;
+import static io.kubepods.diagnosis.HumanUnits.listed;
+
+import io.kubepods.agent.plugin.cluster.Explanation.Replica;
+import io.kubepods.agent.plugin.cluster.Incidents.Incident;
 import io.kubepods.agent.plugin.evidence.Controller;
-import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.agent.plugin.evidence.Event;
 import io.kubepods.agent.plugin.evidence.Events;
-import java.io.IOException;
+import io.kubepods.agent.plugin.evidence.PodEvidence;
+import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.report.IncidentReport;
+import io.kubepods.report.PodReport;
+import java.io.IOException;
 import java.time.Instant;
-import tools.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import tools.jackson.databind.node.MissingNode;
-import org.jspecify.annotations.Nullable;
-import io.kubepods.agent.plugin.evidence.PodEvidence;
-import io.kubepods.report.PodReport;
 import java.util.Set;
 import java.util.TreeMap;
-import static io.kubepods.agent.kube.KubernetesJson.find;
-import static io.kubepods.diagnosis.HumanUnits.listed;
-import io.kubepods.agent.plugin.cluster.Explanation.Replica;
-import io.kubepods.agent.plugin.cluster.Incidents.Incident;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Collects what the API server and the agents know about a target. */
 final class Explainer {
@@ -50,7 +51,9 @@ final class Explainer {
     private final Map<Place, Existing> existing = new LinkedHashMap<>();
     private final Map<Place, Answer> answers = new ConcurrentHashMap<>();
 
-    Explainer(Cluster cluster, Agents agents, Target target, String container) {
+    private @Nullable String error;
+
+ Explainer(Cluster cluster, Agents agents, Target target, String container) {
         this.cluster = cluster;
         this.agents = agents;
         this.target = target;
@@ -87,21 +90,27 @@ final class Explainer {
             String notFound = target.notFound(others) + elsewhere();
             if (coverage.unanswered().isEmpty()) {
                 List<String> unread = ofWorkload.notChecked();
-                throw new IOException(notFound + (unread.isEmpty() ? "" : " Not checked: " + String.join("; ", unread) + "."));
+                throw new IOException(
+                        notFound + (unread.isEmpty() ? "" : " Not checked: " + String.join("; ", unread) + "."));
             }
             coverage = coverage.with(notFound);
         }
-        return new Explanation(coverage, ofWorkload.problems(), ofWorkload.notes(), ofWorkload.notChecked(), replicas);
+        return new Explanation(coverage, ofWorkload.problems(), ofWorkload.notes(), ofWorkload.notChecked(), replicas, error);
     }
 
     private void listPods(String fields) throws IOException, InterruptedException {
-        cluster.list("pods", target.namespace(), "", fields, json -> ClusterPod.of(json).ifPresent(pod -> {
-            if (target.includes(pod)) {
-                existing.put(new Place(pod.pod(), pod.node()), new Existing(pod, json));
-            } else {
-                others.add(pod);
-            }
-        }));
+        cluster.list(
+                "pods",
+                target.namespace(),
+                "",
+                fields,
+                json -> ClusterPod.of(json).ifPresent(pod -> {
+                    if (target.includes(pod)) {
+                        existing.put(new Place(pod.pod(), pod.node()), new Existing(pod, json));
+                    } else {
+                        others.add(pod);
+                    }
+                }));
     }
 
     /** A mistyped name must not look like "no problem". */
@@ -121,7 +130,8 @@ final class Explainer {
         Set<String> foreign = others.stream().map(ClusterPod::pod).collect(Collectors.toSet());
         return surroundings.events(
                 "involvedObject.kind=Pod" + (isOnePod ? ",involvedObject.name=" + target.name() : ""),
-                event -> own.contains(event.name()) || (target.mayHaveOwned(event.name()) && !foreign.contains(event.name())));
+                event -> own.contains(event.name())
+                        || (target.mayHaveOwned(event.name()) && !foreign.contains(event.name())));
     }
 
     /**
@@ -130,27 +140,33 @@ final class Explainer {
      */
     private Set<Place> places(Events events) {
         Set<Place> places = new LinkedHashSet<>(existing.keySet());
-        events.all().stream().filter(event -> !event.node().isEmpty()).forEach(event -> places.add(new Place(event.name(), event.node())));
+        events.all().stream()
+                .filter(event -> !event.node().isEmpty())
+                .forEach(event -> places.add(new Place(event.name(), event.node())));
         return places;
     }
 
     /** Asks all agents if nothing else is known about the name. */
     private Agents.Coverage ask(Set<Place> places, boolean isNoWorkload) throws IOException, InterruptedException {
-        Map<String, List<Place>> byNode = places.stream().filter(each -> !each.node.isEmpty()).collect(Collectors.groupingBy(Place::node));
+        Map<String, List<Place>> byNode =
+                places.stream().filter(each -> !each.node.isEmpty()).collect(Collectors.groupingBy(Place::node));
         Agents.Question question = (node, agent) -> {
             for (Place place : byNode.getOrDefault(node, List.of(new Place(target.name(), node)))) {
                 answers.put(place, ask(agent, place));
             }
         };
         try {
-            return places.isEmpty() && isNoWorkload && target.mayBePod() ? agents.askAll(question) : agents.ask(byNode.keySet(), question);
+            return places.isEmpty() && isNoWorkload && target.mayBePod()
+                    ? agents.askAll(question)
+                    : agents.ask(byNode.keySet(), question);
         } catch (IOException e) {
             if (byNode.isEmpty()) {
                 throw e;
             }
             // Without any agent, Kubernetes' own evidence remains.
-            Map<String, String> unanswered = new TreeMap<>();
-            byNode.keySet().forEach(node -> unanswered.put(node, String.valueOf(e.getMessage())));
+            error = e.getMessage();
+Map<String, String> unanswered = new TreeMap<>();
+            byNode.keySet().forEach(node -> unanswered.put(node, "no agent was found"));
             return new Agents.Coverage(byNode.size(), unanswered, List.of());
         }
     }
@@ -176,9 +192,11 @@ final class Explainer {
                 .map(Existing::pod)
                 .filter(pod -> !pod.status().equals("Succeeded"))
                 .toList();
-        List<Controller> owners = surroundings.controllers(live.stream().map(ClusterPod::controller).toList());
+        List<Controller> owners = surroundings.controllers(
+                live.stream().map(ClusterPod::controller).toList());
         Map<String, JsonNode> nodes = surroundings.nodes(ClusterPod.nodes(existing.values().stream()
-                .filter(each -> !isReady(each.json) || answer(new Place(each.pod.pod(), each.pod.node())).report == null)
+                .filter(each ->
+                        !isReady(each.json) || answer(new Place(each.pod.pod(), each.pod.node())).report == null)
                 .map(Existing::pod)
                 .toList()));
         Map<String, List<Event>> byPod = events.all().stream().collect(Collectors.groupingBy(Event::name));
@@ -193,7 +211,10 @@ final class Explainer {
                             nodes.getOrDefault(place.node, MissingNode.getInstance()),
                             owners,
                             answer.report,
-                            answer.ooms.stream().limit(3).flatMap(oom -> oom.problems().stream()).toList(),
+                            answer.ooms.stream()
+                                    .limit(3)
+                                    .flatMap(oom -> oom.problems().stream())
+                                    .toList(),
                             now)
                     .diagnosis();
             if (pod != null || answer.report != null || !diagnosis.problems().isEmpty()) {
@@ -208,7 +229,8 @@ final class Explainer {
     }
 
     private static boolean isReady(JsonNode pod) {
-        return text(find(pod.path("status"), "conditions", "type", "Ready"), "status").equals("True");
+        return text(find(pod.path("status"), "conditions", "type", "Ready"), "status")
+                .equals("True");
     }
 
     private Replica replica(Place place, @Nullable Existing pod, Answer answer, Diagnosis diagnosis) {

@@ -1,22 +1,28 @@
 package io.kubepods.agent.plugin.cluster;
 
+import io.kubepods.agent.plugin.cluster.Incidents.Incident;
 import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.report.PodName;
+import io.kubepods.report.PodReport;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import io.kubepods.report.PodName;
-import io.kubepods.report.PodReport;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.agent.plugin.cluster.Incidents.Incident;
 
 /**
  * What is wrong with one pod, or with a workload and its replicas.
  *
  * @param problems of the workload, like {@code notes}
  * @param notChecked the objects that could not be read, with the reason in parentheses
+ * @param error why no agent could be asked; null if they were found
+
  */
 public record Explanation(
-        Agents.Coverage coverage, List<Problem> problems, List<Problem> notes, List<String> notChecked, List<Replica> pods) {
+        Agents.Coverage coverage,
+        List<Problem> problems,
+        List<Problem> notes,
+        List<String> notChecked,
+        List<Replica> pods, @Nullable String error) {
     static final String DELETED = "Deleted";
 
     /**
@@ -49,7 +55,8 @@ public record Explanation(
     }
 
     /** @param container "" for all */
-    public static Explanation ask(Cluster cluster, Agents agents, Target target, String container) throws IOException, InterruptedException {
+    public static Explanation ask(Cluster cluster, Agents agents, Target target, String container)
+            throws IOException, InterruptedException {
         return new Explainer(cluster, agents, target, container).explain();
     }
 }

@@ -1,19 +1,20 @@
 package io.kubepods.agent.plugin.cluster;
 
+import static io.kubepods.diagnosis.HumanUnits.count;
+
+import io.kubepods.agent.plugin.cluster.Incidents.Incident;
 import io.kubepods.agent.plugin.evidence.Events;
-import java.util.HashSet;
+import io.kubepods.agent.plugin.evidence.PodEvidence;
+import io.kubepods.report.TerminationReport;
 import java.time.Instant;
-import tools.jackson.databind.JsonNode;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import tools.jackson.databind.node.MissingNode;
-import io.kubepods.agent.plugin.evidence.PodEvidence;
 import java.util.Set;
-import io.kubepods.report.TerminationReport;
-import static io.kubepods.diagnosis.HumanUnits.count;
-import io.kubepods.agent.plugin.cluster.Incidents.Incident;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Joins incidents with their pods' status and Events, as {@code explain} does. That takes a few requests for each namespace. */
 final class IncidentEvidence {
@@ -37,10 +38,12 @@ final class IncidentEvidence {
         Map<String, Set<String>> pods = new LinkedHashMap<>();
         for (Incident each : incidents) {
             if (ends.containsKey(each) && each.namespace() != null) {
-                pods.computeIfAbsent(each.namespace(), unused -> new HashSet<>()).add(each.pod());
+                pods.computeIfAbsent(each.namespace(), unused -> new HashSet<>())
+                        .add(each.pod());
             }
         }
-        for (Map.Entry<String, Set<String>> namespace : pods.entrySet().stream().limit(MAX_NAMESPACES).toList()) {
+        for (Map.Entry<String, Set<String>> namespace :
+                pods.entrySet().stream().limit(MAX_NAMESPACES).toList()) {
             join(new Surroundings(cluster, namespace.getKey()), namespace.getKey(), namespace.getValue());
         }
         if (pods.size() > MAX_NAMESPACES) {
@@ -58,7 +61,8 @@ final class IncidentEvidence {
             if (end == null || !namespace.equals(incident.namespace())) {
                 return incident;
             }
-            return incident.with(PodEvidence.ofEnd(end, pods.getOrDefault(incident.pod(), MissingNode.getInstance()), events, now));
+            return incident.with(
+                    PodEvidence.ofEnd(end, pods.getOrDefault(incident.pod(), MissingNode.getInstance()), events, now));
         });
         notChecked.addAll(api.notChecked());
     }

@@ -1,10 +1,8 @@
 package io.kubepods.agent.plugin.cluster;
 
-import java.util.ArrayList;
-import java.util.Map;
-import io.kubepods.diagnosis.Problem;
 import io.kubepods.agent.view.ReportedProblems;
 import io.kubepods.agent.view.Routes;
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.oom.OomCause;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodName;
@@ -13,8 +11,10 @@ import io.kubepods.termination.EndedContainer;
 import io.kubepods.termination.TerminationCause;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
@@ -45,7 +45,8 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
             List<String> containers,
             TerminationCause cause,
             @Nullable OomCause oomCause,
-            String sentence, List<Problem> problems)
+            String sentence,
+            List<Problem> problems)
             implements PodName {
         static Incident of(String node, TerminationReport.Entry end) {
             return new Incident(
@@ -56,7 +57,8 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
                     end.containers().stream().map(EndedContainer::container).toList(),
                     end.cause(),
                     end.oomCause(),
-                    end.sentence() + (end.suspicion() == null ? "" : " Suspicion: " + end.suspicion()), List.of(ReportedProblems.of(end)));
+                    end.sentence() + (end.suspicion() == null ? "" : " Suspicion: " + end.suspicion()),
+                    List.of(ReportedProblems.of(end)));
         }
 
         static Incident of(String node, IncidentReport.Incident oom) {
@@ -68,7 +70,8 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
                     Stream.ofNullable(oom.container()).toList(),
                     TerminationCause.OOM,
                     oom.cause(),
-                    oom.sentence(), List.of(ReportedProblems.of(oom)));
+                    oom.sentence(),
+                    List.of(ReportedProblems.of(oom)));
         }
 
         Incident with(Problem problem) {
@@ -95,7 +98,8 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
                     .anyMatch(gap -> !gap.until().isBefore(since) && selection.mayLack(gap, pods))) {
                 incomplete.add(node);
             }
-            List<TerminationReport.Entry> entries = ends.map(TerminationReport::terminations).orElse(List.of());
+            List<TerminationReport.Entry> entries =
+                    ends.map(TerminationReport::terminations).orElse(List.of());
             entries.stream()
                     .filter(end -> end.oomCause() == null && !end.time().isBefore(since) && isSelected.test(end))
                     .forEach(end -> records.put(Incident.of(node, end), end));

@@ -1,22 +1,24 @@
 package io.kubepods.agent.plugin.cluster;
 
-import java.util.ArrayList;
-import io.kubepods.report.ContainerReport;
-import io.kubepods.kubelet.ContainerSpec;
+import static io.kubepods.agent.kube.KubernetesJson.text;
+
+import io.kubepods.agent.plugin.evidence.PodEvidence;
 import io.kubepods.diagnosis.Diagnosis;
-import java.util.HashSet;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.ProblemLine;
+import io.kubepods.kubelet.ContainerSpec;
+import io.kubepods.report.ContainerReport;
 import java.time.Instant;
-import tools.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import io.kubepods.agent.plugin.evidence.PodEvidence;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.ProblemLine;
 import java.util.Set;
 import java.util.stream.Stream;
-import static io.kubepods.agent.kube.KubernetesJson.text;
+import tools.jackson.databind.JsonNode;
+
 /** The problems that {@code top} takes from the pods' status. A pod may have no node yet, and an older agent does not report them. */
 final class StatusRows {
     /** The ids of agents for the same facts. */
@@ -29,7 +31,9 @@ final class StatusRows {
 
     void add(ClusterPod pod, JsonNode json, Instant now) {
         // An agent knows more about ends.
-        List<Problem> problems = PodEvidence.ofStatus(json, now).stream().filter(each -> each.time() == null).toList();
+        List<Problem> problems = PodEvidence.ofStatus(json, now).stream()
+                .filter(each -> each.time() == null)
+                .toList();
         if (!problems.isEmpty()) {
             byPod.put(pod.podPath(), new Troubled(pod, text(json.path("status"), "qosClass"), problems));
         }
@@ -60,28 +64,51 @@ final class StatusRows {
         List<TopReport.Row> rows = new ArrayList<>();
         for (Troubled troubled : byPod.values()) {
             ClusterPod pod = troubled.pod;
-            String first = pod.spec().containers().stream().map(ContainerSpec::name).findFirst().orElse("");
+            String first = pod.spec().containers().stream()
+                    .map(ContainerSpec::name)
+                    .findFirst()
+                    .orElse("");
             troubled.problems.stream()
                     .map(each -> Objects.requireNonNullElse(each.container(), first))
                     .distinct()
                     .filter(name -> !shown.contains(pod.podPath() + "/" + name))
-                    .map(name -> with(unmeasured(troubled, name), Diagnosis.ordered(about(troubled, name), List.of()), now))
+                    .map(name ->
+                            with(unmeasured(troubled, name), Diagnosis.ordered(about(troubled, name), List.of()), now))
                     .forEach(row -> rows.add(new TopReport.Row(pod.node(), row)));
         }
         return rows;
     }
 
     private static List<Problem> about(Troubled troubled, String container) {
-        return new Diagnosis(troubled.problems, List.of(), List.of()).about(container).problems();
+        return new Diagnosis(troubled.problems, List.of(), List.of())
+                .about(container)
+                .problems();
     }
 
     private static ContainerReport unmeasured(Troubled troubled, String container) {
         ClusterPod pod = troubled.pod;
-        boolean isRunning = about(troubled, container).stream().anyMatch(each -> each.id().equals("not_ready"));
+        boolean isRunning =
+                about(troubled, container).stream().anyMatch(each -> each.id().equals("not_ready"));
         return new ContainerReport(
-                pod.namespace(), pod.pod(), container, troubled.qosClass, isRunning, 0, List.of(), List.of(),
-                ContainerReport.Cpu.UNKNOWN, ContainerReport.Memory.UNKNOWN, ContainerReport.PodLimits.UNKNOWN,
-                null, null, null, List.of(), List.of(), List.of(), null, null);
+                pod.namespace(),
+                pod.pod(),
+                container,
+                troubled.qosClass,
+                isRunning,
+                0,
+                List.of(),
+                List.of(),
+                ContainerReport.Cpu.UNKNOWN,
+                ContainerReport.Memory.UNKNOWN,
+                ContainerReport.PodLimits.UNKNOWN,
+                null,
+                null,
+                null,
+                List.of(),
+                List.of(),
+                List.of(),
+                null,
+                null);
     }
 
     private static ContainerReport with(ContainerReport row, Diagnosis diagnosis, Instant now) {
@@ -90,9 +117,24 @@ final class StatusRows {
                 diagnosis.problems().stream().map(each -> ProblemLine.title(each, now)),
                 row.problems().isEmpty() ? row.reasons().stream() : Stream.empty());
         return new ContainerReport(
-                row.namespace(), row.pod(), row.container(), row.qosClass(), row.running(),
-                Math.max(row.trouble(), diagnosis.severity()), reasons.toList(), diagnosis.problems(),
-                row.cpu(), row.memory(), row.podLimits(), row.ooms(), row.lastOom(), row.lastTermination(),
-                row.drift(), row.podDrift(), row.findings(), row.oomRank(), row.evictionRank());
+                row.namespace(),
+                row.pod(),
+                row.container(),
+                row.qosClass(),
+                row.running(),
+                Math.max(row.trouble(), diagnosis.severity()),
+                reasons.toList(),
+                diagnosis.problems(),
+                row.cpu(),
+                row.memory(),
+                row.podLimits(),
+                row.ooms(),
+                row.lastOom(),
+                row.lastTermination(),
+                row.drift(),
+                row.podDrift(),
+                row.findings(),
+                row.oomRank(),
+                row.evictionRank());
     }
 }

@@ -1,29 +1,31 @@
 package io.kubepods.agent.plugin.cluster;
 
 import static io.kubepods.agent.kube.KubernetesJson.text;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.function.Consumer;
+
 import io.kubepods.agent.plugin.evidence.Controller;
 import io.kubepods.agent.plugin.evidence.Event;
 import io.kubepods.agent.plugin.evidence.Events;
-import java.util.HashMap;
+import io.kubepods.agent.plugin.evidence.WorkloadProblems;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.Workload;
 import java.io.IOException;
 import java.time.Instant;
-import tools.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
-import io.kubepods.diagnosis.Problem;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeMap;
-import io.kubepods.kubelet.Workload;
-import io.kubepods.agent.plugin.evidence.WorkloadProblems;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
 /** Looks up the Events, workloads and nodes of pods. An answer can do without each of them, and then says so. */
 final class Surroundings {
     private static final Map<String, String> RESOURCES = new TreeMap<>(Map.of(
@@ -49,12 +51,19 @@ final class Surroundings {
 
     /** What could not be read, with the reason in parentheses. */
     List<String> notChecked() {
-        return failures.entrySet().stream().map(each -> each.getKey() + " (" + each.getValue().replaceFirst("\\.$", "") + ")").toList();
+        return failures.entrySet().stream()
+                .map(each -> each.getKey() + " (" + each.getValue().replaceFirst("\\.$", "") + ")")
+                .toList();
     }
 
     Events events(String fields, Predicate<Event> isWanted) throws InterruptedException {
         List<Event> found = new ArrayList<>();
-        boolean isRead = list("Events", "events", namespace, fields, json -> Stream.of(Event.of(json)).filter(isWanted).forEach(found::add));
+        boolean isRead = list(
+                "Events",
+                "events",
+                namespace,
+                fields,
+                json -> Stream.of(Event.of(json)).filter(isWanted).forEach(found::add));
         return isRead ? Events.of(found) : Events.UNREADABLE;
     }
 
@@ -72,7 +81,12 @@ final class Surroundings {
 
     private List<Controller> controllers(String kind, String fields) throws InterruptedException {
         List<Controller> found = new ArrayList<>();
-        list(kind + "s", Objects.requireNonNull(RESOURCES.get(kind)), namespace, fields, json -> found.add(new Controller(kind, json)));
+        list(
+                kind + "s",
+                Objects.requireNonNull(RESOURCES.get(kind)),
+                namespace,
+                fields,
+                json -> found.add(new Controller(kind, json)));
         return found;
     }
 
@@ -97,7 +111,8 @@ final class Surroundings {
         }
         List<Problem> found = new ArrayList<>();
         for (Controller each : all) {
-            Events events = events("involvedObject.kind=" + each.kind() + ",involvedObject.name=" + each.name(), event -> true);
+            Events events =
+                    events("involvedObject.kind=" + each.kind() + ",involvedObject.name=" + each.name(), event -> true);
             found.addAll(WorkloadProblems.of(each, events, now));
         }
         return found;
@@ -105,8 +120,11 @@ final class Surroundings {
 
     /** Finds the Job of a deleted pod by the Job's Events. A Job deletes its pods at its deadline. */
     List<Controller> jobOf(String pod) throws InterruptedException {
-        Events created = events("involvedObject.kind=Job", event -> event.message().endsWith(" pod: " + pod));
-        return controllers(created.all().stream().map(event -> new Workload("Job", event.name())).toList());
+        Events created =
+                events("involvedObject.kind=Job", event -> event.message().endsWith(" pod: " + pod));
+        return controllers(created.all().stream()
+                .map(event -> new Workload("Job", event.name()))
+                .toList());
     }
 
     Map<String, JsonNode> nodes(Set<String> names) throws InterruptedException {
@@ -119,7 +137,9 @@ final class Surroundings {
 
     private Map<String, JsonNode> byName(String resource, String scope, Set<String> names) throws InterruptedException {
         Map<String, JsonNode> found = new HashMap<>();
-        for (String fields : names.size() > FEW ? List.of("") : names.stream().map(name -> "metadata.name=" + name).toList()) {
+        for (String fields : names.size() > FEW
+                ? List.of("")
+                : names.stream().map(name -> "metadata.name=" + name).toList()) {
             list(resource, resource, scope, fields, object -> {
                 String name = text(object.path("metadata"), "name");
                 if (names.contains(name)) {
@@ -131,7 +151,8 @@ final class Surroundings {
     }
 
     /** Returns false if the list could not be read. */
-    private boolean list(String what, String resource, String scope, String fields, Consumer<JsonNode> items) throws InterruptedException {
+    private boolean list(String what, String resource, String scope, String fields, Consumer<JsonNode> items)
+            throws InterruptedException {
         try {
             if (!failures.containsKey(what)) {
                 cluster.list(resource, scope, "", fields, items);

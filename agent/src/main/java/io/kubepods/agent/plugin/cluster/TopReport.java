@@ -44,7 +44,9 @@ public record TopReport(
         List<ClusterPod> pods = pods(cluster, selection, isEveryPod, statuses);
         Predicate<PodName> isSelected = selection.filter(pods);
         Ranking ranking = new Ranking(order, limit, statuses);
-        pods.stream().filter(pod -> !statuses.has(pod.podPath())).forEach(pod -> ranking.unseen.put(pod.podPath(), pod.status()));
+        pods.stream()
+                .filter(pod -> !statuses.has(pod.podPath()))
+                .forEach(pod -> ranking.unseen.put(pod.podPath(), pod.status()));
         Agents.Question question = (node, agent) -> {
             NodeReport report = agent.report("/api/v1/node", NodeReport.class);
             if (report.containers().isEmpty()) { // older agents do not say that they are blind
@@ -78,12 +80,17 @@ public record TopReport(
         List<ClusterPod> pods = new ArrayList<>();
         Instant now = Instant.now();
         try {
-            cluster.list("pods", selection.namespace(), selection.labels(), String.join(",", fields), json -> ClusterPod.of(json)
-                    .filter(pod -> !pod.status().equals("Succeeded"))
-                    .ifPresent(pod -> {
-                        pods.add(pod);
-                        statuses.add(pod, json, now);
-                    }));
+            cluster.list(
+                    "pods",
+                    selection.namespace(),
+                    selection.labels(),
+                    String.join(",", fields),
+                    json -> ClusterPod.of(json)
+                            .filter(pod -> !pod.status().equals("Succeeded"))
+                            .ifPresent(pod -> {
+                                pods.add(pod);
+                                statuses.add(pod, json, now);
+                            }));
         } catch (Cluster.ForbiddenException e) {
             if (!onlyPending) {
                 throw e;
@@ -111,7 +118,9 @@ public record TopReport(
 
         synchronized void add(String node, List<ContainerReport> containers) {
             Instant now = Instant.now();
-            add(containers.stream().map(each -> new Row(node, statuses.join(each, now))).toList());
+            add(containers.stream()
+                    .map(each -> new Row(node, statuses.join(each, now)))
+                    .toList());
         }
 
         synchronized void add(List<Row> rows) {

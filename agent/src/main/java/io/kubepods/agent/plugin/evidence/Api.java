@@ -1,15 +1,16 @@
 package io.kubepods.agent.plugin.evidence;
 
+import static io.kubepods.agent.kube.KubernetesJson.find;
+import static io.kubepods.agent.kube.KubernetesJson.text;
+
+import io.kubepods.agent.text.SafeText;
+import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.kubepods.agent.text.SafeText;
-import static io.kubepods.agent.kube.KubernetesJson.text;
-import static io.kubepods.agent.kube.KubernetesJson.find;
-import java.time.OffsetDateTime;
-import java.time.DateTimeException;
 
 /** Reads times, conditions and messages of Kubernetes objects. */
 final class Api {
@@ -46,7 +47,9 @@ final class Api {
     static String bounded(String message) {
         String line = SafeText.joined(message, Integer.MAX_VALUE);
         int half = MAX_MESSAGE / 2;
-        return line.length() <= MAX_MESSAGE ? line : SafeText.of(line.substring(0, half) + " … " + line.substring(line.length() - half));
+        return line.length() <= MAX_MESSAGE
+                ? line
+                : SafeText.of(line.substring(0, half) + " … " + line.substring(line.length() - half));
     }
 
     /** Returns a sentence, or "" without a message. */

@@ -1,18 +1,20 @@
 package io.kubepods.agent.plugin.evidence;
 
+import static io.kubepods.agent.kube.KubernetesJson.elements;
 import static io.kubepods.agent.kube.KubernetesJson.text;
+import static io.kubepods.diagnosis.HumanUnits.duration;
+
+import io.kubepods.agent.pods.PodReader;
+import io.kubepods.kubelet.Pod;
 import java.time.Duration;
 import java.time.Instant;
-import tools.jackson.databind.JsonNode;
 import java.util.List;
-import tools.jackson.databind.node.MissingNode;
 import java.util.Optional;
-import io.kubepods.kubelet.Pod;
-import io.kubepods.agent.pods.PodReader;
 import java.util.Set;
 import java.util.stream.Stream;
-import static io.kubepods.agent.kube.KubernetesJson.elements;
-import static io.kubepods.diagnosis.HumanUnits.duration;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
 /**
  * A pod as the API server has it at one time.
  *
@@ -23,7 +25,12 @@ record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
     static Optional<ApiPod> of(JsonNode json, Events events, Instant now) {
         // The kubelet's Events about a static pod have its hash, not the uid of its mirror.
         return PodReader.read(json, Set.of())
-                .map(pod -> new ApiPod(json, pod, events.where(each -> each.uid().equals(pod.uid()) || each.uid().equals(pod.apiUid())), now));
+                .map(pod -> new ApiPod(
+                        json,
+                        pod,
+                        events.where(each ->
+                                each.uid().equals(pod.uid()) || each.uid().equals(pod.apiUid())),
+                        now));
     }
 
     JsonNode spec() {
@@ -49,7 +56,8 @@ record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
     /** The deletionTimestamp is the end of the grace period. */
     Instant deletedAt() {
         JsonNode metadata = json.path("metadata");
-        return Api.time(metadata, "deletionTimestamp", now).minusSeconds(metadata.path("deletionGracePeriodSeconds").asInt(0));
+        return Api.time(metadata, "deletionTimestamp", now)
+                .minusSeconds(metadata.path("deletionGracePeriodSeconds").asInt(0));
     }
 
     Instant created() {
@@ -87,6 +95,9 @@ record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
     }
 
     static JsonNode named(List<JsonNode> containers, String name) {
-        return containers.stream().filter(each -> text(each, "name").equals(name)).findFirst().orElse(MissingNode.getInstance());
+        return containers.stream()
+                .filter(each -> text(each, "name").equals(name))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
     }
 }

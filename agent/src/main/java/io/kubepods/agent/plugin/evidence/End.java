@@ -1,24 +1,26 @@
 package io.kubepods.agent.plugin.evidence;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import io.kubepods.kubelet.ContainerExit;
-import java.time.Duration;
-import io.kubepods.termination.EndedContainer;
+import static io.kubepods.diagnosis.HumanUnits.duration;
 import io.kubepods.diagnosis.Ends;
-import java.time.Instant;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Lifecycle;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.report.PodReport;
-import io.kubepods.diagnosis.Problem;
-import java.util.Set;
+import io.kubepods.report.TerminationReport;
+import io.kubepods.termination.EndedContainer;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
-import io.kubepods.report.TerminationReport;
 import io.kubepods.termination.Verdicts;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /**
  * An abnormal end, before Events are considered.
  *
@@ -31,7 +33,9 @@ record End(Problem problem, Termination facts) {
     /** Returns the instance whose own end this is; null if the whole pod was stopped. */
     @Nullable
     EndedContainer instance() {
-        return facts.disruption() == null && !facts.containers().isEmpty() ? facts.containers().get(0) : null;
+        return facts.disruption() == null && !facts.containers().isEmpty()
+                ? facts.containers().get(0)
+                : null;
     }
 
     /** Returns the problem that remains if no probe has failed. */
@@ -58,7 +62,9 @@ record End(Problem problem, Termination facts) {
     }
 
     private static boolean isSame(Problem a, Problem b) {
-        return a.id().equals(b.id()) && Objects.equals(a.time(), b.time()) && Objects.equals(a.containerId(), b.containerId());
+        return a.id().equals(b.id())
+                && Objects.equals(a.time(), b.time())
+                && Objects.equals(a.containerId(), b.containerId());
     }
 
     /** A released agent has only a sentence, which includes the fix. */
@@ -84,10 +90,19 @@ record End(Problem problem, Termination facts) {
     private static Termination facts(TerminationReport.Entry entry) {
         List<EndedContainer> containers = entry.containers().stream()
                 .map(each -> new EndedContainer(
-                        each.container(), each.containerId(), each.startedAt(), each.ended(), each.exit(), each.watched(),
-                        each.throttledRatio(), each.contentionRatio(), null, List.of()))
+                        each.container(),
+                        each.containerId(),
+                        each.startedAt(),
+                        each.ended(),
+                        each.exit(),
+                        each.watched(),
+                        each.throttledRatio(),
+                        each.contentionRatio(),
+                        null,
+                        List.of()))
                 .toList();
-        return termination(entry.time(), Objects.toString(entry.podUid(), ""), entry.cause(), containers, entry.disruption());
+        return termination(
+                entry.time(), Objects.toString(entry.podUid(), ""), entry.cause(), containers, entry.disruption());
     }
 
     /** Returns the ends in the pod's status that the agent has not recorded. */
@@ -96,8 +111,12 @@ record End(Problem problem, Termination facts) {
         List<TerminationReport.Entry> recorded = report == null ? List.of() : report.terminations();
         List<Termination> found = new ArrayList<>();
         Lifecycle.Disruption disruption = parsed.lifecycle().disruption();
-        if (disruption != null && recorded.stream().noneMatch(each -> each.disruption() != null && parsed.uid().equals(each.podUid()))) {
-            Instant time = Objects.requireNonNullElse(disruption.time(), parsed.lastExit().orElse(pod.created()));
+        if (disruption != null
+                && recorded.stream()
+                        .noneMatch(each ->
+                                each.disruption() != null && parsed.uid().equals(each.podUid()))) {
+            Instant time = Objects.requireNonNullElse(
+                    disruption.time(), parsed.lastExit().orElse(pod.created()));
             found.add(termination(time, parsed.uid(), Verdicts.of(disruption), List.of(), disruption));
         }
         Set<String> known = recorded.stream()
@@ -107,7 +126,8 @@ record End(Problem problem, Termination facts) {
         boolean isWatched = report != null && report.time() != null;
         parsed.containers().forEach((id, instance) -> {
             Termination end = known.contains(id) ? null : ofInstance(pod, id, instance);
-            if (end != null && (!isWatched || !pod.isOlder(end.time(), UNRECORDED) || since(end, pod) == Ends.Since.DOWN)) {
+            if (end != null
+                    && (!isWatched || !pod.isOlder(end.time(), UNRECORDED) || since(end, pod) == Ends.Since.DOWN)) {
                 found.add(end);
             }
         });
@@ -126,7 +146,9 @@ record End(Problem problem, Termination facts) {
             problem.evidence("It had run for " + duration(Duration.between(instance.startedAt(), end.time())) + ".");
         }
         if (end.cause() == TerminationCause.OOM) {
-            String limit = pod.specOf(instance.container()).at("/resources/limits/memory").asString("not set");
+            String limit = pod.specOf(instance.container())
+                    .at("/resources/limits/memory")
+                    .asString("not set");
             problem.evidence("Its limits.memory is " + limit + ". No agent has a record of whose limit was hit.");
         } else if (instance.exit() != null && instance.exit().isOomKilled()) {
             problem.evidence("Its status says OOMKilled, so the kernel may have killed another of its processes.");
@@ -159,7 +181,8 @@ record End(Problem problem, Termination facts) {
             return null;
         }
         TerminationCause cause = isOom ? TerminationCause.OOM : Verdicts.of(pod.parsed(), instance.name(), exit, time);
-        EndedContainer container = new EndedContainer(instance.name(), id, instance.startedAt(), true, exit, false, null, null, null, List.of());
+        EndedContainer container = new EndedContainer(
+                instance.name(), id, instance.startedAt(), true, exit, false, null, null, null, List.of());
         return cause == null ? null : termination(time, pod.parsed().uid(), cause, List.of(container), null);
     }
 
@@ -172,8 +195,14 @@ record End(Problem problem, Termination facts) {
         return events.withReason("Preempted", "Preempting", "Evicted").newest().stream()
                 .map(event -> {
                     boolean isEvicted = event.reason().equals("Evicted");
-                    Lifecycle.Disruption disruption =
-                            new Lifecycle.Disruption(event.reason(), Api.bounded(event.message()), !event.node().isEmpty(), event.last(), null, null, null);
+                    Lifecycle.Disruption disruption = new Lifecycle.Disruption(
+                            event.reason(),
+                            Api.bounded(event.message()),
+                            !event.node().isEmpty(),
+                            event.last(),
+                            null,
+                            null,
+                            null);
                     TerminationCause cause = isEvicted ? TerminationCause.EVICTED : TerminationCause.PREEMPTED;
                     Termination facts = termination(event.last(), event.uid(), cause, List.of(), disruption);
                     return new End(aged(facts, null, now), facts);
@@ -182,7 +211,11 @@ record End(Problem problem, Termination facts) {
     }
 
     private static Termination termination(
-            Instant time, String uid, TerminationCause cause, List<EndedContainer> containers, Lifecycle.@Nullable Disruption disruption) {
+            Instant time,
+            String uid,
+            TerminationCause cause,
+            List<EndedContainer> containers,
+            Lifecycle.@Nullable Disruption disruption) {
         return new Termination(time, "", "", uid, cause, containers, null, disruption, null, List.of());
     }
 

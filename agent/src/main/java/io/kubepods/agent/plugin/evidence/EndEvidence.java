@@ -1,20 +1,22 @@
 package io.kubepods.agent.plugin.evidence;
 
-import io.kubepods.kubelet.ContainerExit;
-import java.time.Duration;
-import io.kubepods.termination.EndedContainer;
-import java.time.Instant;
-import tools.jackson.databind.JsonNode;
-import io.kubepods.kubelet.Lifecycle;
-import tools.jackson.databind.node.MissingNode;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.regex.Pattern;
-import io.kubepods.diagnosis.Problem;
-import java.util.Set;
-import io.kubepods.termination.TerminationCause;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 import static io.kubepods.diagnosis.HumanUnits.duration;
+
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.ContainerExit;
+import io.kubepods.kubelet.Lifecycle;
+import io.kubepods.termination.EndedContainer;
+import io.kubepods.termination.TerminationCause;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
 /** Proves or refutes what is suspected about an end, and adds the messages that only the plugin may show. */
 final class EndEvidence {
     /** Ends for which SIGTERM from the kubelet is a possible cause. */
@@ -49,14 +51,22 @@ final class EndEvidence {
         if (instance == null) {
             problem = ofPod(end, events);
         } else if (EXITS.contains(end.facts().cause())) {
-            problem = ofExit(end, instance, same == null ? MissingNode.getInstance() : same.specOf(instance.container()), events);
+            problem = ofExit(
+                    end,
+                    instance,
+                    same == null ? MissingNode.getInstance() : same.specOf(instance.container()),
+                    events);
         } else {
             problem = end.problem().toBuilder();
         }
         if (same != null) {
             end.facts().containers().forEach(each -> addStatus(problem, same, each));
         }
-        return problem.evidence(pod != null && same == null && !uid.isEmpty() ? "This was an earlier pod of the same name." : "").build();
+        return problem.evidence(
+                        pod != null && same == null && !uid.isEmpty()
+                                ? "This was an earlier pod of the same name."
+                                : "")
+                .build();
     }
 
     private Problem.Builder ofPod(End end, Events events) {
@@ -65,11 +75,15 @@ final class EndEvidence {
         if (end.facts().cause() == TerminationCause.PREEMPTED) {
             Event event = events.withReason("Preempted", "Preempting").newest().orElse(null);
             if (event == null) {
-                notChecked.add("which pod preempted it (" + (events.isReadable() ? "no Event names it" : "Events cannot be listed") + ")");
+                notChecked.add("which pod preempted it ("
+                        + (events.isReadable() ? "no Event names it" : "Events cannot be listed") + ")");
                 return problem;
             }
             return problem.evidence(event.sentence(now))
-                    .title(event.related().isEmpty() ? end.problem().title() : "preempted by the pod " + event.related() + ", which has a higher priority");
+                    .title(
+                            event.related().isEmpty()
+                                    ? end.problem().title()
+                                    : "preempted by the pod " + event.related() + ", which has a higher priority");
         }
         if (disruption != null && disruption.reason().equals("DeadlineExceeded")) {
             return problem.id(PluginKind.DEADLINE_EXCEEDED.id())
@@ -95,15 +109,21 @@ final class EndEvidence {
                     .count(kill.last().isAfter(endedAt) ? problem.count() : Math.max(problem.count(), kill.count()));
         }
         Events hooks = own.withReason("FailedPostStartHook")
-                .where(event -> event.occurred(startedAt, endedAt) || (events.mayBeRateLimited() && wasBrief(spec, startedAt, endedAt)));
+                .where(event -> event.occurred(startedAt, endedAt)
+                        || (events.mayBeRateLimited() && wasBrief(spec, startedAt, endedAt)));
         if (!hooks.isEmpty()) {
-            return replace(end, instance, PluginKind.HOOK_FAILED
-                    .problem(0, "killed because its postStart hook failed")
-                    .evidence(hooks.sentence(now))
-                    .fix("Fix the hook. Kubernetes keeps its output out of Events; the kubelet's log has it."));
+            return replace(
+                    end,
+                    instance,
+                    PluginKind.HOOK_FAILED
+                            .problem(0, "killed because its postStart hook failed")
+                            .evidence(hooks.sentence(now))
+                            .fix("Fix the hook. Kubernetes keeps its output out of Events; the kubelet's log has it."));
         }
         Events during = events.where(event -> event.occurred(startedAt.plusSeconds(1), endedAt.plusSeconds(1)));
-        Events planned = during.ofContainer(instance.container()).withReason("Killing").where(event -> PLANNED.matcher(event.message()).find());
+        Events planned = during.ofContainer(instance.container())
+                .withReason("Killing")
+                .where(event -> PLANNED.matcher(event.message()).find());
         if (!planned.isEmpty()) {
             return Problem.titled("restarted because its spec changed")
                     .id("restarted")
@@ -113,16 +133,20 @@ final class EndEvidence {
         Event precedent = probe.precedent().orElse(null);
         if (precedent != null) {
             return replace(end, instance, probe.problem(precedent, "probably killed", problem.before(), now))
-                    .suspicion("The kubelet killed it " + Api.times(precedent.count())
-                            + " for this probe. No Event is of this end, but the kubelet merges and drops repeated Events.");
+                    .suspicion(
+                            "The kubelet killed it " + Api.times(precedent.count())
+                                    + " for this probe. No Event is of this end, but the kubelet merges and drops repeated Events.");
         }
         return unproven(end, probe).evidence(during.withReason("SandboxChanged").sentence(now));
     }
 
     /** A container whose hook fails at once ends within its grace period. */
     private boolean wasBrief(JsonNode spec, Instant startedAt, Instant endedAt) {
-        long grace = pod == null ? 0 : pod.spec().path("terminationGracePeriodSeconds").asInt(30);
-        return spec.path("lifecycle").has("postStart") && Duration.between(startedAt, endedAt).toSeconds() <= grace + 5;
+        long grace = pod == null
+                ? 0
+                : pod.spec().path("terminationGracePeriodSeconds").asInt(30);
+        return spec.path("lifecycle").has("postStart")
+                && Duration.between(startedAt, endedAt).toSeconds() <= grace + 5;
     }
 
     private Problem.Builder unproven(End end, ProbeKill probe) {
@@ -145,7 +169,8 @@ final class EndEvidence {
         String code = exit == null || exit.isLost() ? "" : " with exit code " + exit.code();
         return cause.severity(old.isNote() ? 0 : Math.max(old.severity(), ProbeKill.SEVERITY / 2))
                 .container(old.container(), old.containerId())
-                .evidence("It ended" + code + " after " + duration(Duration.between(startedAt, end.facts().time())) + ".")
+                .evidence("It ended" + code + " after "
+                        + duration(Duration.between(startedAt, end.facts().time())) + ".")
                 .time(old.time())
                 .count(old.count())
                 .before(old.before());
@@ -154,13 +179,16 @@ final class EndEvidence {
     private static void addStatus(Problem.Builder problem, ApiPod pod, EndedContainer instance) {
         JsonNode terminated = pod.terminated(instance.containerId());
         ContainerExit exit = instance.exit();
-        boolean isOfRuntime = text(terminated, "reason").matches("StartError|ContainerCannotRun") || (exit != null && exit.isLost());
-        problem.evidence(Api.quote(isOfRuntime ? "Kubernetes says" : "Its termination message", text(terminated, "message")));
+        boolean isOfRuntime =
+                text(terminated, "reason").matches("StartError|ContainerCannotRun") || (exit != null && exit.isLost());
+        problem.evidence(
+                Api.quote(isOfRuntime ? "Kubernetes says" : "Its termination message", text(terminated, "message")));
         JsonNode status = pod.statusOf(instance.container());
         JsonNode waiting = status.at("/state/waiting");
         if (terminated.equals(status.at("/lastState/terminated")) && !terminated.isMissingNode()) {
             switch (text(waiting, "reason")) {
-                case "CrashLoopBackOff" -> problem.evidence("It is in CrashLoopBackOff: the kubelet waits longer before each restart.");
+                case "CrashLoopBackOff" ->
+                    problem.evidence("It is in CrashLoopBackOff: the kubelet waits longer before each restart.");
                 case "PostStartHookError" -> problem.evidence(Api.says(text(waiting, "message")));
                 default -> {}
             }

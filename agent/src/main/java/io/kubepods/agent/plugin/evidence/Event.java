@@ -1,12 +1,14 @@
 package io.kubepods.agent.plugin.evidence;
 
+import static io.kubepods.agent.kube.KubernetesJson.text;
+import static io.kubepods.diagnosis.HumanUnits.ago;
+
 import java.time.Instant;
-import tools.jackson.databind.JsonNode;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import static io.kubepods.agent.kube.KubernetesJson.text;
-import static io.kubepods.diagnosis.HumanUnits.ago;
+import tools.jackson.databind.JsonNode;
+
 /**
  * An Event (core/v1), which stands for all occurrences of one message.
  *
@@ -65,6 +67,7 @@ public record Event(
     }
 
     String sentence(Instant now) {
-        return Api.quote("Event " + reason + " (" + (count == 1 ? "" : count + " times, last ") + ago(last, now) + ")", message);
+        return Api.quote(
+                "Event " + reason + " (" + (count == 1 ? "" : count + " times, last ") + ago(last, now) + ")", message);
     }
 }

@@ -1,13 +1,14 @@
 package io.kubepods.agent.plugin.evidence;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
 /**
  * Events, and what their absence proves.
  *
@@ -24,7 +25,11 @@ public record Events(List<Event> all, boolean isReadable) {
     private static final int BURST = 25;
 
     public static Events of(List<Event> events) {
-        return new Events(events.stream().sorted(Comparator.comparing(Event::last).reversed()).toList(), true);
+        return new Events(
+                events.stream()
+                        .sorted(Comparator.comparing(Event::last).reversed())
+                        .toList(),
+                true);
     }
 
     Events where(Predicate<Event> test) {
@@ -37,7 +42,10 @@ public record Events(List<Event> all, boolean isReadable) {
 
     /** Keeps all Events of the pods that this node's kubelet has written about. */
     public Events ofPodsOn(String node) {
-        Set<String> uids = all.stream().filter(event -> event.node().equals(node)).map(Event::uid).collect(Collectors.toSet());
+        Set<String> uids = all.stream()
+                .filter(event -> event.node().equals(node))
+                .map(Event::uid)
+                .collect(Collectors.toSet());
         return where(event -> uids.contains(event.uid()));
     }
 
@@ -78,7 +86,8 @@ public record Events(List<Event> all, boolean isReadable) {
     /** For the Events of one pod. The kubelet writes some for each start, so a pod without any has lost them. */
     boolean mayHaveExpired(Instant time, Instant now) {
         Events ofKubelet = where(event -> !event.node().isEmpty());
-        boolean hasOlder = ofKubelet.all.stream().anyMatch(event -> !event.last().isAfter(time));
+        boolean hasOlder =
+                ofKubelet.all.stream().anyMatch(event -> !event.last().isAfter(time));
         return !hasOlder && (ofKubelet.isEmpty() || time.plus(LIFETIME).isBefore(now));
     }
 }

@@ -1,31 +1,33 @@
 package io.kubepods.agent.plugin.evidence;
 
+import static io.kubepods.agent.kube.KubernetesJson.text;
+
+import io.kubepods.agent.view.ReportedProblems;
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.Pod;
+import io.kubepods.report.PodReport;
+import io.kubepods.report.TerminationReport;
+import io.kubepods.termination.TerminationCause;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.stream.Collectors;
 import java.util.Comparator;
-import io.kubepods.diagnosis.Diagnosis;
-import io.kubepods.diagnosis.Facts;
 import java.util.HashSet;
-import java.time.Instant;
-import tools.jackson.databind.JsonNode;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import tools.jackson.databind.node.MissingNode;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import io.kubepods.kubelet.Pod;
-import io.kubepods.report.PodReport;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.agent.view.ReportedProblems;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.kubepods.termination.TerminationCause;
-import io.kubepods.report.TerminationReport;
-import static io.kubepods.agent.kube.KubernetesJson.text;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
 /**
  * All that is known about one pod.
  *
@@ -37,7 +39,13 @@ import static io.kubepods.agent.kube.KubernetesJson.text;
  * @param ooms the agent's OOM kills of a pod without a report
  */
 public record PodEvidence(
-        JsonNode pod, Events events, JsonNode node, List<Controller> owners, @Nullable PodReport report, List<Problem> ooms, Instant now) {
+        JsonNode pod,
+        Events events,
+        JsonNode node,
+        List<Controller> owners,
+        @Nullable PodReport report,
+        List<Problem> ooms,
+        Instant now) {
     /** The agent knows these from the status too, but without messages and Events. */
     private static final Set<String> OF_STATUS = Set.of("not_ready", "not_running");
 
@@ -46,14 +54,19 @@ public record PodEvidence(
 
     /** Returns the problems of a pod that does not run or is not ready, from its status alone. */
     public static List<Problem> ofStatus(JsonNode pod, Instant now) {
-        return new PodEvidence(pod, Events.UNREADABLE, MissingNode.getInstance(), List.of(), null, List.of(), now).diagnosis().problems();
+        return new PodEvidence(pod, Events.UNREADABLE, MissingNode.getInstance(), List.of(), null, List.of(), now)
+                .diagnosis()
+                .problems();
     }
 
     /** Returns the problem of one end that an agent has recorded. */
     public static Problem ofEnd(TerminationReport.Entry entry, JsonNode pod, Events events, Instant now) {
         ApiPod api = ApiPod.of(pod, events, now).orElse(null);
-        End end = entry.problems().isEmpty() ? End.ofReleasedAgent(entry, api, now) : End.ofAgent(entry.problems().get(0), entry);
-        return new EndEvidence(api, events, now, new HashSet<>()).join(end).toBuilder().count(1).build();
+        End end = entry.problems().isEmpty()
+                ? End.ofReleasedAgent(entry, api, now)
+                : End.ofAgent(entry.problems().get(0), entry);
+        return new EndEvidence(api, events, now, new HashSet<>())
+                .join(end).toBuilder().count(1).build();
     }
 
     public Diagnosis diagnosis() {
@@ -86,9 +99,12 @@ public record PodEvidence(
     private List<String> readReport(PodReport agent, @Nullable ApiPod api, List<Problem> found, List<End> ends) {
         boolean hasProblems = agent.time() != null;
         Diagnosis reported = ReportedProblems.of(agent);
-        for (Problem problem : Stream.concat(reported.problems().stream(), reported.notes().stream()).toList()) {
+        for (Problem problem : Stream.concat(reported.problems().stream(), reported.notes().stream())
+                .toList()) {
             End end = hasProblems && problem.time() != null ? End.ofAgent(problem, agent) : null;
-            boolean isOldEnd = !hasProblems && agent.terminations().stream().anyMatch(each -> each.sentence().equals(problem.title()));
+            boolean isOldEnd = !hasProblems
+                    && agent.terminations().stream()
+                            .anyMatch(each -> each.sentence().equals(problem.title()));
             if (end != null) {
                 ends.add(end);
             } else if (!isOldEnd && (api == null || !OF_STATUS.contains(problem.id()))) {
@@ -105,11 +121,14 @@ public record PodEvidence(
     private static Collection<Problem> merged(List<Problem> ends) {
         Map<List<?>, Problem> byKind = new LinkedHashMap<>();
         ends.stream()
-                .sorted(Comparator.comparing(Problem::time, Comparator.nullsFirst(Comparator.<Instant>naturalOrder())).reversed())
+                .sorted(Comparator.comparing(Problem::time, Comparator.nullsFirst(Comparator.<Instant>naturalOrder()))
+                        .reversed())
                 .forEach(end -> byKind.merge(
                         Arrays.asList(end.id(), end.container(), end.title().replaceFirst("^probably ", "")),
                         end,
-                        (last, earlier) -> last.toBuilder().count(last.count() + earlier.count()).build()));
+                        (last, earlier) -> last.toBuilder()
+                                .count(last.count() + earlier.count())
+                                .build()));
         return byKind.values();
     }
 
@@ -118,7 +137,9 @@ public record PodEvidence(
             found.add(Shutdown.deletion(api));
         }
         if (api.hasEnded()) {
-            if (text(api.status(), "phase").equals("Succeeded") && api.parsed().lifecycle().disruption() == null && !api.isDeleted()) {
+            if (text(api.status(), "phase").equals("Succeeded")
+                    && api.parsed().lifecycle().disruption() == null
+                    && !api.isDeleted()) {
                 found.add(Shutdown.completed(api));
             }
             return;
@@ -157,16 +178,18 @@ public record PodEvidence(
     private void beingKilled(ApiPod api, JsonNode status, List<Problem> found) {
         String name = text(status, "name");
         Instant startedAt = Api.time(status.at("/state/running"), "startedAt");
-        List<Problem> own = found.stream().filter(each -> name.equals(each.container())).toList();
+        List<Problem> own =
+                found.stream().filter(each -> name.equals(each.container())).toList();
         if (startedAt == null || own.stream().anyMatch(each -> each.id().equals(ProbeKill.ID) && !each.isNote())) {
             return;
         }
         ProbeKill probe = new ProbeKill(name, api.specOf(name), api.events(), startedAt, now);
         List<Problem> current = own.stream().filter(each -> each.time() == null).toList();
-        probe.proof().ifPresent(kill -> found.add(probe.problem(kill, "being killed", current, now)
-                .severity(ProbeKill.SEVERITY)
-                .container(name, null)
-                .build()));
+        probe.proof()
+                .ifPresent(kill -> found.add(probe.problem(kill, "being killed", current, now)
+                        .severity(ProbeKill.SEVERITY)
+                        .container(name, null)
+                        .build()));
     }
 
     private List<String> gaps(ApiPod api, List<Problem> found) {
@@ -174,9 +197,11 @@ public record PodEvidence(
         if (report == null && text(api.status(), "phase").equals("Running")) {
             gaps.add("CPU, memory and the kernel's OOM kills (no report from the agent of its node)");
         }
-        boolean needsEvents = found.stream().anyMatch(each -> each.id().equals("not_ready") || each.id().equals(PluginKind.NOT_STARTED.id()));
+        boolean needsEvents = found.stream()
+                .anyMatch(each -> each.id().equals("not_ready") || each.id().equals(PluginKind.NOT_STARTED.id()));
         if (!events.isReadable()) {
-gaps.add("Events (they cannot be listed)"); } else if (needsEvents && api.events().isEmpty()) {
+            gaps.add("Events (they cannot be listed)");
+        } else if (needsEvents && api.events().isEmpty()) {
             gaps.add("Events (the pod has none; they may have expired)");
         }
         return gaps;

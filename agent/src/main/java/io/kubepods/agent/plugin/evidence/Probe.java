@@ -1,11 +1,12 @@
 package io.kubepods.agent.plugin.evidence;
 
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.ends.ProbeFailed;
 import java.time.Duration;
-import tools.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.regex.Pattern;
-import io.kubepods.diagnosis.checks.ends.ProbeFailed;
-import io.kubepods.diagnosis.Problem;
+import tools.jackson.databind.JsonNode;
+
 /**
  * One probe of a container, and the Events about its failures (the kubelet's prober.go).
  *
@@ -24,7 +25,8 @@ record Probe(String type, JsonNode spec, Events failures) {
         return new Probe(
                 type,
                 container.path(type + "Probe"),
-                events.withReason("Unhealthy").where(event -> event.message().regionMatches(true, 0, prefix, 0, prefix.length())));
+                events.withReason("Unhealthy")
+                        .where(event -> event.message().regionMatches(true, 0, prefix, 0, prefix.length())));
     }
 
     static boolean timedOut(Event failure) {
@@ -62,7 +64,9 @@ record Probe(String type, JsonNode spec, Events failures) {
 
     /** A container that never passes has failed often enough by this age. */
     Duration latestFirstFailure() {
-        return Duration.ofSeconds(delay() + (threshold() + 1L) * Math.max(period(), spec.path("timeoutSeconds").asInt(1)));
+        return Duration.ofSeconds(delay()
+                + (threshold() + 1L)
+                        * Math.max(period(), spec.path("timeoutSeconds").asInt(1)));
     }
 
     /** Returns "" if they are unknown. */
@@ -70,8 +74,9 @@ record Probe(String type, JsonNode spec, Events failures) {
         if (!exists()) {
             return "";
         }
-        return "The " + type + " probe allows " + threshold() + " × " + period() + " s" + (delay() == 0 ? "" : " after a delay of " + delay() + " s")
-                + ", with a timeout of " + spec.path("timeoutSeconds").asInt(1) + " s.";
+        return "The " + type + " probe allows " + threshold() + " × " + period() + " s"
+                + (delay() == 0 ? "" : " after a delay of " + delay() + " s") + ", with a timeout of "
+                + spec.path("timeoutSeconds").asInt(1) + " s.";
     }
 
     /** Gives a probe that timed out the fix of what made the container slow. */
@@ -80,6 +85,8 @@ record Probe(String type, JsonNode spec, Events failures) {
         if (cause == null) {
             return problem.fix("Find out why the program answers late, or raise the probe's timeoutSeconds.");
         }
-        return problem.fix(cause.fix() + " A higher timeoutSeconds of the probe also helps.").lacks(cause.resource()).chart(cause.chart());
+        return problem.fix(cause.fix() + " A higher timeoutSeconds of the probe also helps.")
+                .lacks(cause.resource())
+                .chart(cause.chart());
     }
 }

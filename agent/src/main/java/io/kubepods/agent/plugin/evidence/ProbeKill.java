@@ -1,15 +1,16 @@
 package io.kubepods.agent.plugin.evidence;
 
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.ends.ProbeFailed;
 import java.time.Duration;
 import java.time.Instant;
-import tools.jackson.databind.JsonNode;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import io.kubepods.diagnosis.checks.ends.ProbeFailed;
-import io.kubepods.diagnosis.Problem;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
 /**
  * Decides from Events whether the kubelet killed an instance of a container because of a probe.
  *
@@ -25,19 +26,24 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
     private static final Pattern KILLING = Pattern.compile("ontainer \\S+ failed (liveness|startup) probe");
 
     private Events kills() {
-        return events.ofContainer(container).withReason("Killing").where(event -> KILLING.matcher(event.message()).find());
+        return events.ofContainer(container)
+                .withReason("Killing")
+                .where(event -> KILLING.matcher(event.message()).find());
     }
 
     /** Times are whole seconds, and the kill of the previous instance can be in the second of this one's start. */
     Optional<Event> proof() {
-        return kills().where(event -> event.occurred(startedAt.plusSeconds(1), endedAt.plusSeconds(1))).newest();
+        return kills().where(event -> event.occurred(startedAt.plusSeconds(1), endedAt.plusSeconds(1)))
+                .newest();
     }
 
     /** Returns the kill of other instances, if that of this one may be hidden in its count or was dropped by the rate limit. */
     Optional<Event> precedent() {
         return kills().where(event -> event.first().isBefore(endedAt))
                 .where(event -> (event.last().isAfter(endedAt) && event.count() > 2) || events.mayBeRateLimited())
-                .where(event -> Duration.between(startedAt, endedAt).compareTo(probe(event).earliestFailure()) >= 0)
+                .where(event -> Duration.between(startedAt, endedAt)
+                                .compareTo(probe(event).earliestFailure())
+                        >= 0)
                 .newest();
     }
 
@@ -58,12 +64,18 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
             return "the Events of that time may have expired";
         }
         // A crash loop reaches the rate limit by itself, but its first rounds would show a failed probe.
-        boolean isPlainCrashLoop = events.withReason("Unhealthy").isEmpty() && !events.ofContainer(container).withReason("BackOff").isEmpty();
-        return events.mayBeRateLimited() && !isPlainCrashLoop ? "the kubelet may have dropped Events, because the pod had many" : null;
+        boolean isPlainCrashLoop = events.withReason("Unhealthy").isEmpty()
+                && !events.ofContainer(container).withReason("BackOff").isEmpty();
+        return events.mayBeRateLimited() && !isPlainCrashLoop
+                ? "the kubelet may have dropped Events, because the pod had many"
+                : null;
     }
 
     private Probe probe(Event kill) {
-        return Probe.of(kill.message().contains("failed startup") ? "startup" : "liveness", spec, events.ofContainer(container));
+        return Probe.of(
+                kill.message().contains("failed startup") ? "startup" : "liveness",
+                spec,
+                events.ofContainer(container));
     }
 
     /**
@@ -81,9 +93,12 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
                 .evidence(probe.settings());
         boolean timedOut = failure != null && Probe.timedOut(failure);
         if (probe.type().equals("startup")) {
-            Optional<Problem> slow = ProbeFailed.slowness(before).filter(each -> timedOut || each.id().endsWith("throttled"));
-            return problem.fix("If it needs longer to start, raise the startup probe's failureThreshold. Otherwise read its log: kubectl logs --previous."
-                            + slow.map(each -> " It may also start faster: " + each.fix()).orElse(""))
+            Optional<Problem> slow = ProbeFailed.slowness(before)
+                    .filter(each -> timedOut || each.id().endsWith("throttled"));
+            return problem.fix(
+                            "If it needs longer to start, raise the startup probe's failureThreshold. Otherwise read its log: kubectl logs --previous."
+                                    + slow.map(each -> " It may also start faster: " + each.fix())
+                                            .orElse(""))
                     .lacks(slow.map(Problem::resource).orElse(null));
         }
         if (timedOut || (failure == null && ProbeFailed.slowness(before).isPresent())) {

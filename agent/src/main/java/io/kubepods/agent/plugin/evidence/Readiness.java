@@ -1,15 +1,17 @@
 package io.kubepods.agent.plugin.evidence;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import java.time.Instant;
-import tools.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Optional;
+import static io.kubepods.agent.kube.KubernetesJson.objects;
+import static io.kubepods.agent.kube.KubernetesJson.text;
+
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.kubelet.Unready;
-import static io.kubepods.agent.kube.KubernetesJson.text;
-import static io.kubepods.agent.kube.KubernetesJson.objects;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
 /** Says why a pod whose containers run is not ready. */
 final class Readiness {
     private static final String ID = "not_ready";
@@ -25,13 +27,19 @@ final class Readiness {
             if (unready.container().isEmpty()) {
                 found.add(gates(pod, unready));
             } else if (unready.waiting() == null) {
-                List<Problem> own = known.stream().filter(each -> unready.container().equals(each.container())).toList();
-                container(pod, unready, own).ifPresent(problem -> found.add(problem.container(unready.container(), null).build()));
+                List<Problem> own = known.stream()
+                        .filter(each -> unready.container().equals(each.container()))
+                        .toList();
+                container(pod, unready, own)
+                        .ifPresent(problem -> found.add(
+                                problem.container(unready.container(), null).build()));
             }
         }
         JsonNode ready = Api.condition(pod.json(), "Ready", "False");
         // The node controller sets only this condition.
-        if (found.isEmpty() && !ready.isMissingNode() && !Api.condition(pod.json(), "ContainersReady", "True").isMissingNode()) {
+        if (found.isEmpty()
+                && !ready.isMissingNode()
+                && !Api.condition(pod.json(), "ContainersReady", "True").isMissingNode()) {
             found.add(notReady(pod, Api.time(ready, "lastTransitionTime", pod.now()), ", although its containers are")
                     .evidence(pod.events().withReason("NodeNotReady").sentence(pod.now()))
                     .suspicion("Its node is or was not ready.")
@@ -47,7 +55,9 @@ final class Readiness {
         JsonNode status = pod.statusOf(name);
         JsonNode spec = pod.specOf(name);
         boolean hasStarted = status.path("started").asBoolean(true) || !spec.has("startupProbe");
-        Events events = pod.events().ofContainer(name).since(Api.time(status.at("/state/running"), "startedAt", unready.since()));
+        Events events = pod.events()
+                .ofContainer(name)
+                .since(Api.time(status.at("/state/running"), "startedAt", unready.since()));
         Probe probe = Probe.of(hasStarted ? "readiness" : "startup", spec, events);
         Event failure = probe.failures().newest().orElse(null);
         // The status does not say when the startup probe succeeded, but the first failed readiness probe does.
@@ -66,21 +76,28 @@ final class Readiness {
             return Optional.empty();
         }
         if (!probe.exists()) {
-            return Optional.of(notReady(pod, unready.since(), "").fix("It has no readiness probe, so read the kubelet's log."));
+            return Optional.of(
+                    notReady(pod, unready.since(), "").fix("It has no readiness probe, so read the kubelet's log."));
         }
         Problem.Builder problem = notReady(pod, unready.since(), ": its " + probe.type() + " probe fails")
-                .evidence((failure == null ? events.withReason("Unhealthy").where(each -> each.message().contains("probe errored")) : probe.failures())
+                .evidence((failure == null
+                                ? events.withReason("Unhealthy")
+                                        .where(each -> each.message().contains("probe errored"))
+                                : probe.failures())
                         .sentence(pod.now()))
                 .evidence(probe.settings());
         if (failure != null && Probe.timedOut(failure)) {
-            return Optional.of(Probe.fixTimeout(problem, known.stream().filter(each -> each.time() == null).toList()));
+            return Optional.of(Probe.fixTimeout(
+                    problem, known.stream().filter(each -> each.time() == null).toList()));
         }
-        return Optional.of(problem.fix("Read its log to see why it fails the probe, and check the probe's port, path or command."));
+        return Optional.of(problem.fix(
+                "Read its log to see why it fails the probe, and check the probe's port, path or command."));
     }
 
     private static Problem gates(ApiPod pod, Unready unready) {
         Problem.Builder problem = unready.isOverdue(pod.now())
-                ? notReady(pod, unready.since(), ": a readiness gate is closed").fix("Look at the controller that should set this condition.")
+                ? notReady(pod, unready.since(), ": a readiness gate is closed")
+                        .fix("Look at the controller that should set this condition.")
                 : PluginKind.STARTING.note("waiting for a readiness gate");
         problem.evidence(Api.says(text(Api.condition(pod.json(), "Ready", "False"), "message")));
         objects(pod.spec(), "readinessGates")

@@ -1,14 +1,16 @@
 package io.kubepods.agent.plugin.evidence;
 
-import java.util.ArrayList;
-import tools.jackson.databind.JsonNode;
-import java.util.List;
+import static io.kubepods.agent.kube.KubernetesJson.elements;
+import static io.kubepods.agent.kube.KubernetesJson.text;
+
+import io.kubepods.agent.pods.QuantityReader;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.kubelet.Quantities;
-import io.kubepods.agent.pods.QuantityReader;
 import io.kubepods.kubelet.QuantityText;
-import static io.kubepods.agent.kube.KubernetesJson.text;
-import static io.kubepods.agent.kube.KubernetesJson.elements;
+import java.util.ArrayList;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
 /** Compares a pod's requests and limits with those that are enforced, and with its template. A fix must name the place where a value is set. */
 final class Settings {
     private static final List<String> KINDS = List.of("limits", "requests");
@@ -22,7 +24,10 @@ final class Settings {
         }
 
         boolean causes(Problem problem) {
-            return isLower() && !problem.isNote() && container.equals(problem.container()) && resource.equals(problem.resource())
+            return isLower()
+                    && !problem.isNote()
+                    && container.equals(problem.container())
+                    && resource.equals(problem.resource())
                     && kind.equals(problem.id().equals("cpu_contention") ? "requests" : "limits");
         }
 
@@ -45,7 +50,9 @@ final class Settings {
         JsonNode pending = Api.condition(pod.json(), "PodResizePending", "True");
         JsonNode progress = Api.condition(pod.json(), "PodResizeInProgress", "True");
         String says = Api.says(text(pending, "message"));
-        problems.replaceAll(each -> each.id().equals("resize_infeasible") ? each.toBuilder().evidence(says).build() : each);
+        problems.replaceAll(each -> each.id().equals("resize_infeasible")
+                ? each.toBuilder().evidence(says).build()
+                : each);
         if (text(progress, "reason").equals("Error")) {
             problems.add(PluginKind.RESIZE_FAILED
                     .problem(30, "a resize cannot be applied")
@@ -54,19 +61,27 @@ final class Settings {
                     .build());
         }
         // Before 1.33, the status has a field instead of the condition.
-        if (!text(pending, "reason").equals("Deferred") && !text(pod.status(), "resize").equals("Deferred")) {
+        if (!text(pending, "reason").equals("Deferred")
+                && !text(pod.status(), "resize").equals("Deferred")) {
             return;
         }
-        Problem.Builder deferred = PluginKind.RESIZE_DEFERRED.problem(30, "a resize is deferred: it waits for room on the node");
+        Problem.Builder deferred =
+                PluginKind.RESIZE_DEFERRED.problem(30, "a resize is deferred: it waits for room on the node");
         for (JsonNode status : pod.statuses()) {
             String name = text(status, "name");
-            for (Difference each : status.has("resources") ? differences(name, status, pod.specOf(name)) : List.<Difference>of()) {
-                deferred.evidence(each.setting() + " of " + name + " is still " + each.format(each.actual) + ", not " + each.format(each.other) + ".");
-                String fix = "The raise of its " + each.setting() + " to " + each.format(each.other) + " waits for room on the node.";
-                problems.replaceAll(problem -> each.causes(problem) ? problem.toBuilder().fix(fix).build() : problem);
+            for (Difference each :
+                    status.has("resources") ? differences(name, status, pod.specOf(name)) : List.<Difference>of()) {
+                deferred.evidence(each.setting() + " of " + name + " is still " + each.format(each.actual) + ", not "
+                        + each.format(each.other) + ".");
+                String fix = "The raise of its " + each.setting() + " to " + each.format(each.other)
+                        + " waits for room on the node.";
+                problems.replaceAll(problem ->
+                        each.causes(problem) ? problem.toBuilder().fix(fix).build() : problem);
             }
         }
-        problems.add(deferred.evidence(says).fix("Free room on the node, or replace the pod so that it can move to another.").build());
+        problems.add(deferred.evidence(says)
+                .fix("Free room on the node, or replace the pod so that it can move to another.")
+                .build());
     }
 
     static void addTemplate(ApiPod pod, Controller owner, List<Problem> problems) {
@@ -75,9 +90,13 @@ final class Settings {
             String name = text(template, "name");
             JsonNode spec = pod.specOf(name);
             List<Difference> differences = spec.isMissingNode() ? List.of() : differences(name, spec, template);
-            List<Difference> causes = differences.stream().filter(each -> problems.stream().anyMatch(each::causes)).toList();
+            List<Difference> causes = differences.stream()
+                    .filter(each -> problems.stream().anyMatch(each::causes))
+                    .toList();
             // The API server and LimitRanges fill in what a template leaves out.
-            List<Difference> shown = differences.stream().filter(each -> each.other >= 0 || causes.contains(each)).toList();
+            List<Difference> shown = differences.stream()
+                    .filter(each -> each.other >= 0 || causes.contains(each))
+                    .toList();
             if (!shown.isEmpty()) {
                 problems.add(differs(owner, shown, causes));
             }
@@ -89,20 +108,25 @@ final class Settings {
         Problem.Builder problem = PluginKind.DIFFERS_FROM_TEMPLATE
                 .problem(causes.isEmpty() ? 0 : 5, "its " + first.setting() + " differs from the template of " + owner)
                 .container(first.container, null);
-        shown.forEach(each -> problem.evidence(
-                each.setting() + " is " + each.format(each.actual) + ", but the template has " + each.format(each.other) + "."));
+        shown.forEach(each -> problem.evidence(each.setting() + " is " + each.format(each.actual)
+                + ", but the template has " + each.format(each.other) + "."));
         problem.evidence("A webhook, an autoscaler, a LimitRange or a resize has set it.");
         if (causes.isEmpty()) {
             return problem.build();
         }
-        return problem.fix(first.other < 0 ? "Set it in the template." : "Change it there. A higher value in the template may not reach the pod.").build();
+        return problem.fix(
+                        first.other < 0
+                                ? "Set it in the template."
+                                : "Change it there. A higher value in the template may not reach the pod.")
+                .build();
     }
 
     private static List<Difference> differences(String container, JsonNode actual, JsonNode other) {
         List<Difference> found = new ArrayList<>();
         for (String kind : KINDS) {
             for (String resource : RESOURCES) {
-                Difference pair = new Difference(container, kind, resource, amount(actual, kind, resource), amount(other, kind, resource));
+                Difference pair = new Difference(
+                        container, kind, resource, amount(actual, kind, resource), amount(other, kind, resource));
                 if (pair.actual != pair.other) {
                     found.add(pair);
                 }
@@ -112,7 +136,8 @@ final class Settings {
     }
 
     private static long amount(JsonNode container, String kind, String resource) {
-        Quantities amounts = QuantityReader.quantities(container.path("resources").path(kind));
+        Quantities amounts =
+                QuantityReader.quantities(container.path("resources").path(kind));
         long amount = resource.equals(Problem.CPU) ? amounts.cpuMillis() : amounts.memoryBytes();
         return amount > 0 ? amount : -1;
     }

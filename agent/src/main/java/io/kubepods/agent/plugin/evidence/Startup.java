@@ -1,16 +1,18 @@
 package io.kubepods.agent.plugin.evidence;
 
-import java.util.ArrayList;
+import static io.kubepods.agent.kube.KubernetesJson.objects;
+import static io.kubepods.agent.kube.KubernetesJson.text;
+
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.Unready;
 import java.time.Duration;
 import java.time.Instant;
-import tools.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import io.kubepods.diagnosis.Problem;
 import java.util.Set;
-import io.kubepods.kubelet.Unready;
-import static io.kubepods.agent.kube.KubernetesJson.text;
-import static io.kubepods.agent.kube.KubernetesJson.objects;
+import tools.jackson.databind.JsonNode;
+
 /** Says why the containers of a pod on a node have not started. */
 final class Startup {
     /** The reasons of a container that waits for its restart. Its end says more. */
@@ -45,7 +47,8 @@ final class Startup {
         if (found.isEmpty() && !creating.isEmpty()) {
             found.add(setup(pod, creating.get(0)));
         }
-        objects(pod.status(), "initContainerStatuses").forEach(init -> runningInit(pod, init).ifPresent(found::add));
+        objects(pod.status(), "initContainerStatuses")
+                .forEach(init -> runningInit(pod, init).ifPresent(found::add));
         if (pod.statuses().isEmpty() && text(pod.status(), "phase").equals("Pending")) {
             found.add(notAdmitted(pod));
         }
@@ -53,7 +56,8 @@ final class Startup {
     }
 
     private static Problem failed(ApiPod pod, Unready container, String reason) {
-        String message = pod.statusOf(container.container()).at("/state/waiting/message").asString("");
+        String message =
+                pod.statusOf(container.container()).at("/state/waiting/message").asString("");
         // The status of a back-off may lack the error. Events such as "Error: ErrImagePull" only repeat the reason.
         Events errors = pod.events()
                 .ofContainer(container.container())
@@ -61,7 +65,8 @@ final class Startup {
                 .since(container.since())
                 .where(event -> !event.message().matches("Error: \\w+"));
         boolean isQuoted = errors.newest()
-                .filter(event -> message.contains(event.message().replaceFirst("^(Error|Failed to \\w+ image \"[^\"]*\"): ", "")))
+                .filter(event -> message.contains(
+                        event.message().replaceFirst("^(Error|Failed to \\w+ image \"[^\"]*\"): ", "")))
                 .isPresent();
         return PluginKind.NOT_STARTED
                 .problem(FAILED, "not started for " + pod.since(container.since()) + ": " + reason)
@@ -80,7 +85,8 @@ final class Startup {
                 .newest()
                 .map(Event::last)
                 .orElse(Instant.MIN);
-        Events obstacles = events.where(event -> event.isWarning() && event.last().isAfter(progress) && Warnings.blocksSetup(event));
+        Events obstacles = events.where(
+                event -> event.isWarning() && event.last().isAfter(progress) && Warnings.blocksSetup(event));
         Event obstacle = obstacles.newest().orElse(null);
         if (obstacle != null && pod.isOlder(container.since(), FIRST_RETRIES)) {
             Problem.Builder problem = PluginKind.NOT_STARTED.problem(FAILED, waited + ": " + obstacle.reason());
@@ -89,15 +95,23 @@ final class Startup {
             return problem.fix(RETRIES).build();
         }
         if (!container.isOverdue(pod.now())) {
-            return PluginKind.STARTING.note("starting for " + pod.since(container.since())).evidence(events.sentence(pod.now())).build();
+            return PluginKind.STARTING
+                    .note("starting for " + pod.since(container.since()))
+                    .evidence(events.sentence(pod.now()))
+                    .build();
         }
         boolean isInHook = pod.specOf(container.container()).path("lifecycle").has("postStart")
-                && !events.ofContainer(container.container()).withReason("Started").isEmpty();
+                && !events.ofContainer(container.container())
+                        .withReason("Started")
+                        .isEmpty();
         return PluginKind.NOT_STARTED
                 .problem(SLOW, waited + ": " + container.waiting())
                 .evidence(events.sentence(pod.now()))
                 .suspicion(isInHook ? "The postStart hook of " + container.container() + " has not returned." : null)
-                .fix(isInHook ? "Let the hook end sooner." : "A large image can take this long. Otherwise read the kubelet's log.")
+                .fix(
+                        isInHook
+                                ? "Let the hook end sooner."
+                                : "A large image can take this long. Otherwise read the kubelet's log.")
                 .build();
     }
 
@@ -118,7 +132,8 @@ final class Startup {
     }
 
     private static Problem notAdmitted(ApiPod pod) {
-        Instant since = Api.time(Api.condition(pod.json(), "PodScheduled", "True"), "lastTransitionTime", pod.created());
+        Instant since =
+                Api.time(Api.condition(pod.json(), "PodScheduled", "True"), "lastTransitionTime", pod.created());
         if (!pod.isOlder(since, LONG_ADMISSION)) {
             return PluginKind.STARTING.note("starting for " + pod.since(since)).build();
         }

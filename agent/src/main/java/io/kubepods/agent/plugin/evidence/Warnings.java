@@ -1,14 +1,16 @@
 package io.kubepods.agent.plugin.evidence;
 
+import static io.kubepods.agent.kube.KubernetesJson.text;
+
+import io.kubepods.diagnosis.Problem;
 import java.time.Duration;
 import java.time.Instant;
-import tools.jackson.databind.JsonNode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.kubepods.diagnosis.Problem;
 import java.util.Set;
-import static io.kubepods.agent.kube.KubernetesJson.text;
+import tools.jackson.databind.JsonNode;
+
 /** Passes on the warnings among a pod's Events that no problem accounts for. */
 final class Warnings {
     private static final int MAX_NOTES = 3;
@@ -27,7 +29,15 @@ final class Warnings {
 
     /** The pod's status shows whether these still hold. */
     private static final Set<String> IN_STATUS = Set.of(
-            "FailedScheduling", "BackOff", "InspectFailed", "ErrImageNeverPull", "Evicted", "Preempting", "ResizeDeferred", "ResizeInfeasible", "ResizeError");
+            "FailedScheduling",
+            "BackOff",
+            "InspectFailed",
+            "ErrImageNeverPull",
+            "Evicted",
+            "Preempting",
+            "ResizeDeferred",
+            "ResizeInfeasible",
+            "ResizeError");
 
     /** Failures this soon after the start of a container are part of it. */
     private static final Duration START = Duration.ofSeconds(30);
@@ -42,7 +52,8 @@ final class Warnings {
         Map<List<String>, Problem> notes = new LinkedHashMap<>();
         for (Event event : pod.events().all()) {
             String sentence = event.sentence(pod.now());
-            boolean isQuoted = known.stream().anyMatch(problem -> problem.evidence().contains(sentence));
+            boolean isQuoted =
+                    known.stream().anyMatch(problem -> problem.evidence().contains(sentence));
             if (event.isWarning() && !isQuoted && isNews(pod, event, known)) {
                 notes.putIfAbsent(
                         List.of(event.container(), event.reason()),

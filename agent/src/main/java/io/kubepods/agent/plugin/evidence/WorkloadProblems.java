@@ -1,15 +1,17 @@
 package io.kubepods.agent.plugin.evidence;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import java.time.Instant;
-import tools.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Optional;
-import io.kubepods.diagnosis.Problem;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 import static io.kubepods.diagnosis.HumanUnits.ago;
 import static io.kubepods.diagnosis.HumanUnits.count;
+
+import io.kubepods.diagnosis.Problem;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
 /** Reads the problems of a workload from its conditions and Events. */
 public final class WorkloadProblems {
     private static final int FAILED = 80;
@@ -51,13 +53,15 @@ public final class WorkloadProblems {
         String ready = status.path("readyReplicas").asInt(0) + " of " + count(wanted, "pod") + " ready.";
         if (text(failure, "reason").equals("FailedCreate")) {
             cannotCreate(Api.says(text(failure, "message")), "It has " + ready);
-        } else if (workload.kind().equals("StatefulSet") && status.path("replicas").asInt(0) < wanted) {
+        } else if (workload.kind().equals("StatefulSet")
+                && status.path("replicas").asInt(0) < wanted) {
             failedCreate("It has " + ready);
         } else if (!stalled.isMissingNode()) {
             add(PluginKind.WORKLOAD_FAILED
                     .problem(FAILED, workload + " is stuck in its rollout")
                     .evidence(Api.quote(text(stalled, "reason"), text(stalled, "message")))
-                    .evidence("It has " + ready + " Pods with the new template: " + status.path("updatedReplicas").asInt(0) + ".")
+                    .evidence("It has " + ready + " Pods with the new template: "
+                            + status.path("updatedReplicas").asInt(0) + ".")
                     .fix("Fix the problems of its new pods, or go back: kubectl rollout undo."));
         }
         if (wanted == 0) {
@@ -80,16 +84,20 @@ public final class WorkloadProblems {
 
     private void job() {
         // FailureTarget comes first, and Failed when all pods have ended.
-        JsonNode failed = condition("Failed", "True").isMissingNode() ? condition("FailureTarget", "True") : condition("Failed", "True");
+        JsonNode failed = condition("Failed", "True").isMissingNode()
+                ? condition("FailureTarget", "True")
+                : condition("Failed", "True");
         if (!failed.isMissingNode()) {
             add(failedJob(failed).time(Api.time(failed, "lastTransitionTime")));
         } else if (!condition("Complete", "True").isMissingNode()) {
-            add(PluginKind.COMPLETED.note(workload + " completed " + ago(Api.time(status, "completionTime", now), now)));
+            add(PluginKind.COMPLETED.note(
+                    workload + " completed " + ago(Api.time(status, "completionTime", now), now)));
         } else if (spec.path("suspend").asBoolean(false)) {
             idle("is suspended");
         } else {
             int parallelism = spec.path("parallelism").asInt(1);
-            int left = spec.path("completions").asInt(parallelism) - status.path("succeeded").asInt(0);
+            int left = spec.path("completions").asInt(parallelism)
+                    - status.path("succeeded").asInt(0);
             if (status.path("active").asInt(0) < Math.min(parallelism, left)) {
                 failedCreate("");
             }
@@ -100,15 +108,20 @@ public final class WorkloadProblems {
         String says = Api.says(text(failed, "message"));
         if (text(failed, "reason").equals("DeadlineExceeded")) {
             return PluginKind.DEADLINE_EXCEEDED
-                    .problem(FAILED, workload + " was stopped at its deadline of " + text(spec, "activeDeadlineSeconds") + " s")
+                    .problem(
+                            FAILED,
+                            workload + " was stopped at its deadline of " + text(spec, "activeDeadlineSeconds") + " s")
                     .evidence(says)
-                    .evidence(lastRefusal().map(event -> event.sentence(now)).orElse("Its controller deletes the pods that still run then."))
+                    .evidence(lastRefusal()
+                            .map(event -> event.sentence(now))
+                            .orElse("Its controller deletes the pods that still run then."))
                     .fix("Raise its activeDeadlineSeconds, or find out why it took longer.");
         }
         return PluginKind.WORKLOAD_FAILED
                 .problem(FAILED, workload + " failed with " + text(failed, "reason"))
                 .evidence(says)
-                .evidence("Failed pods: " + status.path("failed").asInt(0) + ". Its backoffLimit is " + spec.path("backoffLimit").asInt(6) + ".")
+                .evidence("Failed pods: " + status.path("failed").asInt(0) + ". Its backoffLimit is "
+                        + spec.path("backoffLimit").asInt(6) + ".")
                 .fix("Fix what ended its pods, and create the Job again.");
     }
 
@@ -119,7 +132,8 @@ public final class WorkloadProblems {
         }
         Instant lastRun = Api.time(status, "lastScheduleTime");
         Events since = lastRun == null ? events : events.since(lastRun.plusSeconds(1));
-        Instant created = since.withReason("SuccessfulCreate").newest().map(Event::last).orElse(Instant.MIN);
+        Instant created =
+                since.withReason("SuccessfulCreate").newest().map(Event::last).orElse(Instant.MIN);
         Events obstacles = since.withReason(
                         "FailedCreate", "MissSchedule", "UnparseableSchedule", "InvalidSchedule", "UnknownTimeZone")
                 .where(event -> event.last().isAfter(created));
@@ -131,7 +145,9 @@ public final class WorkloadProblems {
         } else if (status.path("active").isEmpty()) {
             idle("runs no Job now; its schedule is " + text(spec, "schedule"));
         } else if (!since.withReason("JobAlreadyActive").isEmpty()) {
-            add(PluginKind.WARNING.note(workload + " skips runs").evidence(since.withReason("JobAlreadyActive").sentence(now)));
+            add(PluginKind.WARNING
+                    .note(workload + " skips runs")
+                    .evidence(since.withReason("JobAlreadyActive").sentence(now)));
         }
     }
 
@@ -144,16 +160,19 @@ public final class WorkloadProblems {
 
     /** A controller can create one pod and fail at the next in the same second. */
     private Optional<Event> lastRefusal() {
-        Instant created = events.withReason("SuccessfulCreate").newest().map(Event::last).orElse(Instant.MIN);
+        Instant created =
+                events.withReason("SuccessfulCreate").newest().map(Event::last).orElse(Instant.MIN);
         return events.withReason("FailedCreate").since(created).newest();
     }
 
     private void cannotCreate(String message, String state) {
-        add(PluginKind.PODS_NOT_CREATED
-                .problem(FAILED, workload + " cannot create pods")
-                .evidence(message)
-                .evidence(state)
-                .fix("Change its template, or the quota, policy or account that the message names. The controller keeps trying."));
+        add(
+                PluginKind.PODS_NOT_CREATED
+                        .problem(FAILED, workload + " cannot create pods")
+                        .evidence(message)
+                        .evidence(state)
+                        .fix(
+                                "Change its template, or the quota, policy or account that the message names. The controller keeps trying."));
     }
 
     private void idle(String why) {

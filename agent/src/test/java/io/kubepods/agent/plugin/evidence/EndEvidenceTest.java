@@ -1,9 +1,11 @@
 package io.kubepods.agent.plugin.evidence;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class EndEvidenceTest {
     private static final String LIVENESS = "livenessProbe: {periodSeconds: 5}";
     private static final String KILL = "Container app failed liveness probe, will be restarted";
@@ -26,7 +28,8 @@ class EndEvidenceTest {
     }
 
     private static Scene suspected(Scene scene) {
-        return scene.agent("time: @0, problems: [%1$s], terminations: [{%2$s, problems: [%1$s]}]".formatted(SUSPECTED, ENTRY));
+        return scene.agent(
+                "time: @0, problems: [%1$s], terminations: [{%2$s, problems: [%1$s]}]".formatted(SUSPECTED, ENTRY));
     }
 
     private static Scene killedFor(String failure) {
@@ -35,21 +38,32 @@ class EndEvidenceTest {
 
     @Test
     void eventsRefuteASuspicion() {
-        suspected(new Scene().spec(LIVENESS).restartedAfter("exitCode: 1, reason: Error, message: 'FATAL: bad configuration'"))
-                .expect("error", "exit code 1", "message: FATAL: bad configuration.", "!limits.cpu", "!Suspicion", "!Not checked");
+        suspected(new Scene()
+                        .spec(LIVENESS)
+                        .restartedAfter("exitCode: 1, reason: Error, message: 'FATAL: bad configuration'"))
+                .expect(
+                        "error",
+                        "exit code 1",
+                        "message: FATAL: bad configuration.",
+                        "!limits.cpu",
+                        "!Suspicion",
+                        "!Not checked");
     }
 
     @Test
     void onlyATimeoutKeepsTheFixOfTheSlowness() {
-        suspected(killedFor(TIMED_OUT)).expect("probe_failed ", "liveness probe failed", "Client.Timeout", "limits.cpu", "!Suspicion");
+        suspected(killedFor(TIMED_OUT))
+                .expect("probe_failed", "liveness probe failed", "Client.Timeout", "limits.cpu", "!Suspicion");
         suspected(killedFor(GOT_500)).expect("probe_failed", "statuscode: 500", "exit code 1", "!limits.cpu");
     }
 
     @Test
     void aProbeIsProvenWithoutAnAgentAndBeforeItsRecord() {
         killedFor(GOT_500).expect("probe_failed", "500", "no report from the agent");
-        new Scene().spec(LIVENESS)
-                .status("state: {terminated: {containerID: 'containerd://new', exitCode: 0, startedAt: @30, finishedAt: @1}}")
+        new Scene()
+                .spec(LIVENESS)
+                .status(
+                        "state: {terminated: {containerID: 'containerd://new', exitCode: 0, startedAt: @30, finishedAt: @1}}")
                 .event("Killing", KILL, 1, 1, 1)
                 .agent("time: @0")
                 .expect("probe_failed");
@@ -57,17 +71,27 @@ class EndEvidenceTest {
 
     @Test
     void aKillIsShownDuringTheGracePeriod() {
-        new Scene().spec(LIVENESS).status("state: {running: {startedAt: @30}}").event("Killing", KILL, 5, 5, 1).expect("probe_failed", "being killed");
+        new Scene()
+                .spec(LIVENESS)
+                .status("state: {running: {startedAt: @30}}")
+                .event("Killing", KILL, 5, 5, 1)
+                .expect("probe_failed", "being killed");
     }
 
     @Test
     void aReleasedAgentKeepsItsSentencesUntilEventsKnowBetter() {
-        String report = "limits: [Throttled in 40 % of periods.], terminations: [{" + ENTRY + ", suspicion: the CPU limit}]";
+        String report =
+                "limits: [Throttled in 40 % of periods.], terminations: [{" + ENTRY + ", suspicion: the CPU limit}]";
         Scene blind = failed().agent(report);
         blind.canListEvents = false;
-        blind.expect("probe_failed ", "Throttled in 40 %", "It failed.", "the CPU limit", "whether a probe ended container app");
-        killedFor(GOT_500).agent(report).expect(" probe_failed", "500", "!the CPU limit");
-        killedFor(TIMED_OUT).agent(report).expect(" probe_failed", "limits.cpu");
+        blind.expect(
+                "probe_failed ",
+                "Throttled in 40 %",
+                "It failed.",
+                "the CPU limit",
+                "whether a probe ended container app");
+        killedFor(GOT_500).agent(report).expect("probe_failed ", "500", "!the CPU limit");
+        killedFor(TIMED_OUT).agent(report).expect("probe_failed ", "limits.cpu");
     }
 
     @ParameterizedTest
@@ -90,8 +114,10 @@ class EndEvidenceTest {
 
     @Test
     void missingEventsRefuteNothing() {
-        suspected(failed().event("Unhealthy", "Readiness probe failed: 503", 500, 200, 90)).expect("probe_failed", "Too slow", "may have dropped Events");
-        suspected(failed().event("BackOff", "Back-off restarting failed container", 500, 200, 90)).expect("error");
+        suspected(failed().event("Unhealthy", "Readiness probe failed: 503", 500, 200, 90))
+                .expect("probe_failed", "Too slow", "may have dropped Events");
+        suspected(failed().event("BackOff", "Back-off restarting failed container", 500, 200, 90))
+                .expect("error");
         Scene expired = suspected(failed());
         expired.events.clear();
         expired.expect("probe_failed", "may have expired");
@@ -99,46 +125,72 @@ class EndEvidenceTest {
 
     @Test
     void aStartupProbeAsksForMoreTime() {
-        new Scene().spec(LIVENESS + ", startupProbe: {periodSeconds: 5}")
+        new Scene()
+                .spec(LIVENESS + ", startupProbe: {periodSeconds: 5}")
                 .restartedAfter("exitCode: 137, reason: Error")
-                .event("Unhealthy", "(combined from similar events): Startup probe failed: connection refused", 100, 85, 11)
+                .event(
+                        "Unhealthy",
+                        "(combined from similar events): Startup probe failed: connection refused",
+                        100,
+                        85,
+                        11)
                 .event("Killing", "Init container app failed startup probe", 85, 85, 1)
                 .expect("probe_failed", "3 × 5 s", "failureThreshold", "connection refused", "!liveness", "!combined");
     }
 
     @Test
     void hooksAndChangesOfTheSpecEndContainersToo() {
-        failed().event("FailedPostStartHook", "PostStartHook failed", 100, 100, 1).expect("hook_failed", "postStart");
-        failed().event("Killing", "Container app definition changed, will be restarted", 61, 61, 1).expect("", "spec changed");
+        failed().event("FailedPostStartHook", "PostStartHook failed", 100, 100, 1)
+                .expect("hook_failed", "postStart");
+        failed().event("Killing", "Container app definition changed, will be restarted", 61, 61, 1)
+                .expect("", "spec changed");
     }
 
     @Test
     void aStartErrorHasTheRuntimesMessage() {
-        new Scene().notReadySince(600)
-                .status("state: {waiting: {reason: RunContainerError}}, lastState: {terminated: {containerID: 'containerd://new', exitCode: 128,"
-                        + " reason: StartError, startedAt: '1970-01-01T00:00:00Z', finishedAt: @5, message: 'stat /app: no such file'}}")
+        new Scene()
+                .notReadySince(600)
+                .status(
+                        "state: {waiting: {reason: RunContainerError}}, lastState: {terminated: {containerID: 'containerd://new', exitCode: 128,"
+                                + " reason: StartError, startedAt: '1970-01-01T00:00:00Z', finishedAt: @5, message: 'stat /app: no such file'}}")
                 .expect("start_failed", "stat /app: no such file");
     }
 
     @Test
     void aMessageIsOneBoundedLineWithItsEnd() {
-        String quote = new Scene().restartedAfter("exitCode: 2, message: \"\\e[2J" + "log\\n".repeat(1_000) + "panic\"").diagnosis().problems().get(0)
-                .evidence().stream().filter(each -> each.contains("message")).findFirst().orElseThrow();
+        String quote = new Scene()
+                        .restartedAfter("exitCode: 2, message: \"\\e[2J" + "log\\n".repeat(1_000) + "panic\"")
+                        .diagnosis()
+                        .problems()
+                        .get(0)
+                        .evidence()
+                        .stream()
+                        .filter(each -> each.contains("message"))
+                        .findFirst()
+                        .orElseThrow();
         assertTrue(quote.length() < 900 && quote.matches("[ -~…]*panic\\."), quote);
     }
 
     @Test
     void thePreemptorIsNamedAlsoAfterTheDeletion() {
-        Scene scene = new Scene().event(
-                "involvedObject: {uid: u}, source: {}, reason: Preempted, message: Preempted by pod 7 on node oak, eventTime: @20, related: {namespace: ml, name: urgent}");
+        Scene scene = new Scene()
+                .event(
+                        "involvedObject: {uid: u}, source: {}, reason: Preempted, message: Preempted by pod 7 on node oak, eventTime: @20, related: {namespace: ml, name: urgent}");
         scene.pod.removeAll();
         scene.expect("preempted", "by the pod ml/urgent");
     }
 
     @Test
     void theExitOfAStoppedPodIsNoFaultOfItsOwn() {
-        String exit = "state: {terminated: {containerID: 'containerd://new', exitCode: 143, startedAt: @100, finishedAt: @5}}";
-        new Scene().status(exit).set("/metadata", "deletionTimestamp: @-24, deletionGracePeriodSeconds: 30").expect("", "Terminating for 6 s");
-        new Scene().status(exit).set("/status", "phase: Failed, reason: DeadlineExceeded, message: Pod was active too long").expect("deadline_exceeded", "too long");
+        String exit =
+                "state: {terminated: {containerID: 'containerd://new', exitCode: 143, startedAt: @100, finishedAt: @5}}";
+        new Scene()
+                .status(exit)
+                .set("/metadata", "deletionTimestamp: @-24, deletionGracePeriodSeconds: 30")
+                .expect("", "Terminating for 6 s");
+        new Scene()
+                .status(exit)
+                .set("/status", "phase: Failed, reason: DeadlineExceeded, message: Pod was active too long")
+                .expect("deadline_exceeded", "too long");
     }
 }

@@ -1,45 +1,63 @@
 package io.kubepods.agent.plugin.evidence;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class PodEvidenceTest {
     private static final String THROTTLED =
             "time: @0, problems: [{id: throttled, severity: 60, container: app, title: throttled, fix: Raise its limits.cpu., fixedBy: owner, resource: cpu}]";
 
     private static Scene waiting(int age, String state) {
-        return new Scene().notReadySince(age).set("/status", "phase: Pending").status("state: {waiting: {" + state + "}}");
+        return new Scene()
+                .notReadySince(age)
+                .set("/status", "phase: Pending")
+                .status("state: {waiting: {" + state + "}}");
     }
 
     private static Scene unready(int age, String probes) {
-        return new Scene().spec(probes).notReadySince(age + 1).status("ready: false, started: true, state: {running: {startedAt: @" + age + "}}");
+        return new Scene()
+                .spec(probes)
+                .notReadySince(age + 1)
+                .status("ready: false, started: true, state: {running: {startedAt: @" + age + "}}");
     }
 
     @Test
     void aPodIsNotReadyOnlyAfterItsProbesAllowance() {
         String failure = "Readiness probe failed: HTTP probe failed with statuscode: 503";
-        unready(90, "readinessProbe: {}").event("Unhealthy", failure, 89, 2, 9).expect("not_ready", "not ready for 1 min", "503", "!warning");
+        unready(90, "readinessProbe: {}")
+                .event("Unhealthy", failure, 89, 2, 9)
+                .expect("not_ready", "not ready for 1 min", "503", "!warning");
         unready(20, "readinessProbe: {}").event("Unhealthy", failure, 19, 2, 2).expect("", "starting for 20 s");
         unready(90, "readinessProbe: {initialDelaySeconds: 120}").expect("");
-        unready(90, "startupProbe: {failureThreshold: 30}").status("ready: false, started: false, state: {running: {startedAt: @90}}").expect("");
-        unready(90, "startupProbe: {failureThreshold: 30}, readinessProbe: {}").event("Unhealthy", failure, 80, 2, 8).expect("not_ready");
+        unready(90, "startupProbe: {failureThreshold: 30}")
+                .status("ready: false, started: false, state: {running: {startedAt: @90}}")
+                .expect("");
+        unready(90, "startupProbe: {failureThreshold: 30}, readinessProbe: {}")
+                .event("Unhealthy", failure, 80, 2, 8)
+                .expect("not_ready");
     }
 
     @Test
     void aPodThatWasReadyIsNotStarting() {
-        unready(20, "readinessProbe: {initialDelaySeconds: 5}").notReadySince(3).expect("not_ready", "for 3 s", "may have expired");
+        unready(20, "readinessProbe: {initialDelaySeconds: 5}")
+                .notReadySince(3)
+                .expect("not_ready", "for 3 s", "may have expired");
     }
 
     @Test
     void aReadinessProbeThatTimesOutGetsTheFixOfTheSlowness() {
-        Scene scene = unready(90, "readinessProbe: {}").agent(THROTTLED).event("Unhealthy", "Readiness probe failed: dial tcp: i/o timeout", 80, 2, 8);
+        Scene scene = unready(90, "readinessProbe: {}")
+                .agent(THROTTLED)
+                .event("Unhealthy", "Readiness probe failed: dial tcp: i/o timeout", 80, 2, 8);
         scene.expect("throttled not_ready", "Raise its limits.cpu. A higher timeoutSeconds");
     }
 
     @Test
     void aReadinessGateHasTimeToOpen() {
-        String conditions = "conditions: [{type: Ready, status: 'False', reason: ReadinessGatesNotReady, message: no lb, lastTransitionTime: @%d},"
-                + " {type: ContainersReady, status: 'True'}]";
+        String conditions =
+                "conditions: [{type: Ready, status: 'False', reason: ReadinessGatesNotReady, message: no lb, lastTransitionTime: @%d},"
+                        + " {type: ContainersReady, status: 'True'}]";
         new Scene().set("/status", conditions.formatted(300)).expect("not_ready", "readiness gate", "no lb");
         new Scene().set("/status", conditions.formatted(10)).expect("");
     }
@@ -57,34 +75,47 @@ class PodEvidenceTest {
 
     @Test
     void aWarningDuringTheSetupCountsUntilThereIsProgress() {
-        Scene scene = waiting(60, "reason: ContainerCreating").event("FailedMount", "secret \"tls\" not found", 59, 20, 6);
+        Scene scene =
+                waiting(60, "reason: ContainerCreating").event("FailedMount", "secret \"tls\" not found", 59, 20, 6);
         scene.expect("not_started", "secret \"tls\" not found");
         scene.event("Pulling", "Pulling image", 10, 10, 1).expect("", "Pulling image", "!tls");
         scene.notReadySince(400).expect("not_started", "Pulling image", "!tls");
-        waiting(2, "reason: ContainerCreating").event("FailedCreatePodSandBox", "no address", 1, 1, 1).expect("");
+        waiting(2, "reason: ContainerCreating")
+                .event("FailedCreatePodSandBox", "no address", 1, 1, 1)
+                .expect("");
     }
 
     @Test
     void anInitContainerIsNamedInsteadOfThoseThatWaitForIt() {
         Scene scene = waiting(600, "reason: PodInitializing").set("/spec", "initContainers: [{name: migrate}]");
-        scene.set("/status", "initContainerStatuses: [{name: migrate, state: {running: {startedAt: @500}}}]").expect("not_started", "migrate", "8 min");
-        scene.set("/status", "initContainerStatuses: [{name: migrate, state: {running: {startedAt: @10}}}]").expect("");
-        scene.set("/status", "initContainerStatuses: [{name: migrate, state: {terminated: {exitCode: 0, finishedAt: @2}}}]").expect("");
+        scene.set("/status", "initContainerStatuses: [{name: migrate, state: {running: {startedAt: @500}}}]")
+                .expect("not_started", "migrate", "8 min");
+        scene.set("/status", "initContainerStatuses: [{name: migrate, state: {running: {startedAt: @10}}}]")
+                .expect("");
+        scene.set(
+                        "/status",
+                        "initContainerStatuses: [{name: migrate, state: {terminated: {exitCode: 0, finishedAt: @2}}}]")
+                .expect("");
     }
 
     @Test
     void aPodWithoutANodeSaysWhy() {
-        Scene scene = new Scene().set("/spec", "nodeName: '', schedulerName: batch").set("/status", "phase: Pending");
+        Scene scene =
+                new Scene().set("/spec", "nodeName: '', schedulerName: batch").set("/status", "phase: Pending");
         scene.expect("unschedulable", "the scheduler batch");
         scene.set("/metadata", "creationTimestamp: @1").expect("");
-        scene.set("/status", "conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable, message: Insufficient cpu}]")
+        scene.set(
+                        "/status",
+                        "conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable, message: Insufficient cpu}]")
                 .expect("unschedulable", "Insufficient cpu");
-        scene.set("/spec", "schedulingGates: [{name: example.com/budget}]").expect("unschedulable", "example.com/budget");
+        scene.set("/spec", "schedulingGates: [{name: example.com/budget}]")
+                .expect("unschedulable", "example.com/budget");
     }
 
     @Test
     void warningsThatAreOverAreLeftOut() {
-        Scene scene = new Scene().set("/status", "conditions: [{type: Ready, status: 'True', lastTransitionTime: @400}]")
+        Scene scene = new Scene()
+                .set("/status", "conditions: [{type: Ready, status: 'True', lastTransitionTime: @400}]")
                 .status("ready: true, state: {running: {startedAt: @410}}")
                 .event("FailedScheduling", "no room", 600, 500, 3)
                 .event("FailedMount", "no cache", 450, 450, 1)
@@ -95,7 +126,9 @@ class PodEvidenceTest {
 
     @Test
     void aCompletedPodNeedsNoAgent() {
-        new Scene().set("/spec", "restartPolicy: Never").set("/status", "phase: Succeeded")
+        new Scene()
+                .set("/spec", "restartPolicy: Never")
+                .set("/status", "phase: Succeeded")
                 .status("state: {terminated: {containerID: 'containerd://new', exitCode: 0, finishedAt: @120}}")
                 .expect("", "Completed 2 min ago", "!Not checked");
     }
@@ -103,15 +136,22 @@ class PodEvidenceTest {
     @Test
     void aDeletionIsStuckAfterItsGracePeriod() {
         Scene scene = unready(500, "readinessProbe: {}");
-        scene.set("/metadata", "deletionTimestamp: @-100, deletionGracePeriodSeconds: 300, finalizers: [example.com/backup]").expect("");
+        scene.set(
+                        "/metadata",
+                        "deletionTimestamp: @-100, deletionGracePeriodSeconds: 300, finalizers: [example.com/backup]")
+                .expect("");
         scene.set("/metadata", "deletionTimestamp: @100").expect("stuck_terminating", "example.com/backup");
     }
 
     @Test
     void aLostNodeExplainsThePod() {
-        Scene scene = new Scene().set("/status", "conditions: [{type: Ready, status: 'False', lastTransitionTime: @60}, {type: ContainersReady, status: 'True'}]");
+        Scene scene = new Scene()
+                .set(
+                        "/status",
+                        "conditions: [{type: Ready, status: 'False', lastTransitionTime: @60}, {type: ContainersReady, status: 'True'}]");
         scene.expect("not_ready", "describe node oak");
-        scene.node = Scene.yaml("status: {conditions: [{type: Ready, status: Unknown, message: Kubelet stopped posting node status., lastTransitionTime: @60}]}");
+        scene.node = Scene.yaml(
+                "status: {conditions: [{type: Ready, status: Unknown, message: Kubelet stopped posting node status., lastTransitionTime: @60}]}");
         scene.expect("node_not_ready", "stopped posting");
     }
 
@@ -121,20 +161,33 @@ class PodEvidenceTest {
             conditions: [{type: PodResizePending, status: 'True', reason: Deferred}]
             """)
     void aDeferredRaiseIsNotRecommendedAgain(String status) {
-        Scene scene = new Scene().spec("resources: {limits: {cpu: 500m}}").status("resources: {limits: {cpu: 50m}}").agent(THROTTLED).set("/status", status);
+        Scene scene = new Scene()
+                .spec("resources: {limits: {cpu: 500m}}")
+                .status("resources: {limits: {cpu: 50m}}")
+                .agent(THROTTLED)
+                .set("/status", status);
         scene.expect("throttled resize_deferred", "raise of its limits.cpu to 500m waits for room", "!Raise its");
-        scene.spec("resources: {limits: {cpu: 50m, memory: 1Gi}}").expect("throttled resize_deferred", "Raise its limits.cpu");
+        scene.spec("resources: {limits: {cpu: 50m, memory: 1Gi}}")
+                .expect("throttled resize_deferred", "Raise its limits.cpu");
     }
 
     @Test
     void aLimitBelowTheTemplatesIsAProblemOnlyIfItHurts() {
-        Scene scene = new Scene().spec("resources: {limits: {cpu: 50m}}")
-                .set("/metadata", "ownerReferences: [{kind: StatefulSet, name: web, controller: true}], labels: {controller-revision-hash: a}");
-        scene.owners.add(new Controller("StatefulSet", Scene.yaml(
-                "{metadata: {name: web}, status: {updateRevision: a}, spec: {template: {spec: {containers: [{name: app, resources: {limits: {cpu: 1}}}]}}}}")));
+        Scene scene = new Scene()
+                .spec("resources: {limits: {cpu: 50m}}")
+                .set(
+                        "/metadata",
+                        "ownerReferences: [{kind: StatefulSet, name: web, controller: true}], labels: {controller-revision-hash: a}");
+        scene.owners.add(
+                new Controller(
+                        "StatefulSet",
+                        Scene.yaml(
+                                "{metadata: {name: web}, status: {updateRevision: a}, spec: {template: {spec: {containers: [{name: app, resources: {limits: {cpu: 1}}}]}}}}")));
         scene.expect("", "limits.cpu is 50m, but the template has 1");
         scene.agent(THROTTLED).expect("throttled differs_from_template");
         scene.set("/metadata/labels", "controller-revision-hash: older").expect("throttled", "!template");
-        scene.set("/metadata/labels", "controller-revision-hash: a").spec("resources: {limits: {cpu: 1000m}}").expect("throttled", "!template");
+        scene.set("/metadata/labels", "controller-revision-hash: a")
+                .spec("resources: {limits: {cpu: 1000m}}")
+                .expect("throttled", "!template");
     }
 }

@@ -1,23 +1,23 @@
 package io.kubepods.agent.plugin.evidence;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import io.kubepods.diagnosis.Diagnosis;
-import java.time.Instant;
-import tools.jackson.databind.JsonNode;
-import java.util.List;
-import tools.jackson.databind.node.MissingNode;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
-import java.util.regex.Pattern;
-import io.kubepods.report.PodReport;
-import io.kubepods.diagnosis.Problem;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.ReportJson;
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.report.PodReport;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.time.temporal.ChronoUnit;
 
 /** Builds a pod with the container app and its Events from YAML, in which @90 is the time 90 seconds ago. */
 final class Scene {
@@ -37,8 +37,10 @@ final class Scene {
     PodReport report;
 
     static JsonNode yaml(String text) {
-        return YAMLMapper.shared().readTree(Pattern.compile("@(-?\\d+)").matcher(text)
-                .replaceAll(age -> "'" + NOW.minusSeconds(Long.parseLong(age.group(1))) + "'"));
+        return YAMLMapper.shared()
+                .readTree(Pattern.compile("@(-?\\d+)")
+                        .matcher(text)
+                        .replaceAll(age -> "'" + NOW.minusSeconds(Long.parseLong(age.group(1))) + "'"));
     }
 
     /** Sets fields of the object at this path of the pod. */
@@ -62,7 +64,8 @@ final class Scene {
     /** The instance "old" ran from 100 to 60 seconds ago. */
     Scene restartedAfter(String exit) {
         return status("ready: true, restartCount: 1, state: {running: {startedAt: @59}}, "
-                + "lastState: {terminated: {containerID: 'containerd://old', startedAt: @100, finishedAt: @60, " + exit + "}}")
+                        + "lastState: {terminated: {containerID: 'containerd://old', startedAt: @100, finishedAt: @60, "
+                        + exit + "}}")
                 .event("Started", "Started container app", 100, 59, 2);
     }
 
@@ -75,18 +78,30 @@ final class Scene {
 
     Scene event(String fields) {
         ObjectNode json = (ObjectNode)
-                yaml("{involvedObject: {kind: Pod, name: web, uid: u, fieldPath: 'spec.containers{app}'}, source: {component: kubelet, host: oak}}");
+                yaml(
+                        "{involvedObject: {kind: Pod, name: web, uid: u, fieldPath: 'spec.containers{app}'}, source: {component: kubelet, host: oak}}");
         events.add(Event.of(json.setAll((ObjectNode) yaml("{" + fields + "}"))));
         return this;
     }
 
     Scene agent(String fields) {
-        report = ReportJson.read(yaml("{namespace: shop, pod: web, uid: u, resize: none, qos: {}, " + fields + "}").toString(), PodReport.class);
+        report = ReportJson.read(
+                yaml("{namespace: shop, pod: web, uid: u, resize: none, qos: {}, " + fields + "}")
+                        .toString(),
+                PodReport.class);
         return this;
     }
 
     Diagnosis diagnosis() {
-        return new PodEvidence(pod, canListEvents ? Events.of(events) : Events.UNREADABLE, node, owners, report, List.of(), NOW).diagnosis();
+        return new PodEvidence(
+                        pod,
+                        canListEvents ? Events.of(events) : Events.UNREADABLE,
+                        node,
+                        owners,
+                        report,
+                        List.of(),
+                        NOW)
+                .diagnosis();
     }
 
     /** Checks the ids of the problems, and that the whole text has each part. A part after "!" must be missing. */
@@ -95,7 +110,8 @@ final class Scene {
     }
 
     static void expect(Diagnosis diagnosis, String ids, String... parts) {
-        String text = String.join(" ", new ProblemText(100, NOW, List.of()).of(diagnosis)).replaceAll(" +", " ");
+        String text = String.join(" ", new ProblemText(100, NOW, List.of()).of(diagnosis))
+                .replaceAll(" +", " ");
         assertEquals(ids, diagnosis.problems().stream().map(Problem::id).collect(Collectors.joining(" ")), text);
         for (String part : parts) {
             boolean isWanted = !part.startsWith("!");

@@ -1,12 +1,13 @@
 package io.kubepods.agent.plugin.evidence;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.checks.ends.Failed;
+import io.kubepods.diagnosis.Diagnosis;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.Stream;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class WorkloadProblemsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
@@ -34,9 +35,12 @@ class WorkloadProblemsTest {
     void verdicts(String kind, String spec, String status, @Nullable String reasons, String ids, String part) {
         List<Event> events = Stream.ofNullable(reasons)
                 .flatMap(all -> Stream.of(all.split(" ", -1)))
-                .map(each -> Event.of(Scene.yaml("{involvedObject: {uid: w}, message: refused, reason: " + each.replace("@", ", lastTimestamp: @") + "}")))
+                .map(each -> Event.of(Scene.yaml("{involvedObject: {uid: w}, message: refused, reason: "
+                        + each.replace("@", ", lastTimestamp: @") + "}")))
                 .toList();
-        Controller workload = new Controller(kind, Scene.yaml("{metadata: {name: web, uid: w}, spec: {" + spec + "}, status: {" + status + "}}"));
-        Scene.expect(Diagnosis.ordered(WorkloadProblems.of(workload, Events.of(events), Scene.NOW), List.of()), ids, part);
+        Controller workload = new Controller(
+                kind, Scene.yaml("{metadata: {name: web, uid: w}, spec: {" + spec + "}, status: {" + status + "}}"));
+        Scene.expect(
+                Diagnosis.ordered(WorkloadProblems.of(workload, Events.of(events), Scene.NOW), List.of()), ids, part);
     }
 }
