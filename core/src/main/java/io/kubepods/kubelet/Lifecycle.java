@@ -2,6 +2,7 @@ package io.kubepods.kubelet;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -9,22 +10,73 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parts of a pod that say why its containers end.
  *
- * @param restartsAlways true for {@code restartPolicy: Always}: the main containers should never end. False if they are unknown.
- * @param versions by container: a hash of the settings whose change makes the kubelet restart it
+ * @param deletion null unless the pod is being deleted with a grace period
+ * @param graceSeconds {@code spec.terminationGracePeriodSeconds}
+ * @param containers by name; empty if the spec is too large
+ * @param isRestartingAll true while a restart rule makes the kubelet remove all containers
+ * @param sandbox null if the status does not say
+ * @param changedAt the last change of the pod's conditions, or else its start or creation
  * @param disruption null unless Kubernetes stops the pod for a reason of its own
  * @param unready empty if the pod is ready, has ended or is being deleted
  */
 public record Lifecycle(
-        boolean restartsAlways,
         boolean isDeleted,
+        @Nullable Deletion deletion,
+        long graceSeconds,
         List<Probe> probes,
-        Map<String, Integer> versions,
+        Map<String, Container> containers,
+        boolean isRestartingAll,
+        @Nullable Sandbox sandbox,
+        @Nullable Instant changedAt,
         @Nullable Disruption disruption,
         List<Unready> unready) {
-    public static final Lifecycle UNKNOWN = new Lifecycle(false, false, List.of(), Map.of(), null, List.of());
+    public static final Lifecycle UNKNOWN =
+            new Lifecycle(false, null, 0, List.of(), Map.of(), false, null, null, null, List.of());
+
+    /** A slow node needs this long to act on a failed probe or a changed spec. */
+    private static final int SLOW_SECONDS = 90;
+
+    private static final int USUAL_SECONDS = 10;
+
+    public enum RestartPolicy {
+        ALWAYS,
+        ON_FAILURE,
+        NEVER
+    }
 
     /**
-     * A probe whose failure makes the kubelet kill the container.
+     * @param policy its own, or else the pod's
+     * @param version a hash of the settings whose change makes the kubelet restart it
+     * @param canRestartAll true if it has a rule with the action RestartAllContainers
+     * @param started of the running instance: false until its startup probe has succeeded; null if none runs
+     * @param hasFailedHook true if its last instance was stopped because the postStart hook failed
+     * @param wasReset true if its last instance was removed to restart all containers
+     */
+    public record Container(
+            RestartPolicy policy,
+            int version,
+            boolean restartsOnResize,
+            boolean canRestartAll,
+            @Nullable Boolean started,
+            boolean hasFailedHook,
+            boolean wasReset) {
+        static final Container UNKNOWN = new Container(RestartPolicy.NEVER, 0, false, false, null, false, false);
+
+        public boolean restartsAfter(ContainerExit exit) {
+            return exit.ruleAction() != null
+                    || policy == RestartPolicy.ALWAYS
+                    || (policy == RestartPolicy.ON_FAILURE && exit.code() != 0);
+        }
+    }
+
+    /** @param deadline when the kubelet kills what still runs */
+    public record Deletion(Instant deadline, long graceSeconds) {}
+
+    /** The condition PodReadyToStartContainers. */
+    public record Sandbox(boolean isReady, Instant since) {}
+
+    /**
+     * A probe whose failure makes the kubelet kill the container. The last three are null in the state file of an older agent.
      *
      * @param type liveness or startup
      * @param withinSeconds a startup probe has succeeded or failed by this age of the container; null for a liveness probe
@@ -33,10 +85,24 @@ public record Lifecycle(
             String container,
             String type,
             int timeoutSeconds,
-            @Nullable Long withinSeconds) {
-        /** Allows two minutes for the grace period. */
-        public boolean canEnd(Duration age) {
-            return withinSeconds == null || age.minusMinutes(2).toSeconds() <= withinSeconds;
+            @Nullable Long withinSeconds,
+            @Nullable Integer initialDelaySeconds,
+            @Nullable Integer periodSeconds,
+            @Nullable Integer failureThreshold) {
+        public boolean isStartup() {
+            return type.equals("startup");
+        }
+
+        /** Both times of an age are rounded down, so it may be a second too low. */
+        private boolean canHaveFailed(Duration age) {
+            return initialDelaySeconds == null
+                    || periodSeconds == null
+                    || failureThreshold == null
+                    || age.toSeconds() + 1 >= initialDelaySeconds + (failureThreshold - 1L) * periodSeconds;
+        }
+
+        private boolean isOver(@Nullable Duration age, long allowedSeconds) {
+            return age != null && withinSeconds != null && age.toSeconds() - allowedSeconds > withinSeconds;
         }
     }
 
@@ -44,6 +110,7 @@ public record Lifecycle(
      * From {@code status.reason} of a failed pod, or from the condition DisruptionTarget.
      *
      * @param reason Evicted, PreemptionByScheduler, EvictionByEvictionAPI, …
+     * @param message "" for an eviction that the status only implies
      * @param time before the containers are stopped; if the kubelet has decided it, afterwards
      * @param resource what was short, if the kubelet has evicted the pod: memory, ephemeral-storage, inodes, pids or unknown
      * @param threshold the kubelet's, in bytes or as a count, like {@code available}
@@ -55,9 +122,56 @@ public record Lifecycle(
             @Nullable Instant time,
             @Nullable String resource,
             @Nullable Long threshold,
-            @Nullable Long available) {}
+            @Nullable Long available) {
+        /** True if the kubelet did not admit the pod. Its reason can be Evicted too. */
+        public boolean isRejection() {
+            return message.startsWith("Pod was rejected");
+        }
+    }
+
+    public Container container(String name) {
+        return containers.getOrDefault(name, Container.UNKNOWN);
+    }
+
+    /** The longest time from the kubelet's decision to stop a container to its end. */
+    public Duration timeToStop() {
+        return Duration.ofSeconds(graceSeconds + SLOW_SECONDS);
+    }
+
+    /**
+     * Returns the probes that can have ended an instance of a container, the likeliest first. The kubelet runs only the startup probe until
+     * that has succeeded, and then only the others (doProbe of pkg/kubelet/prober/worker.go, 1.30 to 1.37).
+     *
+     * @param age at its end; null if unknown
+     * @param started the last value while it ran; null if unknown
+     */
+    public List<Probe> suspects(String container, @Nullable Duration age, @Nullable Boolean started) {
+        List<Probe> all =
+                probes.stream().filter(each -> each.container.equals(container)).toList();
+        boolean mayBeStarting = !Boolean.TRUE.equals(started)
+                && all.stream()
+                        .anyMatch(each -> each.isStartup()
+                                && !each.isOver(age, timeToStop().toSeconds()));
+        boolean isStarting = mayBeStarting && started != null;
+        boolean isStartupLikelier = all.stream().noneMatch(each -> each.isOver(age, graceSeconds + USUAL_SECONDS));
+        return all.stream()
+                .filter(each -> each.isStartup() ? mayBeStarting : !isStarting)
+                .filter(each -> age == null || each.canHaveFailed(age))
+                .sorted(Comparator.comparing(each -> each.isStartup() != isStartupLikelier))
+                .toList();
+    }
 
     Lifecycle deleted() {
-        return new Lifecycle(restartsAlways, true, probes, versions, disruption, List.of());
+        return new Lifecycle(
+                true,
+                deletion,
+                graceSeconds,
+                probes,
+                containers,
+                isRestartingAll,
+                sandbox,
+                changedAt,
+                disruption,
+                List.of());
     }
 }

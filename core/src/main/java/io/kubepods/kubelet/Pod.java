@@ -67,6 +67,22 @@ public record Pod(
                 .max(Comparator.naturalOrder());
     }
 
+    /** True if a container has just ended with a code for which the kubelet restarts all. */
+    public boolean restartsAll() {
+        for (Container container : containers.values()) {
+            ContainerExit exit = container.exit();
+            if (container.current() && exit != null && ContainerExit.RESTART_ALL.equals(exit.ruleAction())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The best guess for when a pod that has ended did so. The status of an evicted pod often has no exit. */
+    public Optional<Instant> endedAt() {
+        return Stream.concat(lastExit().stream(), Stream.ofNullable(lifecycle.changedAt())).max(Comparator.naturalOrder());
+    }
+
     /** What the pod is a replica of. A pod that nothing controls is its own workload. */
     public Workload workload() {
         return info.workload().equals(Workload.NONE) ? new Workload("Pod", name) : info.workload();

@@ -52,8 +52,11 @@ public interface PodSource {
         return false;
     }
 
-    /** Returns the last version of a pod before its deletion began, if one of its containers had ended by then; otherwise null. */
-    default @Nullable Pod beforeDeletion(Pod pod) {
+    /**
+     * Returns an earlier version of a pod with ends that later ones hide: the last before its deletion began, or before the kubelet removed all
+     * containers for a restart. Null if there is none.
+     */
+    default @Nullable Pod earlier(Pod pod) {
         return null;
     }
 

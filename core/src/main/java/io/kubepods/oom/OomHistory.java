@@ -47,6 +47,7 @@ public final class OomHistory {
     private final LogClock clock;
     private final LongSupplier wallMillis;
     private final Consumer<OomIncident> listener;
+    private final EarlierKills earlierKills;
     private long downtimeNanos;
     private final Deque<Report> reports = new ArrayDeque<>();
     private final List<OomIncident> incidents = new ArrayList<>();
@@ -55,7 +56,7 @@ public final class OomHistory {
 
     private @Nullable OomLogReader log;
     private long logPosition = OomLogReader.FROM_THE_BEGINNING;
-    /** True if kills in the log are new. Without a saved position, the first pass only skips old records. */
+    /** True if kills in the log are new. Without a saved position, the first pass finds {@link EarlierKills}. */
     private boolean isLogNew;
 
     private @Nullable Report lastReport;
@@ -93,6 +94,7 @@ public final class OomHistory {
         this.listener = listener;
         readMillis = wallMillis.getAsLong();
         clock = new LogClock(nanos);
+earlierKills = new EarlierKills(logged -> clock.toInstant(logged, wallMillis.getAsLong()));
     }
 
     /** Adds details from the kernel log to incidents from now on. */
@@ -155,10 +157,17 @@ public final class OomHistory {
             last.kills.add(kill);
             return;
         }
-        lastReport = isLogNew && !isRecorded(kill) ? report(kill, containerOfPid) : null;
-        if (lastReport != null) {
+        // The pid of an old kill may belong to another process by now.
+        lastReport = isRecorded(kill) ? null : report(kill, isLogNew ? containerOfPid : pid -> null);
+        if (lastReport != null && isLogNew) {
             reports.add(lastReport);
+        } else if (lastReport != null) {
+            earlierKills.add(lastReport);
         }
+    }
+
+    public EarlierKills earlierKills() {
+        return earlierKills;
     }
 
     /** True if the previous agent has recorded this OOM while an earlier report was waiting. */
@@ -175,9 +184,11 @@ public final class OomHistory {
                 : container.cgroup().name();
         String uid = owner.podUid();
         String id = Objects.requireNonNullElse(owner.containerId(), "");
-        return uid == null
-                ? null
-                : new Report(uid, id, new ArrayList<>(List.of(kill)), tick, clock.align(kill.timestampUsec()));
+        if (uid == null) {
+            return null;
+        }
+        long nanos = isLogNew ? clock.align(kill.timestampUsec()) : kill.timestampUsec() * 1_000;
+        return new Report(uid, id, new ArrayList<>(List.of(kill)), tick, nanos);
     }
 
     /** Returns the reports that were not taken yet, the oldest first. */

@@ -322,7 +322,11 @@ public final class OomLedger {
         for (int i = awake.size() - 1; i >= 0; i--) {
             CgroupOomCounters counters = awake.get(i);
             boolean hadStarted = counters.hasStarted;
-            counters.start();
+            boolean predatesAgent = counters.predatesAgent && ticks <= TICKS_TO_REST;
+counters.start();
+if (predatesAgent && counters.hasStarted) {
+history.earlierKills().add(counters);
+}
             isUnsaved |= counters.hasStarted != hadStarted && counters.kills.now > 0;
         }
     }

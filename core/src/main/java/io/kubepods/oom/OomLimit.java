@@ -1,5 +1,7 @@
 package io.kubepods.oom;
 
+import io.kubepods.oom.log.OomMemory;
+import java.util.Objects;
 import io.kubepods.cgroup.CgroupName;
 import io.kubepods.cgroup.CgroupName.Role;
 import io.kubepods.cgroup.Value;
@@ -65,18 +67,43 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
         return new OomLimit(cause, bytes, source, unattributedMemory(container, cause));
     }
 
+    /** For a kill of which only the log is left. */
+    static OomLimit ofLog(OomKill victim, PodSpec spec, String name) {
+        Role level = Objects.requireNonNullElse(levelInLog(victim), Role.UNKNOWN);
+        OomMemory memory = victim.memory();
+        return ofSpec(level, memory == null || level == Role.OUTSIDE ? Value.ABSENT : memory.limit(), spec, name);
+    }
+
+    /** For a kill of which only counters are left. The limit may have been changed since. */
+    static OomLimit ofCounts(boolean isAtContainer, boolean isAtPod, PodSpec spec, String name) {
+        Role above = isAtPod ? Role.POD : Role.UNKNOWN;
+        return ofSpec(isAtContainer ? Role.CONTAINER : above, Value.ABSENT, spec, name);
+    }
+
+    private static OomLimit ofSpec(Role level, long bytes, PodSpec spec, String name) {
+        OomCause cause = cause(level, spec.hasOwnMemoryLimit(name), spec.allContainers().count() == 1);
+        String source = switch (cause) {
+            case CONTAINER_LIMIT -> "its limits.memory";
+            case POD_LIMIT -> PodMemoryLimit.of(spec).setting();
+            default -> "";
+        };
+        return new OomLimit(cause, bytes, source, Value.ABSENT);
+    }
+
     private static OomCause cause(CgroupOomCounters container, Role level) {
         boolean hasOwnLimit = container.pod == null || container.pod.spec.hasOwnMemoryLimit(container.name());
+        boolean fillsPod = isOnlyContainerWithPodsLimit(container) && unattributedMemory(container, OomCause.POD_LIMIT) == Value.ABSENT;
+        return cause(level, hasOwnLimit, fillsPod);
+    }
+
+    private static OomCause cause(Role level, boolean hasOwnLimit, boolean fillsPod) {
         return switch (level) {
             case NESTED -> OomCause.INNER_LIMIT;
             case CONTAINER, INNER -> hasOwnLimit ? OomCause.CONTAINER_LIMIT : OomCause.POD_LIMIT;
             // The sandbox is charged to the pod too, so the pod's limit is hit first even if its only container has the
             // same limit.
             case POD ->
-                hasOwnLimit
-                                && isOnlyContainerWithPodsLimit(container)
-                                && unattributedMemory(container, OomCause.POD_LIMIT) == Value.ABSENT
-                        ? OomCause.CONTAINER_LIMIT
+                hasOwnLimit && fillsPod ? OomCause.CONTAINER_LIMIT
                         : OomCause.POD_LIMIT;
             case QOS -> OomCause.QOS_LIMIT;
             case KUBEPODS -> OomCause.NODE_ALLOCATABLE;

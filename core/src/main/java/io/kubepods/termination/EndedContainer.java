@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param watched true if the agent was running then, and so would have seen an OOM kill
  * @param throttledRatio the share of the periods of its last 30 seconds
  * @param contentionRatio the share of its last minute in which it waited for CPUs that others used
+ * @param probes those that can have ended it, the likeliest first
+ * @param stoppedFor why the kubelet has stopped it: {@link #SANDBOX} or {@link #POST_START_HOOK}
+ * @param gracePeriodSeconds of its pod's deletion, if it was killed because it still ran after that time
+ * @param earlierOomKills from before the agent's first start, if one of them has ended it or may have
  */
 public record EndedContainer(
         String container,
@@ -25,7 +29,24 @@ public record EndedContainer(
         @Nullable Double throttledRatio,
         @Nullable Double contentionRatio,
         @Nullable Growth memory,
-        List<Lifecycle.Probe> probes) {
+        List<Lifecycle.Probe> probes,
+        @Nullable String stoppedFor,
+        @Nullable Long gracePeriodSeconds,
+        @Nullable Long earlierOomKills) {
+    /** The pod's sandbox had ended or lost its address. */
+    public static final String SANDBOX = "sandbox";
+
+    public static final String POST_START_HOOK = "post_start_hook";
+
+    /** For an end whose circumstances are unknown. */
+    public EndedContainer(String container, String containerId, @Nullable Instant startedAt, boolean ended, @Nullable ContainerExit exit, boolean watched,
+        @Nullable Double throttledRatio, @Nullable Double contentionRatio, @Nullable Growth memory, List<Lifecycle.Probe> probes) {
+        this(container, containerId, startedAt, ended, exit, watched, throttledRatio, contentionRatio, memory, probes, null, null, null);
+    }
+
+    EndedContainer with(List<Lifecycle.Probe> suspects, @Nullable String reason, @Nullable Long grace, @Nullable Long kills) {
+        return new EndedContainer(container, containerId, startedAt, ended, exit, watched, throttledRatio, contentionRatio, memory, suspects, reason, grace, kills);
+    }
 
     public boolean wasThrottled() {
         return throttledRatio != null && throttledRatio >= 0.5;

@@ -196,9 +196,7 @@ final class Evidence {
     EndedContainer ended(
             String uid, String id, String name, Pod.@Nullable Container status, Instant time, boolean hasEnded) {
         Optional<SeenContainer> seen = find(uid, id);
-        Pod pod = pods.find(uid);
         Instant startedAt = status == null ? null : status.startedAt();
-        Duration age = startedAt == null ? Duration.ZERO : Duration.between(startedAt, time);
         return new EndedContainer(
                 name,
                 id,
@@ -210,11 +208,7 @@ final class Evidence {
                 seen.map(each -> each.measured.cpu().contention()).orElse(null),
                 seen.map(each -> Growth.of(each.memory.before(clock.nanos(time))))
                         .orElse(null),
-                pod == null
-                        ? List.of()
-                        : pod.lifecycle().probes().stream()
-                                .filter(probe -> probe.container().equals(name) && probe.canEnd(age))
-                                .toList());
+                List.of());
     }
 
     List<Measurements> measurements(Termination end) {

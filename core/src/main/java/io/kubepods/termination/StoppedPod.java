@@ -31,7 +31,7 @@ final class StoppedPod {
         this.evidence = evidence;
         latest = Stream.concat(Stream.ofNullable(disruption.time()), evidence.podSeenAt(pod.uid()).stream())
                 .min(Comparator.naturalOrder())
-                .or(pod::lastExit)
+                .or(pod::endedAt)
                 .orElse(TerminationLog.UNKNOWN_TIME);
     }
 

@@ -91,6 +91,11 @@ public record Termination(
                 || containers.stream().anyMatch(each -> each.container().equals(container));
     }
 
+    /** True if nothing went wrong but that a container of a deleted pod was killed after its grace period. */
+    public boolean isSlowDeletion() {
+        return disruption == null && containers.stream().anyMatch(each -> each.gracePeriodSeconds() != null);
+    }
+
     public boolean isCausedBy(OomIncident incident) {
         return cause == TerminationCause.OOM
                 && oom != null

@@ -11,7 +11,7 @@ public enum TerminationCause {
     PREEMPTED,
     /** Through the eviction API: by kubectl drain, an autoscaler or a descheduler. */
     DRAINED,
-    /** By Kubernetes, for another reason: a taint, a deadline, the node's shutdown, a failed admission. */
+    /** By Kubernetes, for another reason: a taint, a deadline, the node's shutdown, a failed admission, a lost sandbox. */
     STOPPED,
     /** With the exit code of SIGKILL or SIGTERM, and for none of the reasons above. */
     KILLED,

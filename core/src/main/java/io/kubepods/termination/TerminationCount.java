@@ -15,8 +15,14 @@ public record TerminationCount(Key key, String podUid, long count, Instant last)
      */
     public record Key(String namespace, String pod, String container, String cause, boolean throttled) {}
 
-    /** The counters that a termination raises. A container that has survived an OOM kill raises none. */
+    /**
+     * The counters that a termination raises. A container that has survived an OOM kill raises none. Neither does a slow end of a deleted pod,
+     * because each rollout would add series and look like a crash.
+     */
     static List<Key> keys(Termination end) {
+        if (end.isSlowDeletion()) {
+            return List.of();
+        }
         Lifecycle.Disruption disruption = end.disruption();
         Stream<Key> containers = end.containers().stream()
                 .filter(EndedContainer::ended)

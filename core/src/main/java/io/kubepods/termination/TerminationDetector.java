@@ -27,14 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds new ends in the pods' status and among the OOM incidents, and records each once. */
 final class TerminationDetector {
-    /** The kubelet may report the end of a container before the eviction that caused it. */
-    private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(5);
-    /** The OOM ledger takes up to ten ticks to record a kill. */
-    private static final int TICKS_FOR_OOM = 12;
-
     private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(30);
-    /** Nothing more will become known about an end of this age. */
-    private static final Duration SETTLED = Duration.ofMinutes(2);
     /** An older end gets a record, but no count and no line in the log. */
     private static final Duration NEWS = Duration.ofHours(1);
 
@@ -48,6 +41,7 @@ final class TerminationDetector {
     private final Evidence evidence;
     private final TerminationLog log;
     private final WallClock clock;
+private final Examiner examiner;
     private final Predicate<String> hasCgroup;
     private final Predicate<String> exists;
     private final Map<OomIncident, Notice> newOoms = new LinkedHashMap<>();
@@ -58,7 +52,7 @@ final class TerminationDetector {
     /** In a crash loop, the API may stop showing an end while it waits here. */
     private final List<Notice> waiting = new ArrayList<>();
 
-    private Supplier<List<OomIncident>> ooms = List::of;
+    
     private long generation = -1;
     private long scans;
     private long ticks;
@@ -66,48 +60,18 @@ final class TerminationDetector {
     private long expiredAt;
     private long droppedNews;
 
-    private static final class ScannedPod {
-        /** The ends that the API shows, by container id, or by uid for the whole pod. */
-        final Map<String, Notice> notices = new HashMap<>();
-        /** Ids of running containers that the kubelet will restart, because their spec has changed. */
-        final Set<String> outdated = new HashSet<>();
-
-        final long firstScan;
-        Pod last;
-
-        ScannedPod(Pod first, long scan) {
-            last = first;
-            firstScan = scan;
-        }
-    }
-
-    private final class Notice {
-        final long firstTick = ticks;
-        final long firstTime = now;
-        /** The last scan in which the API showed the end. */
-        long scan;
-        /** The end may have been recorded and dropped if it is not later than this. */
-        Instant forgottenUntil = TerminationLog.UNKNOWN_TIME;
-        /** Returns false to be called again in the next tick; null after that. */
-        @Nullable
-        Predicate<Notice> examination = notice -> false;
-
-        boolean isForgotten(Instant time) {
-            return !time.isAfter(forgottenUntil);
-        }
-    }
-
     TerminationDetector(PodSource pods, Evidence evidence, TerminationLog log, WallClock clock) {
         this.pods = pods;
         this.evidence = evidence;
         this.log = log;
         this.clock = clock;
-        hasCgroup = evidence::hasCgroup;
+        examiner = new Examiner(evidence, log, clock, this::record);
+hasCgroup = evidence::hasCgroup;
         exists = hasCgroup.or(uid -> pods.find(uid) != null);
     }
 
     void add(OomIncident oom) {
-        newOoms.put(oom, new Notice());
+        newOoms.put(oom, new Notice(ticks, now));
     }
 
     List<Termination> drainNews() {
@@ -130,10 +94,9 @@ final class TerminationDetector {
             newOoms.entrySet().removeIf(each -> examine(each.getKey(), each.getValue()));
         }
         if (generation != pods.generation()) {
-            scanChanges();
-        }
+            scanChanges(history);
+}
         if (!waiting.isEmpty()) {
-            ooms = history::incidents;
             examineNotices();
         }
         if (ticks++ == 0 || now - expiredAt >= EXPIRY_NANOS) {
@@ -142,7 +105,7 @@ final class TerminationDetector {
         }
     }
 
-    private void scanChanges() {
+    private void scanChanges(OomHistory ooms) {
         long seen = generation;
         generation = pods.generation();
         scans++;
@@ -156,7 +119,7 @@ final class TerminationDetector {
             if (pod == null || (pods.hasOtherNodes() && !evidence.hasSeen(uid))) {
                 scanned.remove(uid);
             } else {
-                scan(pod, scanned.computeIfAbsent(uid, unused -> new ScannedPod(pod, scans)));
+                scan(pod, scanned.computeIfAbsent(uid, unused -> new ScannedPod(pod, scans)), ooms);
             }
         }
     }
@@ -178,220 +141,59 @@ final class TerminationDetector {
         String uid = incident.podUid();
         Pod pod = pods.find(uid);
         OomIncident oom = pod == null ? incident : incident.named(pod);
-        if (!oom.hasName() && ticks - notice.firstTick < TICKS_FOR_OOM) {
-            return false;
-        }
-        if (log.ofPod(uid).noneMatch(each -> each.isCausedBy(oom))) {
-            List<EndedContainer> killed = oom.container().isEmpty()
-                    ? List.of()
-                    : List.of(evidence.ended(uid, oom.containerId(), oom.container(), null, oom.time(), false));
-            record(
-                    new Termination(
-                            oom.time(),
-                            oom.namespace(),
-                            oom.pod(),
-                            uid,
-                            TerminationCause.OOM,
-                            killed,
-                            oom,
-                            null,
-                            shortage(oom),
-                            evidence.timelines(uid, killed, oom.time())),
-                    true);
-        }
+        if (!oom.hasName() && ticks - notice.firstTick < Examiner.TICKS_FOR_OOM) {
+return false;
+}
+examiner.record(oom);
         return true;
     }
 
-    /** Includes the values that were read because of the incident. */
-    private @Nullable Shortage shortage(OomIncident oom) {
-        return oom.cause().isOfNode()
-                ? evidence.shortage(oom.podUid(), oom.time().plusSeconds(2), null)
-                : null;
-    }
-
-    private void scan(Pod pod, ScannedPod known) {
-        Pod previous = known.last;
-        known.last = pod;
+    private void scan(Pod pod, ScannedPod known, OomHistory ooms) {
+        Pod previous = known.last();
+        Pod earlier = pods.earlier(pod);
+        known.update(pod, earlier, clock.now());
         previous.containers().forEach((id, container) -> {
-            String name = container.name();
-            if (container.exit() == null
-                    && !Objects.equals(
-                            previous.lifecycle().versions().get(name),
-                            pod.lifecycle().versions().get(name))) {
-                known.outdated.add(id);
-            }
-            if (container.exit() == null && !pod.containers().containsKey(id)) {
-                once(known, id, notice -> examine(known, pod, id, container, UNREPORTED, notice));
+            if (!known.hasShownExit(id) && !pod.containers().containsKey(id)) {
+                notice(new Examiner.Exit(known, pod, id, container, UNREPORTED), ooms);
             }
         });
-        scanExits(pod, known);
-        Pod before = pods.beforeDeletion(pod);
-        if (before != null) {
-            scanExits(before, known);
+        scanExits(pod, known, ooms);
+        if (earlier != null) {
+            scanExits(earlier, known, ooms);
         }
         Lifecycle.Disruption disruption = pod.lifecycle().disruption();
         if (disruption != null) {
-            once(known, pod.uid(), notice -> examine(known, pod, disruption, notice));
+            once(known, pod.uid(), notice -> examiner.examine(known, pod, disruption, notice, ticks));
         }
-        known.notices.values().removeIf(notice -> notice.examination == null && notice.scan != scans);
-        known.outdated.removeIf(
-                id -> !known.notices.containsKey(id) && !pod.containers().containsKey(id));
+        known.endScan(scans);
     }
 
-    private void scanExits(Pod pod, ScannedPod known) {
+    private void scanExits(Pod pod, ScannedPod known, OomHistory ooms) {
         pod.containers().forEach((id, container) -> {
             ContainerExit exit = container.exit();
             if (exit != null) {
-                once(known, id, notice -> hasRecord(pod, id) || examine(known, pod, id, container, exit, notice));
+                notice(new Examiner.Exit(known, pod, id, container, exit), ooms);
             }
         });
+    }
+
+    private void notice(Examiner.Exit exit, OomHistory ooms) {
+        once(exit.known(), exit.id(), notice -> log.hasEnded(exit.pod().uid(), exit.id()) || examiner.examine(exit, notice, ooms, ticks));
     }
 
     private void once(ScannedPod known, String key, Predicate<Notice> examination) {
         Notice notice = known.notices.get(key);
         if (notice == null) {
-            notice = new Notice();
+            notice = new Notice(ticks, now);
             // An end that the pod's previous version did not have is new, whatever its time says.
             if (known.firstScan == scans) {
-                notice.forgottenUntil = log.forgottenUntil(known.last);
+                notice.forgottenUntil = log.forgottenUntil(known.last());
             }
             known.notices.put(key, notice);
             waiting.add(notice);
         }
         notice.examination = notice.examination == null ? null : examination;
         notice.scan = scans;
-    }
-
-    private boolean hasRecord(Pod pod, String id) {
-        return log.hasEnded(pod.uid(), id);
-    }
-
-    private boolean examine(
-            ScannedPod known, Pod pod, String id, Pod.Container container, ContainerExit exit, Notice notice) {
-        Instant time = evidence.endOf(id, container).orElse(TerminationLog.UNKNOWN_TIME);
-        boolean mayBeOom = exit.isOomKilled() || exit.code() == ContainerExit.SIGKILL;
-        boolean hasWaited =
-                now - notice.firstTime >= SETTLE_NANOS && (!mayBeOom || ticks - notice.firstTick >= TICKS_FOR_OOM);
-        boolean isSettled = hasWaited || clock.isOlder(time, SETTLED);
-        if (!isSettled && exit.code() == 0) {
-            return false;
-        }
-        OomIncident oom = lastOom(known, pod, id, container.name(), exit, time);
-        boolean isOom =
-                Verdicts.isOom(exit, oom == null ? null : clock.age(oom.time()).minus(clock.age(time)));
-        if (!isSettled && !(isOom && oom != null)) {
-            return false;
-        }
-        boolean wasAskedToEnd = pod.lifecycle().isDeleted()
-                || wasStopped(Objects.requireNonNullElse(pods.find(pod.uid()), pod), container);
-        TerminationCause cause =
-                isOom ? TerminationCause.OOM : wasAskedToEnd ? null : Verdicts.of(pod, container.name(), exit, time);
-        boolean isUpdate =
-                known.outdated.remove(id) && cause != TerminationCause.OOM && cause != TerminationCause.ERROR;
-        if (cause != null && !isUpdate && !notice.isForgotten(time)) {
-            recordExit(pod, id, container, time, cause, oom);
-        }
-        return true;
-    }
-
-    private @Nullable OomIncident lastOom(
-            ScannedPod known, Pod pod, String id, String name, ContainerExit exit, Instant time) {
-        List<OomIncident> ofPod = ooms.get().stream()
-                .filter(each -> each.podUid().equals(pod.uid()))
-                .toList();
-        Predicate<String> isKnown = other ->
-                pod.containers().containsKey(other) || known.notices.containsKey(other) || hasRecord(pod, other);
-        return Stream.concat(
-                        ofPod.stream().filter(each -> each.containerId().equals(id)),
-                        ofPod.stream()
-                                .filter(each -> !isKnown.test(each.containerId())
-                                        && Verdicts.canHaveEnded(each, name, exit, time)))
-                .findFirst()
-                .orElse(null);
-    }
-
-    /** An OOM kill already has a record, which now gets the exit code. */
-    private void recordExit(
-            Pod pod,
-            String id,
-            Pod.Container container,
-            Instant finishedAt,
-            TerminationCause cause,
-            @Nullable OomIncident oom) {
-        Optional<OomIncident> kill = Optional.ofNullable(cause == TerminationCause.OOM ? oom : null);
-        Optional<Termination> earlier = kill.flatMap(incident -> log.ofPod(pod.uid())
-                .filter(each ->
-                        each.isCausedBy(incident) && TerminationCount.keys(each).isEmpty())
-                .findFirst());
-        // Without the kernel log, a kill during a restart of the agent has the time at which it was read.
-        Instant time = kill.map(OomIncident::time)
-                .filter(finishedAt.plus(StoppedPod.INEXACT)::isAfter)
-                .orElse(finishedAt);
-        List<EndedContainer> ended = List.of(evidence.ended(pod.uid(), id, container.name(), container, time, true));
-        Termination end = new Termination(
-                time,
-                pod.namespace(),
-                pod.name(),
-                pod.uid(),
-                cause,
-                ended,
-                oom,
-                null,
-                earlier.map(Termination::shortage)
-                        .or(() -> kill.map(this::shortage))
-                        .orElse(null),
-                earlier.map(Termination::history)
-                        .filter(kept -> !kept.isEmpty())
-                        .orElseGet(() -> evidence.timelines(pod.uid(), ended, time)));
-        earlier.ifPresent(log::remove);
-        record(end, earlier.isEmpty());
-    }
-
-    /** True if the container was running when Kubernetes began to stop its pod. */
-    private boolean wasStopped(Pod pod, Pod.Container container) {
-        Lifecycle.Disruption disruption = pod.lifecycle().disruption();
-        return disruption != null && new StoppedPod(pod, disruption, evidence).mayHaveStopped(container);
-    }
-
-    /** Returns false to wait until the containers have ended. */
-    private boolean examine(ScannedPod known, Pod pod, Lifecycle.Disruption disruption, Notice notice) {
-        String uid = pod.uid();
-        if (!pod.info().hasEnded() && !pod.info().nothingRuns() && evidence.hasCgroup(uid)) {
-            return false;
-        }
-        StoppedPod stopped = new StoppedPod(pod, disruption, evidence);
-        Map<String, String> ids = stopped.containers(
-                id -> hasRecord(pod, id) || (disruption.byKubelet() && wasReportedEarlier(known.notices.get(id))));
-        Instant time = stopped.time(ids.values());
-        if (stopped.hadFinished()
-                || notice.isForgotten(time)
-                || log.ofPod(uid).anyMatch(each -> each.disruption() != null)) {
-            return true;
-        }
-        List<EndedContainer> ended = ids.entrySet().stream()
-                .map(each -> evidence.ended(
-                        uid, each.getValue(), each.getKey(), pod.containers().get(each.getValue()), time, true))
-                .toList();
-        Shortage shortage =
-                "memory".equals(disruption.resource()) ? evidence.shortage(uid, time, disruption.threshold()) : null;
-        record(
-                new Termination(
-                        time,
-                        pod.namespace(),
-                        pod.name(),
-                        uid,
-                        Verdicts.of(disruption),
-                        ended,
-                        null,
-                        disruption,
-                        shortage,
-                        evidence.timelines(uid, ended, time)),
-                true);
-        return true;
-    }
-
-    private boolean wasReportedEarlier(@Nullable Notice notice) {
-        return notice != null && notice.examination == null && notice.firstTick != ticks;
     }
 
     /** @param isNews false if it replaces a record */

@@ -25,6 +25,7 @@ public final class TerminationLog {
     static final Instant UNKNOWN_TIME = Instant.EPOCH;
 
     public static final int MAX_OF_CONTAINER = 5;
+    private static final int MAX_SLOW_DELETIONS = 32;
     private static final long KEPT_NANOS = TimeUnit.HOURS.toNanos(1);
 
     /** Failing Jobs cannot push out an eviction, and a crash loop cannot push out another pod. */
@@ -168,7 +169,12 @@ public final class TerminationLog {
                 .toList();
     }
 
+    /** Rollouts can bring any number of slow deletions. They use only free room, and their loss is no gap. */
     private void trimRecords() {
+        List<Kept<Termination>> slow = new ArrayList<>(records);
+        slow.removeIf(each -> !each.value.isSlowDeletion());
+        int free = Math.max(0, MAX_RECORDS - (records.size() - slow.size()));
+        records.removeAll(FAIR_RECORDS.trim(slow, Math.min(free, MAX_SLOW_DELETIONS)));
         for (Kept<Termination> dropped : FAIR_RECORDS.trim(records, MAX_RECORDS)) {
             Termination end = dropped.value;
             gaps.add(end.namespace(), end.pod(), latestTime(end));

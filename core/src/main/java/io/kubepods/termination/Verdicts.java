@@ -1,5 +1,7 @@
 package io.kubepods.termination;
 
+import io.kubepods.kubelet.Lifecycle.RestartPolicy;
+import java.util.stream.Stream;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Lifecycle;
 import io.kubepods.kubelet.Pod;
@@ -15,7 +17,12 @@ public final class Verdicts {
     /** A process may notice that its child was killed, and then end by itself. */
     private static final Duration OOM_TO_EXIT = Duration.ofSeconds(10);
 
-    private Verdicts() {}
+    /** Between the API server and the node. */
+    private static final int CLOCK_SKEW_SECONDS = 2;
+
+    private static final Duration KILL_TO_REMOVAL = Duration.ofSeconds(10);
+
+private Verdicts() {}
 
     public static TerminationCause of(Lifecycle.Disruption disruption) {
         return switch (disruption.reason()) {
@@ -27,8 +34,7 @@ public final class Verdicts {
 
     /** For a kill in no known container, as in gVisor's sandbox: true if it can have ended this one. */
     static boolean canHaveEnded(OomIncident oom, String name, ContainerExit exit, Instant time) {
-        return (exit.isOomKilled() || exit.code() == ContainerExit.SIGKILL)
-                && (oom.container().isEmpty()
+        return OomKills.mayBeOom(exit) && (oom.container().isEmpty()
                         || !oom.hasName()
                         || oom.container().equals(name))
                 && Duration.between(oom.time(), time).abs().compareTo(OOM_TO_EXIT) <= 0;
@@ -49,21 +55,54 @@ public final class Verdicts {
     /** The cause of an end that is no OOM kill; null if the end is normal. */
     public static @Nullable TerminationCause of(Pod pod, String name, ContainerExit exit, Instant time) {
         PodSpec spec = pod.info().spec();
-        boolean isSidecar = spec.container(name).sidecar();
         boolean isEphemeral = spec.isKnown()
                 && spec.allContainers().noneMatch(each -> each.name().equals(name));
-        if (isEphemeral || (isSidecar && isDone(pod, time))) {
+        if (isEphemeral || exit.reason().equals(ContainerExit.RESET) || (spec.container(name).sidecar() && isDone(pod, time))) {
             return null;
         }
         if (exit.isLost()) {
             return isInit(pod, name) ? null : TerminationCause.UNKNOWN;
         }
+        boolean shouldRun = pod.lifecycle().container(name).policy() == RestartPolicy.ALWAYS && exit.ruleAction() == null;
         return switch (exit.code()) {
-            case 0 ->
-                isSidecar || (pod.lifecycle().restartsAlways() && !isInit(pod, name)) ? TerminationCause.EXITED : null;
+            case 0 -> shouldRun ? TerminationCause.EXITED : null;
             case ContainerExit.SIGKILL, ContainerExit.SIGTERM -> TerminationCause.KILLED;
             default -> TerminationCause.ERROR;
         };
+    }
+
+    /**
+     * Returns the probes that can have ended this instance at this time, the likeliest first.
+     *
+     * @param started the last value in its status while it ran; null if unknown
+     */
+    public static List<Lifecycle.Probe> suspects(Pod pod, Pod.Container container, Instant time, @Nullable Boolean started) {
+        ContainerExit exit = container.exit();
+        if (exit != null && exit.isStartError()) {
+            return List.of();
+        }
+        Instant startedAt = container.startedAt();
+        return pod.lifecycle().suspects(container.name(), startedAt == null ? null : Duration.between(startedAt, time), started);
+    }
+
+    /**
+     * True if the kubelet has killed a container of a deleted pod at the end of its grace period. A sidecar gets SIGTERM only after the main
+     * containers have ended, so it is not to blame if they were late (killContainer of kuberuntime_container.go, 1.30 to 1.37).
+     *
+     * @param exit null or lost if only the removal of its cgroup tells the time
+     */
+    static boolean hasOutlasted(Lifecycle.Deletion deletion, Pod pod, String name, @Nullable ContainerExit exit, Instant time) {
+        PodSpec spec = pod.info().spec();
+        Instant late = deletion.deadline().minusSeconds(Math.min(CLOCK_SKEW_SECONDS, deletion.graceSeconds() / 2));
+        boolean wasKilled = exit == null || exit.finishedAt() == null
+                ? time.isAfter(deletion.deadline()) && time.isBefore(deletion.deadline().plus(KILL_TO_REMOVAL))
+                : exit.code() == ContainerExit.SIGKILL && !time.isBefore(late);
+        if (!wasKilled || spec.allContainers().noneMatch(each -> each.name().equals(name))) {
+            return false;
+        }
+        return !spec.container(name).sidecar()
+                || spec.containers().stream()
+                        .allMatch(main -> current(pod, main.name()).anyMatch(each -> hasEndedBy(each, late.minusSeconds(1))));
     }
 
     /** True for a container that runs once, before the others. */
@@ -72,15 +111,29 @@ public final class Verdicts {
                 .anyMatch(each -> each.name().equals(name) && !each.sidecar());
     }
 
-    /** True if the pod, such as that of a Job, had done its work by this time. The kubelet then stops its sidecars. */
+    /** True if the pod, such as that of a Job, had done its work or failed for good by this time. The kubelet then stops its sidecars. */
     static boolean isDone(Pod pod, Instant time) {
-        List<Pod.Container> workers = pod.containers().values().stream()
-                .filter(each -> each.current()
-                        && !pod.info().spec().container(each.name()).sidecar())
-                .toList();
-        return !pod.lifecycle().restartsAlways()
-                && !workers.isEmpty()
-                && workers.stream().allMatch(each -> hasEndedBy(each, time));
+        PodSpec spec = pod.info().spec();
+        if (spec.containers().isEmpty()) {
+            return pod.info().hasEnded() && pod.lastExit().filter(last -> !last.isAfter(time)).isPresent();
+        }
+        boolean hasInitFailed = spec.initContainers().stream()
+                .flatMap(init -> lastExit(pod, init.name(), time))
+                .anyMatch(exit -> exit.code() != 0);
+        return hasInitFailed
+                || spec.containers().stream().allMatch(main -> lastExit(pod, main.name(), time).findAny().isPresent());
+    }
+
+    /** The exit of a container that had ended by this time and will not run again. */
+    private static Stream<ContainerExit> lastExit(Pod pod, String name, Instant time) {
+        return current(pod, name)
+                .filter(each -> hasEndedBy(each, time))
+                .flatMap(each -> Stream.ofNullable(each.exit()))
+                .filter(exit -> !pod.lifecycle().container(name).restartsAfter(exit));
+    }
+
+    private static Stream<Pod.Container> current(Pod pod, String name) {
+        return pod.containers().values().stream().filter(each -> each.current() && each.name().equals(name));
     }
 
     static boolean hasEndedBy(Pod.Container container, Instant time) {

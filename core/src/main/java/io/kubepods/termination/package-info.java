@@ -1,5 +1,6 @@
 /**
- * Why containers ended. Start at TerminationDetector, which joins the pods' status with the OOM incidents. Verdicts decides the cause, Evidence
+ * Why containers ended. Start at TerminationDetector, which finds ends in the pods' status and among the OOM incidents. ScannedPod remembers
+ * what earlier versions of a pod showed, and Examiner makes the record. Verdicts decides the cause, Evidence
  * adds what the kernel's files showed before, and TerminationLog keeps the result.
  *
  * <p>Objects with state are only used by the thread that holds the sampler's lock.

@@ -3,40 +3,34 @@ package io.kubepods.agent.pods;
 import static io.kubepods.agent.kube.KubernetesJson.elements;
 import static io.kubepods.agent.kube.KubernetesJson.find;
 import static io.kubepods.agent.kube.KubernetesJson.text;
+import static io.kubepods.agent.pods.PodReader.instant;
 
-import io.kubepods.agent.kube.ErrorMessages;
+import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Lifecycle;
-import io.kubepods.kubelet.PodSpec;
+import io.kubepods.kubelet.Lifecycle.RestartPolicy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.StringNode;
 
-/** Reads the probes of a pod, and why Kubernetes stops it. */
+/** Reads what makes the kubelet stop and restart the containers of a pod. */
 final class LifecycleReader {
-    /** Only the message has these values (evictionMessage of pkg/kubelet/eviction/helpers.go, 1.36). */
-    private static final Pattern SHORTAGE = Pattern.compile(
-            "The node was low on resource: (memory|ephemeral-storage|inodes|pids)\\.(?: Threshold quantity: (\\S+), available: (\\S+)\\.)?");
-
-    private static final Pattern STORAGE_LIMIT = Pattern.compile("ephemeral (local )?storage|EmptyDir volume");
+    private static final int DEFAULT_GRACE_SECONDS = 30;
 
     private LifecycleReader() {}
 
-    static Lifecycle read(JsonNode pod, PodSpec kept) {
+    static Lifecycle read(JsonNode pod) {
         JsonNode spec = pod.path("spec");
-        boolean isDeleted = pod.path("metadata").hasNonNull("deletionTimestamp");
+        JsonNode status = pod.path("status");
         List<JsonNode> all = elements(spec, "initContainers", "containers");
-        List<JsonNode> containers = all.size() <= PodSpecReader.maxContainers(pod) ? all : List.of();
+        List<JsonNode> kept = all.size() <= PodSpecReader.maxContainers(pod) ? all : List.of();
         List<Lifecycle.Probe> probes = new ArrayList<>();
-        Map<String, Integer> versions = new HashMap<>();
-        for (JsonNode container : containers) {
+        Map<String, Lifecycle.Container> containers = new HashMap<>();
+        for (JsonNode container : kept) {
             String name = text(container, "name");
             if (container.has("livenessProbe")) {
                 probes.add(probe(name, "liveness", container.path("livenessProbe")));
@@ -44,73 +38,94 @@ final class LifecycleReader {
             if (container.has("startupProbe")) {
                 probes.add(probe(name, "startup", container.path("startupProbe")));
             }
-            versions.merge(name, version(container), Math::max);
+            containers.put(name, container(pod, container));
         }
         return new Lifecycle(
-                // Without the spec, the normal end of an init container would count as a problem.
-                text(spec, "restartPolicy").equals("Always") && !kept.isTooLarge(),
-                isDeleted,
+                pod.path("metadata").hasNonNull("deletionTimestamp"),
+                deletion(pod.path("metadata")),
+                spec.path("terminationGracePeriodSeconds").asInt(DEFAULT_GRACE_SECONDS),
                 List.copyOf(probes),
-                Map.copyOf(versions),
-                disruption(pod, isDeleted),
+                Map.copyOf(containers),
+                text(find(status, "conditions", "type", "AllContainersRestarting"), "status")
+                        .equals("True"),
+                sandbox(find(status, "conditions", "type", "PodReadyToStartContainers")),
+                changedAt(pod),
+                DisruptionReader.read(pod),
                 ReadinessReader.read(pod));
     }
 
     private static Lifecycle.Probe probe(String container, String type, JsonNode probe) {
         int timeout = probe.path("timeoutSeconds").asInt(1);
-        long attempt = Math.max(timeout, probe.path("periodSeconds").asInt(10));
-        long within = probe.path("initialDelaySeconds").asInt(0)
-                + attempt * probe.path("failureThreshold").asInt(3);
-        return new Lifecycle.Probe(container, type, timeout, type.equals("startup") ? within : null);
+        int delay = probe.path("initialDelaySeconds").asInt(0);
+        int period = probe.path("periodSeconds").asInt(10);
+        int threshold = probe.path("failureThreshold").asInt(3);
+        long within = delay + (long) Math.max(timeout, period) * threshold;
+        return new Lifecycle.Probe(
+                container, type, timeout, type.equals("startup") ? within : null, delay, period, threshold);
     }
 
-    private static int version(JsonNode container) {
+    private static Lifecycle.Container container(JsonNode pod, JsonNode container) {
         List<JsonNode> restarting = new ArrayList<>();
         for (JsonNode policy : container.path("resizePolicy")) {
             if (text(policy, "restartPolicy").equals("RestartContainer")) {
                 restarting.addAll(container.path("resources").findValues(text(policy, "resourceName")));
             }
         }
-        return Objects.hash(text(container, "image"), restarting);
+        JsonNode status = named(pod.path("status"), text(container, "name"), "containerStatuses", "initContainerStatuses");
+        JsonNode state = status.path("state");
+        return new Lifecycle.Container(
+                policy(pod.path("spec"), container),
+                Objects.hash(text(container, "image"), restarting),
+                !restarting.isEmpty(),
+                RestartRules.canRestartAll(container),
+                state.has("running") && status.path("started").isBoolean()
+                        ? status.path("started").asBoolean()
+                        : null,
+                text(state.path("waiting"), "reason").equals("PostStartHookError"),
+                text(status.path("lastState").path("terminated"), "reason").equals(ContainerExit.RESET));
     }
 
-    /** The control plane sets the condition before it deletes the pod, and the deletion may never follow. */
-    private static Lifecycle.@Nullable Disruption disruption(JsonNode pod, boolean isDeleted) {
-        JsonNode status = pod.path("status");
-        JsonNode condition = find(status, "conditions", "type", "DisruptionTarget");
-        boolean isTarget = text(condition, "status").equals("True");
-        boolean isByKubelet = PodReader.hasEnded(pod) && !text(status, "reason").isEmpty();
-        if (!isByKubelet && !(isTarget && isDeleted)) {
-            return null;
-        }
-        JsonNode source = isByKubelet ? status : condition;
-        String reason = ErrorMessages.oneLine(text(source, "reason"), PodLimits.WORD);
-        String message = ErrorMessages.oneLine(text(source, "message"), PodLimits.MESSAGE);
-        // A pod that the kubelet did not admit has no conditions. Its reason can be Evicted too.
-        boolean isRejected = message.startsWith("Pod was rejected");
-        Instant time = isTarget
-                ? PodReader.instant(condition, "lastTransitionTime")
-                : isRejected ? PodReader.instant(status, "startTime") : null;
-        if (isRejected || !reason.equals("Evicted")) {
-            return new Lifecycle.Disruption(reason, message, isByKubelet, time, null, null, null);
-        }
-        Matcher shortage = SHORTAGE.matcher(message);
-        if (shortage.lookingAt()) {
-            return new Lifecycle.Disruption(
-                    reason,
-                    message,
-                    isByKubelet,
-                    time,
-                    shortage.group(1),
-                    amount(shortage.group(2)),
-                    amount(shortage.group(3)));
-        }
-        String resource = STORAGE_LIMIT.matcher(message).find() ? "ephemeral-storage" : "unknown";
-        return new Lifecycle.Disruption(reason, message, isByKubelet, time, resource, null, null);
+    /** Returns the entry with this name in one of two lists, or a missing node. */
+    static JsonNode named(JsonNode parent, String name, String list, String otherList) {
+        JsonNode found = find(parent, list, "name", name);
+        return found.isMissingNode() ? find(parent, otherList, "name", name) : found;
     }
 
-    private static @Nullable Long amount(@Nullable String quantity) {
-        Number amount = quantity == null ? null : QuantityReader.amount(StringNode.valueOf(quantity));
-        return amount == null ? null : amount.longValue();
+    /** An init container that has succeeded does not run again, whatever the pod's policy. */
+    static RestartPolicy policy(JsonNode spec, JsonNode container) {
+        String own = text(container, "restartPolicy");
+        boolean isInit = !find(spec, "initContainers", "name", text(container, "name"))
+                .isMissingNode();
+        return switch (own.isEmpty() ? text(spec, "restartPolicy") : own) {
+            case "Always" -> isInit && own.isEmpty() ? RestartPolicy.ON_FAILURE : RestartPolicy.ALWAYS;
+            case "OnFailure" -> RestartPolicy.ON_FAILURE;
+            default -> RestartPolicy.NEVER;
+        };
+    }
+
+    /** kubectl delete --now asks for one second, which is no time to shut down. */
+    private static Lifecycle.@Nullable Deletion deletion(JsonNode metadata) {
+        Instant deadline = instant(metadata, "deletionTimestamp");
+        int seconds = metadata.path("deletionGracePeriodSeconds").asInt(0);
+        return deadline == null || seconds <= 1 ? null : new Lifecycle.Deletion(deadline, seconds);
+    }
+
+    private static Lifecycle.@Nullable Sandbox sandbox(JsonNode condition) {
+        Instant since = instant(condition, "lastTransitionTime");
+        return since == null
+                ? null
+                : new Lifecycle.Sandbox(text(condition, "status").equals("True"), since);
+    }
+
+    private static @Nullable Instant changedAt(JsonNode pod) {
+        Instant latest = later(instant(pod.path("metadata"), "creationTimestamp"), instant(pod.path("status"), "startTime"));
+        for (JsonNode condition : pod.path("status").path("conditions")) {
+            latest = later(latest, instant(condition, "lastTransitionTime"));
+        }
+        return latest;
+    }
+
+    private static @Nullable Instant later(@Nullable Instant a, @Nullable Instant b) {
+        return a == null || (b != null && b.isAfter(a)) ? b : a;
     }
 }

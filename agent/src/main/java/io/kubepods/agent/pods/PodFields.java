@@ -29,7 +29,7 @@ final class PodFields {
     private static final int FEW = 8;
 
     private static final Set<String> CONDITIONS =
-            Set.of("PodResizePending", "PodResizeInProgress", "DisruptionTarget", "Ready", "ContainersReady");
+            Set.of("PodResizePending", "PodResizeInProgress", "DisruptionTarget", "Ready", "ContainersReady", "PodReadyToStartContainers", "AllContainersRestarting");
 
     private static final Fields AMOUNTS = object().with(WORD, "cpu", "memory");
     private static final Fields RESOURCES = object().with(AMOUNTS, "requests", "limits");
@@ -47,18 +47,20 @@ final class PodFields {
     private static final Fields VARIABLE = object().with(
                     object().with(object().with(WORD, "containerName", "resource"), "resourceFieldRef"), "valueFrom");
     private static final Fields CONTAINER = object().with(WORD, "name", "restartPolicy")
-            .with(IMAGE, "image")
-            .with(RESOURCES, "resources")
+            .with(RestartRules.FIELDS, "restartPolicyRules")
+.with(IMAGE, "image")
+.with(RESOURCES, "resources")
             .with(PROBE, "livenessProbe", "startupProbe", "readinessProbe")
             .with(list(object().with(WORD, "resourceName", "restartPolicy"), FEW), "resizePolicy")
             .with(list(VARIABLE, PodLimits.VARIABLES, PodFields::isMemoryLimit), "env");
     private static final Fields SPEC = object().with(NAME, "nodeName", "priorityClassName")
-            .with(WORD, "priority", "restartPolicy")
+            .with(WORD, "priority", "restartPolicy", "terminationGracePeriodSeconds", "activeDeadlineSeconds")
             .with(AMOUNTS, "overhead")
             .with(RESOURCES, "resources")
             .with(list(CONTAINER, PodLimits.CONTAINERS), "initContainers", "containers")
             .with(list(object().with(WORD, "name"), 1), "ephemeralContainers");
 
+    /** Never add "message" here or to "waiting": a program's last words can hold secrets. */
     private static final Fields INSTANCE =
             object().with(WORD, "startedAt", "finishedAt", "exitCode", "reason").with(ID, "containerID");
     private static final Fields STATE =
@@ -85,7 +87,7 @@ final class PodFields {
     private static final Fields OWNER =
             object().with(WORD, "kind", "controller").with(NAME, "name");
     private static final Fields METADATA = object().with(NAME, "uid", "namespace", "name", "resourceVersion")
-            .with(WORD, "creationTimestamp", "deletionTimestamp", "generation")
+            .with(WORD, "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "generation")
             .with(value(MAX_TOKEN), "continue")
             .with(first(OWNER, "controller", "true"), "ownerReferences")
             .with(first(object().with(WORD, "subresource"), "subresource", "resize"), "managedFields");

@@ -37,6 +37,9 @@ final class PodLimits {
     /** Environment variables with a memory limit, in one container of a spec that is known. */
     static final int VARIABLES = 16;
 
+    /** Restart rules of a container. The API server allows no more. */
+    static final int RESTART_RULES = 20;
+
     /** Container ids of a pod, current instances first. Further containers have no name. */
     static final int INSTANCES = 128;
 

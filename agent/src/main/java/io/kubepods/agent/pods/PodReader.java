@@ -76,7 +76,7 @@ public final class PodReader {
                 hash.isEmpty() ? uid : hash,
                 namespace,
                 name,
-                containers(statuses),
+                containers(pod.path("spec"), statuses),
                 new Pod.Info(
                         text(status, "qosClass"),
                         onlyContainer(pod.path("spec")),
@@ -87,7 +87,7 @@ public final class PodReader {
                         hasEnded(pod),
                         WorkloadReader.read(metadata, isStatic, text(pod.path("spec"), "nodeName")),
                         labels(metadata.path("labels"), labels)),
-                LifecycleReader.read(pod, spec)));
+                LifecycleReader.read(pod)));
     }
 
     private static Map<String, String> labels(JsonNode all, Set<String> keys) {
@@ -127,19 +127,20 @@ public final class PodReader {
         return statuses.isEmpty() ? text(status, "phase").equals("Pending") : statuses.size() <= PodLimits.INSTANCES;
     }
 
-    private static Map<String, Pod.Container> containers(List<JsonNode> statuses) {
+    private static Map<String, Pod.Container> containers(JsonNode podSpec, List<JsonNode> statuses) {
         Map<String, Pod.Container> byId = new LinkedHashMap<>();
         int images = 0;
         for (JsonNode container : statuses) {
             if (container.hasNonNull("name")) {
                 JsonNode state = container.path("state");
                 JsonNode ended = state.path("terminated");
+JsonNode spec = LifecycleReader.named(podSpec, text(container, "name"), "containers", "initContainers");
                 images += image(container).length() + text(container, "imageID").length();
                 boolean withImage = images <= PodLimits.ALL_IMAGES;
                 // Adds ended instances first, so that the current one wins if an id appears twice.
-                put(container.path("lastState").path("terminated"), false, false, container, byId);
-                put(ended, false, false, container, byId);
-                put(state.has("running") ? state.path("running") : ended, true, withImage, container, byId);
+                put(container.path("lastState").path("terminated"), false, false, spec, container, byId);
+                put(ended, false, false, spec, container, byId);
+                put(state.has("running") ? state.path("running") : ended, true, withImage, spec, container, byId);
             }
         }
         return byId.size() <= PodLimits.INSTANCES ? byId : limited(byId);
@@ -157,7 +158,7 @@ public final class PodReader {
      * @param current false for an ended instance, which may have had another image
      */
     private static void put(
-            JsonNode state, boolean current, boolean withImage, JsonNode status, Map<String, Pod.Container> byId) {
+            JsonNode state, boolean current, boolean withImage, JsonNode spec, JsonNode status, Map<String, Pod.Container> byId) {
         String id = text(current ? status : state, "containerID");
         if (id.isEmpty()) {
             return; // not created yet
@@ -176,13 +177,15 @@ public final class PodReader {
                         // While a container waits for its restart, the status still has the old id.
                         startedAt == null && known != null ? known.startedAt() : startedAt,
                         status.path("restartCount").asInt(0),
-                        known == null || state.has("startedAt") ? exit(state) : known.exit()));
+                        known == null || state.has("startedAt") ? exit(state, spec) : known.exit()));
     }
 
-    private static @Nullable ContainerExit exit(JsonNode state) {
-        return state.path("exitCode").isInt()
-                ? new ContainerExit(state.path("exitCode").asInt(), text(state, "reason"), instant(state, "finishedAt"))
-                : null;
+    private static @Nullable ContainerExit exit(JsonNode state, JsonNode spec) {
+        if (!state.path("exitCode").isInt()) {
+            return null;
+        }
+        int code = state.path("exitCode").asInt();
+        return new ContainerExit(code, text(state, "reason"), instant(state, "finishedAt"), RestartRules.action(spec, code));
     }
 
     /** Some runtimes report the image's id here if the image is pinned by digest. Then imageID has its name. */

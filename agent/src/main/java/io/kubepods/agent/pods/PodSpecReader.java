@@ -60,8 +60,8 @@ public final class PodSpecReader {
         }
         Set<String> inEnv = memoryLimitsInEnv(all);
         return new PodSpec(
-                containers(spec.path("initContainers"), byName(status.path("initContainerStatuses")), inEnv),
-                containers(spec.path("containers"), byName(status.path("containerStatuses")), inEnv),
+                containers(spec.path("initContainers"), byName(status.path("initContainerStatuses")), inEnv, true),
+                containers(spec.path("containers"), byName(status.path("containerStatuses")), inEnv, false),
                 podLevel(spec, status),
                 amounts(spec.path("overhead")),
                 priority,
@@ -254,7 +254,7 @@ public final class PodSpecReader {
         return names;
     }
 
-    private static List<ContainerSpec> containers(JsonNode list, Map<String, JsonNode> statuses, Set<String> inEnv) {
+    private static List<ContainerSpec> containers(JsonNode list, Map<String, JsonNode> statuses, Set<String> inEnv, boolean areInit) {
         List<ContainerSpec> containers = new ArrayList<>();
         for (JsonNode container : list) {
             String name = text(container, "name");
@@ -265,7 +265,7 @@ public final class PodSpecReader {
             containers.add(new ContainerSpec(
                     name,
                     new Resources(amounts(requests), amounts(limits(container))),
-                    text(container, "restartPolicy").equals("Always"),
+                    areInit && text(container, "restartPolicy").equals("Always"),
                     inEnv.contains(name)));
         }
         return containers;

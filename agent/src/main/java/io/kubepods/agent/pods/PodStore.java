@@ -84,7 +84,7 @@ public class PodStore implements PodSource {
 
     /** @param deletedAt null if the API server still has the pod */
     private record Claim(
-            Pod pod, @Nullable Long deletedAt, @Nullable Pod beforeDeletion) {
+            Pod pod, @Nullable Long deletedAt, @Nullable Pod earlier) {
         boolean isDeleted() {
             return deletedAt != null;
         }
@@ -179,18 +179,18 @@ public class PodStore implements PodSource {
 
     private Claim claim(Pod pod, @Nullable Long deletedAt) {
         Claim last = byApiUid.get(pod.apiUid());
-        if (last == null || !pod.lifecycle().isDeleted()) {
+        if (last == null) {
             return new Claim(pod, deletedAt, null);
         }
-        boolean keepsLast =
-                !last.pod.lifecycle().isDeleted() && last.pod.lastExit().isPresent();
-        return new Claim(pod, deletedAt, keepsLast ? last.pod : last.beforeDeletion);
+        boolean startsDeletion = pod.lifecycle().isDeleted() && !last.pod.lifecycle().isDeleted();
+        boolean keepsLast = last.pod.restartsAll() || (startsDeletion && last.pod.lastExit().isPresent());
+    return new Claim(pod, deletedAt, keepsLast ? last.pod : last.earlier);
     }
 
     @Override
-    public synchronized @Nullable Pod beforeDeletion(Pod pod) {
+    public synchronized @Nullable Pod earlier(Pod pod) {
         Claim claim = byApiUid.get(pod.apiUid());
-        return claim == null ? null : claim.beforeDeletion;
+        return claim == null ? null : claim.earlier;
     }
 
     /** If too many pods have ended, the namespace with the most loses those that ended first. */

@@ -1,5 +1,6 @@
 package io.kubepods.agent.pods;
 
+import io.kubepods.kubelet.Lifecycle.RestartPolicy;
 import static io.kubepods.agent.pods.WatchCostTest.allocatedBytes;
 import static io.kubepods.agent.pods.WatchCostTest.times;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -135,7 +136,7 @@ class PodLimitsTest {
         assertEquals(PodResources.NONE, pod.info().resources());
         assertEquals("Burstable", pod.info().qosClass());
         assertEquals(7, pod.info().spec().priority().value());
-        assertFalse(pod.lifecycle().restartsAlways(), "its init containers are unknown");
+        assertEquals(RestartPolicy.NEVER, pod.lifecycle().container("c1").policy(), "it may be an init container");
         assertTrue(pod.ending().lifecycle().isDeleted());
         assertEquals(128, pod.containers().size());
         assertEquals("c127", pod.nameOf("id127"));
