@@ -214,7 +214,8 @@ public final class Node implements LocalNode {
 
     /** An OOM incident has a line of its own. It gets a second one only to name those that filled the node. */
     private static void log(Termination end) {
-        if (end.cause() != TerminationCause.OOM || end.oom() == null || end.shortage() != null) {
+        boolean predatesAgent = end.containers().stream().anyMatch(each -> each.earlierOomKills() != null);
+        if (end.cause() != TerminationCause.OOM || end.oom() == null || end.shortage() != null || predatesAgent) {
             log.info("{}", IncidentReporter.line(end));
         }
     }

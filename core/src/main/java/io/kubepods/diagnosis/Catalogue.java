@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis;
 
+import io.kubepods.diagnosis.checks.ends.GracePeriodExceeded;
 import io.kubepods.audit.Finding;
 import io.kubepods.diagnosis.checks.AuditFinding;
 import io.kubepods.diagnosis.checks.Drift;
@@ -47,6 +48,7 @@ public final class Catalogue {
                             new Preempted(),
                             new Drained(),
                             new Stopped(),
+new GracePeriodExceeded(),
                             new StartFailed(),
                             new ProbeFailed(),
                             new Killed(),

@@ -127,6 +127,11 @@ public record Lifecycle(
         public boolean isRejection() {
             return message.startsWith("Pod was rejected");
         }
+
+        /** True if the node was short of something; false if the pod exceeded a limit of its own. */
+        public boolean isForShortage() {
+            return message.startsWith("The node ");
+        }
     }
 
     public Container container(String name) {

@@ -89,13 +89,13 @@ private Verdicts() {}
      * True if the kubelet has killed a container of a deleted pod at the end of its grace period. A sidecar gets SIGTERM only after the main
      * containers have ended, so it is not to blame if they were late (killContainer of kuberuntime_container.go, 1.30 to 1.37).
      *
-     * @param exit null or lost if only the removal of its cgroup tells the time
+     * @param exit null or lost if the time is only the last tick that saw its cgroup
      */
     static boolean hasOutlasted(Lifecycle.Deletion deletion, Pod pod, String name, @Nullable ContainerExit exit, Instant time) {
         PodSpec spec = pod.info().spec();
         Instant late = deletion.deadline().minusSeconds(Math.min(CLOCK_SKEW_SECONDS, deletion.graceSeconds() / 2));
         boolean wasKilled = exit == null || exit.finishedAt() == null
-                ? time.isAfter(deletion.deadline()) && time.isBefore(deletion.deadline().plus(KILL_TO_REMOVAL))
+                ? time.isAfter(deletion.deadline().minusSeconds(1)) && time.isBefore(deletion.deadline().plus(KILL_TO_REMOVAL))
                 : exit.code() == ContainerExit.SIGKILL && !time.isBefore(late);
         if (!wasKilled || spec.allContainers().noneMatch(each -> each.name().equals(name))) {
             return false;

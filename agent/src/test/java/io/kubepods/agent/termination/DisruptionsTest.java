@@ -99,7 +99,7 @@ class DisruptionsTest extends EndsNode {
         Instant rejectedAt = now();
         end("", ALWAYS, "phase: Failed, reason: NodeAffinity, message: 'Pod was rejected: Predicate failed', startTime: NOW-90000");
         assertEquals("stopped", causes());
-        assertEquals(rejectedAt.plusSeconds(1), last().time());
+        assertEquals(rejectedAt, last().time());
         assertEquals(1, counted());
     }
 
@@ -118,7 +118,7 @@ class DisruptionsTest extends EndsNode {
     void aJobIsPreemptedAfterItsInitContainer() {
         String init = dated(inits(ended("fetch", 1, 0, "Completed")));
         end("", JOB_WITH_INIT, init + mains("{name: main, state: {waiting: {reason: ImagePullBackOff}}}"));
-        end(DELETED, JOB_WITH_INIT, "phase: Failed, " + target("PreemptionByScheduler") + init + LOST);
+        show(DELETED, JOB_WITH_INIT, "phase: Failed, " + target("PreemptionByScheduler") + init + LOST);
         assertEquals("preempted", causes());
     }
 

@@ -109,7 +109,6 @@ class RestartsTest extends EndsNode {
         String restarting = "conditions: [{type: AllContainersRestarting, status: 'True'}], ";
         String removed = "state: {waiting: {reason: RestartingAllContainers}}, restartCount: 1, " + RESET;
         show("", spec, mains(running("main", 1), running("peer", 2)));
-        node.remove(containerPath(1, 1));
         if (seconds >= 0) {
             pods.put(pod(1, "", spec, restarting + mains(ended("main", 1, 88, "Error"), running("peer", 2))));
             ticks(seconds);

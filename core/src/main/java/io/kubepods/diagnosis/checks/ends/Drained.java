@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis.checks.ends;
 
+import io.kubepods.termination.Termination;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
@@ -16,13 +17,15 @@ public final class Drained implements Check {
 
     @Override
     public Result run(Facts facts) {
-        if (Objects.requireNonNull(facts.end()).cause() != TerminationCause.DRAINED) {
+        Termination end = Objects.requireNonNull(facts.end());
+if (end.cause() != TerminationCause.DRAINED) {
             return Result.FINE;
         }
-        return Result.of(Problem.titled("drained through the eviction API")
+        Problem.Builder problem = Problem.titled("drained through the eviction API")
                 .severity(10)
                 .evidence("kubectl drain, autoscalers and deschedulers use this API.")
                 .fix(FIX)
-                .fixedBy(Problem.OPERATOR));
+                .fixedBy(Problem.OPERATOR);
+return Result.of(GracePeriodExceeded.addTo(problem, end));
     }
 }

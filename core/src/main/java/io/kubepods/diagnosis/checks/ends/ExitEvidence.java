@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis.checks.ends;
 
+import static io.kubepods.diagnosis.HumanUnits.count;
 import static io.kubepods.diagnosis.HumanUnits.duration;
 
 import io.kubepods.diagnosis.Facts;
@@ -51,9 +52,10 @@ final class ExitEvidence {
             problem.evidence("It had run for " + duration(Duration.between(startedAt, facts.time())) + ".");
         }
         ContainerExit exit = container.exit();
-        return exit == null || exit.isLost()
-                ? problem
-                : problem.evidence(kernel(Objects.requireNonNull(facts.end()), container, exit));
+        if (exit != null && ContainerExit.RESTART_ALL.equals(exit.ruleAction())) {
+            problem.evidence("Its restartPolicyRules restart all containers of the pod for this code.");
+        }
+        return exit == null || exit.isLost() ? problem : problem.evidence(kernel(Objects.requireNonNull(facts.end()), container, exit));
     }
 
     /** Compares the status with the kernel's counters. */
@@ -68,6 +70,10 @@ final class ExitEvidence {
         }
         if (end.cause() != TerminationCause.KILLED) {
             return "";
+        }
+        Long kills = container.earlierOomKills();
+        if (kills != null) {
+            return "The pod had at least " + count(kills, "OOM kill") + " before the agent started.";
         }
         return container.watched()
                 ? "The kernel counted no OOM kill."

@@ -28,6 +28,10 @@ public final class Killed implements Check {
                 .severity(80)
                 .suspicion("A process sent that signal, or the program exited with this code by itself.")
                 .fix(FIX);
+        if (container.earlierOomKills() != null) {
+            problem.suspicion("It was OOM-killed. The pod's counter does not say which of its ends that was.")
+                    .fix("Compare its memory with its limits.memory. The agent will see the next kill.");
+        }
         return Result.of(ExitEvidence.add(problem, facts, container));
     }
 }

@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis.checks.ends;
 
+import org.jspecify.annotations.Nullable;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.Facts;
@@ -36,7 +37,7 @@ public final class ProbeFailed implements Check {
                 TerminationCause.EXITED,
                 TerminationCause.ERROR,
                 TerminationCause.UNKNOWN);
-        if (container == null || container.probes().isEmpty()) {
+        if (container == null || container.probes().isEmpty() || container.earlierOomKills() != null) {
             return Result.FINE;
         }
         Optional<Problem> slowness = slowness(Ends.before(end));
@@ -48,17 +49,38 @@ public final class ProbeFailed implements Check {
         Problem.Builder problem = Problem.titled("ended" + ExitEvidence.withCode(container)
                         + ", probably after a failed " + probe.type() + " probe")
                 .severity(80);
-        ExitEvidence.add(problem, facts, container)
-                .evidence("It has a " + probe.type() + " probe with a timeout of " + probe.timeoutSeconds() + " s.");
+        ExitEvidence.add(problem, facts, container);
+        container.probes().forEach(each -> problem.evidence(settings(each)));
+        
         if (slowness.isEmpty()) {
-            return Result.of(problem.suspicion("The probe failed. The pod's Events say so if it did.")
-                    .fix("Find out why the program does not pass the probe."));
+            return Result.of(problem.suspicion("The probe failed. The pod's Events say so if it did.").fix(fix(probe, null)));
         }
         Problem slow = slowness.get();
-        return Result.of(problem.suspicion("It was too slow to answer the probe. The pod's Events say so if it was.")
-                .fix(slow.fix() + " A higher timeoutSeconds of the probe also helps.")
+        return Result.of(problem.suspicion("It was too slow to " + (probe.isStartup() ? "start in time" : "answer the probe")
+                        + ". The pod's Events say so if it was.")
+                .fix(fix(probe, slow))
                 .lacks(slow.resource())
                 .chart(slow.chart()));
+    }
+
+    private static String settings(Lifecycle.Probe probe) {
+        if (!probe.isStartup() || probe.failureThreshold() == null || probe.periodSeconds() == null) {
+            return "It has a " + probe.type() + " probe with a timeout of " + probe.timeoutSeconds() + " s.";
+        }
+        Integer delay = probe.initialDelaySeconds();
+        return "Its startup probe allows " + probe.failureThreshold() + " × " + probe.periodSeconds() + " s"
+                + (delay == null || delay == 0 ? "." : " after a delay of " + delay + " s.");
+    }
+
+    /** @param slow from {@link #slowness} */
+    public static String fix(Lifecycle.Probe probe, @Nullable Problem slow) {
+        if (probe.isStartup()) {
+            String raise = "If it needs more time to start, raise the startup probe's failureThreshold.";
+            return slow == null ? raise : raise + " " + slow.fix();
+        }
+        return slow == null
+                ? "Find out why the program does not pass the probe."
+                : slow.fix() + " A higher timeoutSeconds of the probe also helps.";
     }
 
     /** Returns the problem from before an end that can have made a probe time out. */

@@ -21,7 +21,7 @@ public final class StartFailed implements Check {
     public Result run(Facts facts) {
         EndedContainer container = ExitEvidence.container(facts, TerminationCause.ERROR);
         ContainerExit exit = container == null ? null : container.exit();
-        if (exit == null || !exit.reason().matches("StartError|ContainerCannotRun")) {
+        if (exit == null || !exit.isStartError()) {
             return Result.FINE;
         }
         return Result.of(Problem.titled("could not start")

@@ -1,10 +1,16 @@
 package io.kubepods.diagnosis.checks.ends;
 
 import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.kubelet.Lifecycle;
+import io.kubepods.termination.EndedContainer;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
 import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 public final class Stopped implements Check {
     @Override
@@ -12,21 +18,76 @@ public final class Stopped implements Check {
         return new Kind(
                 "stopped",
                 Scope.END,
-                "Kubernetes stopped the pod for another reason: a taint, a deadline, the node's shutdown or a failed admission.",
-                "The verdict quotes Kubernetes' reason.");
+                "Kubernetes stopped the pod or a container for another reason: a taint, a deadline, the node's shutdown, a failed admission, a"
+                        + " lost sandbox or a failed postStart hook.",
+                "The verdict names the reason, and what to change for it.");
     }
 
     @Override
     public Result run(Facts facts) {
-        Lifecycle.Disruption disruption = Objects.requireNonNull(facts.end()).disruption();
-        if (disruption == null) {
-            return Result.FINE;
+        Termination end = Objects.requireNonNull(facts.end());
+        Lifecycle.Disruption disruption = end.disruption();
+        if (disruption != null) {
+            Problem.Builder problem = disruption.isRejection() ? rejected(disruption) : ofPod(disruption);
+            return Result.of(GracePeriodExceeded.addTo(problem.severity(30).evidence(quote(disruption)), end));
         }
-        return Result.of(Problem.titled("stopped by Kubernetes: " + disruption.reason())
-                .severity(30)
-                .evidence(quote(disruption))
-                .fix("Look at the Events of the pod and of its node.")
-                .fixedBy(Problem.OPERATOR));
+        for (EndedContainer container : end.containers()) {
+            if (container.stoppedFor() != null) {
+                return Result.of(ExitEvidence.add(ofContainer(container.stoppedFor()), facts, container));
+            }
+        }
+        return Result.FINE;
+    }
+
+    private static Problem.Builder rejected(Lifecycle.Disruption disruption) {
+        return byOperator(
+                "rejected by the kubelet: " + disruption.reason(),
+                "This pod will never run; a controller makes a new one. If that repeats, compare the pod's requests and node selector with"
+                        + " the node's resources, labels and conditions.");
+    }
+
+    private static Problem.Builder ofPod(Lifecycle.Disruption disruption) {
+        return switch (disruption.reason()) {
+            case "DeadlineExceeded" ->
+                Problem.titled("stopped at its deadline")
+                        .fix("Raise the pod's activeDeadlineSeconds, or find out why it takes so long.");
+            case "Terminated" ->
+                byOperator(
+                        "stopped because its node shut down",
+                        "Drain a node before it shuts down. For spot machines, run replicas on other nodes.");
+            case "DeletionByTaintManager" ->
+                byOperator(
+                        "deleted because its node has a NoExecute taint",
+                        "Look at the node's taints. A node that is not ready or unreachable gets one. A toleration lets the pod stay.");
+            case "DeletionByDeviceTaintManager" ->
+                byOperator(
+                        "deleted because its device has a NoExecute taint",
+                        "Look at the device's ResourceSlice, and at the DeviceTaintRules.");
+            case "DeletionByPodGC" ->
+                byOperator("deleted because its node is gone from the API", "Find out who deleted the Node object.");
+            default ->
+                byOperator("stopped by Kubernetes: " + disruption.reason(), "Look at the Events of the pod and of its node.");
+        };
+    }
+
+    private static Problem.Builder ofContainer(String stoppedFor) {
+        return switch (stoppedFor) {
+            case EndedContainer.SANDBOX ->
+                byOperator(
+                                "stopped because the pod's sandbox was lost",
+                                "Look at the logs of the node's container runtime and network plugin.")
+                        .evidence("The kubelet stops all containers if the sandbox ends or loses its address.")
+                        .severity(30);
+            case EndedContainer.POST_START_HOOK ->
+                Problem.titled("stopped because its postStart hook failed")
+                        .fix("Fix lifecycle.postStart. It starts together with the program, which may not be ready yet.")
+                        .severity(80);
+            default -> byOperator("stopped by the kubelet: " + stoppedFor, "Look at the pod's Events.").severity(30);
+        };
+    }
+
+    private static Problem.Builder byOperator(String title, String fix) {
+        return Problem.titled(title).fix(fix).fixedBy(Problem.OPERATOR);
     }
 
     static String quote(Lifecycle.Disruption disruption) {

@@ -1,0 +1,49 @@
+package io.kubepods.diagnosis.checks.ends;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.Lifecycle;
+import io.kubepods.termination.EndedContainer;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+public final class GracePeriodExceeded implements Check {
+    private static final String FIX = "Let the program end on SIGTERM. A shell as the first process does not pass the signal on: use exec."
+            + " If the program or its preStop hook needs more time, raise terminationGracePeriodSeconds.";
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "grace_period_exceeded",
+                Scope.END,
+                "The pod was deleted, as in a rollout, and a container still ran at the end of the grace period. The kubelet killed it, which"
+                        + " cuts off what it was doing. No metric counts these ends.",
+                FIX);
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        Termination end = Objects.requireNonNull(facts.end());
+        if (!end.isSlowDeletion()) {
+            return Result.FINE;
+        }
+        return Result.of(Problem.titled("killed after its grace period of " + end.containers().get(0).gracePeriodSeconds() + " s")
+                .severity(15)
+                .evidence("The pod was deleted, and the container did not end in time after SIGTERM.")
+                .fix(FIX));
+    }
+
+    /** For a pod that was deleted for a reason of its own. */
+    static Problem.Builder addTo(Problem.Builder problem, Termination end) {
+        end.containers().stream()
+                .filter(each -> each.gracePeriodSeconds() != null)
+                .forEach(each -> problem.evidence("Container " + each.container() + " did not end after SIGTERM, and was killed after its grace period of "
+                        + each.gracePeriodSeconds() + " s."));
+        return problem;
+    }
+}
