@@ -1,6 +1,5 @@
 package io.kubepods.diagnosis;
 
-import io.kubepods.diagnosis.checks.ends.GracePeriodExceeded;
 import io.kubepods.audit.Finding;
 import io.kubepods.diagnosis.checks.AuditFinding;
 import io.kubepods.diagnosis.checks.Drift;
@@ -20,6 +19,7 @@ import io.kubepods.diagnosis.checks.ends.Ended;
 import io.kubepods.diagnosis.checks.ends.Evicted;
 import io.kubepods.diagnosis.checks.ends.Exited;
 import io.kubepods.diagnosis.checks.ends.Failed;
+import io.kubepods.diagnosis.checks.ends.GracePeriodExceeded;
 import io.kubepods.diagnosis.checks.ends.Killed;
 import io.kubepods.diagnosis.checks.ends.NodeOomKilled;
 import io.kubepods.diagnosis.checks.ends.OomKilled;
@@ -48,7 +48,7 @@ public final class Catalogue {
                             new Preempted(),
                             new Drained(),
                             new Stopped(),
-new GracePeriodExceeded(),
+                            new GracePeriodExceeded(),
                             new StartFailed(),
                             new ProbeFailed(),
                             new Killed(),

@@ -11,7 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param finishedAt rounded down to a second; null if unknown
  * @param ruleAction of the container's restart rule for this code: Restart or {@link #RESTART_ALL}; null if none matches
  */
-public record ContainerExit(int code, String reason, @Nullable Instant finishedAt, @Nullable String ruleAction) {
+public record ContainerExit(
+        int code,
+        String reason,
+        @Nullable Instant finishedAt,
+        @Nullable String ruleAction) {
     public static final int SIGKILL = 128 + 9;
     public static final int SIGTERM = 128 + 15;
 

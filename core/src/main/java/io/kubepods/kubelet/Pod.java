@@ -80,7 +80,8 @@ public record Pod(
 
     /** The best guess for when a pod that has ended did so. The status of an evicted pod often has no exit. */
     public Optional<Instant> endedAt() {
-        return Stream.concat(lastExit().stream(), Stream.ofNullable(lifecycle.changedAt())).max(Comparator.naturalOrder());
+        return Stream.concat(lastExit().stream(), Stream.ofNullable(lifecycle.changedAt()))
+                .max(Comparator.naturalOrder());
     }
 
     /** What the pod is a replica of. A pod that nothing controls is its own workload. */

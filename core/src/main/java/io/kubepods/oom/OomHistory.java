@@ -94,7 +94,7 @@ public final class OomHistory {
         this.listener = listener;
         readMillis = wallMillis.getAsLong();
         clock = new LogClock(nanos);
-earlierKills = new EarlierKills(logged -> clock.toInstant(logged, wallMillis.getAsLong()));
+        earlierKills = new EarlierKills(logged -> clock.toInstant(logged, wallMillis.getAsLong()));
     }
 
     /** Adds details from the kernel log to incidents from now on. */

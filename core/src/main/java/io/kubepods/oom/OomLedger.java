@@ -323,10 +323,10 @@ public final class OomLedger {
             CgroupOomCounters counters = awake.get(i);
             boolean hadStarted = counters.hasStarted;
             boolean predatesAgent = counters.predatesAgent && ticks <= TICKS_TO_REST;
-counters.start();
-if (predatesAgent && counters.hasStarted) {
-history.earlierKills().add(counters);
-}
+            counters.start();
+            if (predatesAgent && counters.hasStarted) {
+                history.earlierKills().add(counters);
+            }
             isUnsaved |= counters.hasStarted != hadStarted && counters.kills.now > 0;
         }
     }

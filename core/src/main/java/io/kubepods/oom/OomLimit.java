@@ -1,7 +1,5 @@
 package io.kubepods.oom;
 
-import io.kubepods.oom.log.OomMemory;
-import java.util.Objects;
 import io.kubepods.cgroup.CgroupName;
 import io.kubepods.cgroup.CgroupName.Role;
 import io.kubepods.cgroup.Value;
@@ -10,6 +8,8 @@ import io.kubepods.kubelet.PodSpec;
 import io.kubepods.oom.OomHistory.Report;
 import io.kubepods.oom.log.OomKill;
 import io.kubepods.oom.log.OomKill.Scope;
+import io.kubepods.oom.log.OomMemory;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +81,8 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
     }
 
     private static OomLimit ofSpec(Role level, long bytes, PodSpec spec, String name) {
-        OomCause cause = cause(level, spec.hasOwnMemoryLimit(name), spec.allContainers().count() == 1);
+        OomCause cause =
+                cause(level, spec.hasOwnMemoryLimit(name), spec.allContainers().count() == 1);
         String source = switch (cause) {
             case CONTAINER_LIMIT -> "its limits.memory";
             case POD_LIMIT -> PodMemoryLimit.of(spec).setting();
@@ -92,7 +93,8 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
 
     private static OomCause cause(CgroupOomCounters container, Role level) {
         boolean hasOwnLimit = container.pod == null || container.pod.spec.hasOwnMemoryLimit(container.name());
-        boolean fillsPod = isOnlyContainerWithPodsLimit(container) && unattributedMemory(container, OomCause.POD_LIMIT) == Value.ABSENT;
+        boolean fillsPod = isOnlyContainerWithPodsLimit(container)
+                && unattributedMemory(container, OomCause.POD_LIMIT) == Value.ABSENT;
         return cause(level, hasOwnLimit, fillsPod);
     }
 
@@ -102,9 +104,7 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
             case CONTAINER, INNER -> hasOwnLimit ? OomCause.CONTAINER_LIMIT : OomCause.POD_LIMIT;
             // The sandbox is charged to the pod too, so the pod's limit is hit first even if its only container has the
             // same limit.
-            case POD ->
-                hasOwnLimit && fillsPod ? OomCause.CONTAINER_LIMIT
-                        : OomCause.POD_LIMIT;
+            case POD -> hasOwnLimit && fillsPod ? OomCause.CONTAINER_LIMIT : OomCause.POD_LIMIT;
             case QOS -> OomCause.QOS_LIMIT;
             case KUBEPODS -> OomCause.NODE_ALLOCATABLE;
             case OUTSIDE -> OomCause.NODE; // also for kind, whose node is a container

@@ -39,13 +39,49 @@ public record EndedContainer(
     public static final String POST_START_HOOK = "post_start_hook";
 
     /** For an end whose circumstances are unknown. */
-    public EndedContainer(String container, String containerId, @Nullable Instant startedAt, boolean ended, @Nullable ContainerExit exit, boolean watched,
-        @Nullable Double throttledRatio, @Nullable Double contentionRatio, @Nullable Growth memory, List<Lifecycle.Probe> probes) {
-        this(container, containerId, startedAt, ended, exit, watched, throttledRatio, contentionRatio, memory, probes, null, null, null);
+    public EndedContainer(
+            String container,
+            String containerId,
+            @Nullable Instant startedAt,
+            boolean ended,
+            @Nullable ContainerExit exit,
+            boolean watched,
+            @Nullable Double throttledRatio,
+            @Nullable Double contentionRatio,
+            @Nullable Growth memory,
+            List<Lifecycle.Probe> probes) {
+        this(
+                container,
+                containerId,
+                startedAt,
+                ended,
+                exit,
+                watched,
+                throttledRatio,
+                contentionRatio,
+                memory,
+                probes,
+                null,
+                null,
+                null);
     }
 
-    EndedContainer with(List<Lifecycle.Probe> suspects, @Nullable String reason, @Nullable Long grace, @Nullable Long kills) {
-        return new EndedContainer(container, containerId, startedAt, ended, exit, watched, throttledRatio, contentionRatio, memory, suspects, reason, grace, kills);
+    EndedContainer with(
+            List<Lifecycle.Probe> suspects, @Nullable String reason, @Nullable Long grace, @Nullable Long kills) {
+        return new EndedContainer(
+                container,
+                containerId,
+                startedAt,
+                ended,
+                exit,
+                watched,
+                throttledRatio,
+                contentionRatio,
+                memory,
+                suspects,
+                reason,
+                grace,
+                kills);
     }
 
     public boolean wasThrottled() {

@@ -22,7 +22,6 @@ import io.kubepods.node.PodState;
 import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.log.OomKill;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -87,8 +87,8 @@ final class Examiner {
         Optional<OomIncident> incident = kills.lastIncident(id -> isKnown(exit, id));
         boolean wasWatched = clock.wasRunning(time);
         OomIncident oom = incident.orElseGet(() -> isSettled ? kills.beforeFirstStart(wasWatched) : null);
-        boolean isOom =
-                Verdicts.isOom(status, oom == null ? null : clock.age(oom.time()).minus(clock.age(time)));
+        boolean isOom = Verdicts.isOom(
+                status, oom == null ? null : clock.age(oom.time()).minus(clock.age(time)));
         if (!isSettled && !(isOom && oom != null)) {
             return false;
         }
@@ -151,7 +151,12 @@ final class Examiner {
         if (exit.pod.lifecycle().isDeleted() && !known.isBeforeDeletion(time)) {
             Long grace = known.exceededGrace(name, exit.status, time);
             if (grace != null) {
-                record(exit.pod, time, TerminationCause.KILLED, ended(exit, time).with(List.of(), null, grace, null), survived);
+                record(
+                        exit.pod,
+                        time,
+                        TerminationCause.KILLED,
+                        ended(exit, time).with(List.of(), null, grace, null),
+                        survived);
             }
             return;
         }
@@ -160,8 +165,9 @@ final class Examiner {
             return;
         }
         String stoppedFor = known.stoppedFor(exit.id, exit.status, time);
-        List<Lifecycle.Probe> probes =
-                stoppedFor == null ? Verdicts.suspects(exit.pod, exit.container, time, known.started(exit.id)) : List.of();
+        List<Lifecycle.Probe> probes = stoppedFor == null
+                ? Verdicts.suspects(exit.pod, exit.container, time, known.started(exit.id))
+                : List.of();
         record(
                 exit.pod,
                 time,
@@ -174,7 +180,8 @@ final class Examiner {
         return evidence.ended(exit.pod.uid(), exit.id, exit.container.name(), exit.container, time, true);
     }
 
-    private void record(Pod pod, Instant time, TerminationCause cause, EndedContainer container, @Nullable OomIncident survived) {
+    private void record(
+            Pod pod, Instant time, TerminationCause cause, EndedContainer container, @Nullable OomIncident survived) {
         List<EndedContainer> ended = List.of(container);
         records.add(
                 new Termination(
@@ -236,7 +243,8 @@ final class Examiner {
     private EndedContainer stopped(ScannedPod known, Pod pod, String name, String id, Instant time) {
         Pod.Container status = pod.containers().get(id);
         EndedContainer ended = evidence.ended(pod.uid(), id, name, status, time, true);
-        Long grace = known.exceededGrace(name, ended.exit(), evidence.endOf(id, status).orElse(time));
+        Long grace = known.exceededGrace(
+                name, ended.exit(), evidence.endOf(id, status).orElse(time));
         return ended.with(List.of(), null, grace, null);
     }
 

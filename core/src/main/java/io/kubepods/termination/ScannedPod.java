@@ -108,7 +108,9 @@ final class ScannedPod {
     /** Forgets what is examined and no longer shown. */
     void endScan(long scan) {
         notices.values().removeIf(notice -> notice.examination == null && notice.scan != scan);
-        instances.keySet().removeIf(id -> !notices.containsKey(id) && !last.containers().containsKey(id));
+        instances
+                .keySet()
+                .removeIf(id -> !notices.containsKey(id) && !last.containers().containsKey(id));
     }
 
     boolean hasShownExit(String id) {
@@ -147,7 +149,8 @@ final class ScannedPod {
     }
 
     boolean isBeforeDeletion(Instant time) {
-        return deletion != null && time.plus(StoppedPod.INEXACT).isBefore(deletion.deadline().minusSeconds(deletion.graceSeconds()));
+        return deletion != null
+                && time.plus(StoppedPod.INEXACT).isBefore(deletion.deadline().minusSeconds(deletion.graceSeconds()));
     }
 
     /** Returns {@link EndedContainer#gracePeriodSeconds}. */

@@ -8,7 +8,6 @@ import io.kubepods.kubelet.PodSource;
 import io.kubepods.oom.OomHistory;
 import io.kubepods.oom.OomIncident;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -16,14 +15,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Finds new ends in the pods' status and among the OOM incidents, and records each once. */
 final class TerminationDetector {
@@ -41,7 +35,7 @@ final class TerminationDetector {
     private final Evidence evidence;
     private final TerminationLog log;
     private final WallClock clock;
-private final Examiner examiner;
+    private final Examiner examiner;
     private final Predicate<String> hasCgroup;
     private final Predicate<String> exists;
     private final Map<OomIncident, Notice> newOoms = new LinkedHashMap<>();
@@ -52,7 +46,6 @@ private final Examiner examiner;
     /** In a crash loop, the API may stop showing an end while it waits here. */
     private final List<Notice> waiting = new ArrayList<>();
 
-    
     private long generation = -1;
     private long scans;
     private long ticks;
@@ -66,7 +59,7 @@ private final Examiner examiner;
         this.log = log;
         this.clock = clock;
         examiner = new Examiner(evidence, log, clock, this::record);
-hasCgroup = evidence::hasCgroup;
+        hasCgroup = evidence::hasCgroup;
         exists = hasCgroup.or(uid -> pods.find(uid) != null);
     }
 
@@ -95,7 +88,7 @@ hasCgroup = evidence::hasCgroup;
         }
         if (generation != pods.generation()) {
             scanChanges(history);
-}
+        }
         if (!waiting.isEmpty()) {
             examineNotices();
         }
@@ -142,9 +135,9 @@ hasCgroup = evidence::hasCgroup;
         Pod pod = pods.find(uid);
         OomIncident oom = pod == null ? incident : incident.named(pod);
         if (!oom.hasName() && ticks - notice.firstTick < Examiner.TICKS_FOR_OOM) {
-return false;
-}
-examiner.record(oom);
+            return false;
+        }
+        examiner.record(oom);
         return true;
     }
 
@@ -178,7 +171,10 @@ examiner.record(oom);
     }
 
     private void notice(Examiner.Exit exit, OomHistory ooms) {
-        once(exit.known(), exit.id(), notice -> log.hasEnded(exit.pod().uid(), exit.id()) || examiner.examine(exit, notice, ooms, ticks));
+        once(
+                exit.known(),
+                exit.id(),
+                notice -> log.hasEnded(exit.pod().uid(), exit.id()) || examiner.examine(exit, notice, ooms, ticks));
     }
 
     private void once(ScannedPod known, String key, Predicate<Notice> examination) {

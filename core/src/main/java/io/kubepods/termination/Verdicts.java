@@ -1,15 +1,15 @@
 package io.kubepods.termination;
 
-import io.kubepods.kubelet.Lifecycle.RestartPolicy;
-import java.util.stream.Stream;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Lifecycle;
+import io.kubepods.kubelet.Lifecycle.RestartPolicy;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.oom.OomIncident;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides from a pod's status whether an end is abnormal, and its cause. */
@@ -22,7 +22,7 @@ public final class Verdicts {
 
     private static final Duration KILL_TO_REMOVAL = Duration.ofSeconds(10);
 
-private Verdicts() {}
+    private Verdicts() {}
 
     public static TerminationCause of(Lifecycle.Disruption disruption) {
         return switch (disruption.reason()) {
@@ -34,7 +34,8 @@ private Verdicts() {}
 
     /** For a kill in no known container, as in gVisor's sandbox: true if it can have ended this one. */
     static boolean canHaveEnded(OomIncident oom, String name, ContainerExit exit, Instant time) {
-        return OomKills.mayBeOom(exit) && (oom.container().isEmpty()
+        return OomKills.mayBeOom(exit)
+                && (oom.container().isEmpty()
                         || !oom.hasName()
                         || oom.container().equals(name))
                 && Duration.between(oom.time(), time).abs().compareTo(OOM_TO_EXIT) <= 0;
@@ -57,13 +58,16 @@ private Verdicts() {}
         PodSpec spec = pod.info().spec();
         boolean isEphemeral = spec.isKnown()
                 && spec.allContainers().noneMatch(each -> each.name().equals(name));
-        if (isEphemeral || exit.reason().equals(ContainerExit.RESET) || (spec.container(name).sidecar() && isDone(pod, time))) {
+        if (isEphemeral
+                || exit.reason().equals(ContainerExit.RESET)
+                || (spec.container(name).sidecar() && isDone(pod, time))) {
             return null;
         }
         if (exit.isLost()) {
             return isInit(pod, name) ? null : TerminationCause.UNKNOWN;
         }
-        boolean shouldRun = pod.lifecycle().container(name).policy() == RestartPolicy.ALWAYS && exit.ruleAction() == null;
+        boolean shouldRun =
+                pod.lifecycle().container(name).policy() == RestartPolicy.ALWAYS && exit.ruleAction() == null;
         return switch (exit.code()) {
             case 0 -> shouldRun ? TerminationCause.EXITED : null;
             case ContainerExit.SIGKILL, ContainerExit.SIGTERM -> TerminationCause.KILLED;
@@ -76,13 +80,15 @@ private Verdicts() {}
      *
      * @param started the last value in its status while it ran; null if unknown
      */
-    public static List<Lifecycle.Probe> suspects(Pod pod, Pod.Container container, Instant time, @Nullable Boolean started) {
+    public static List<Lifecycle.Probe> suspects(
+            Pod pod, Pod.Container container, Instant time, @Nullable Boolean started) {
         ContainerExit exit = container.exit();
         if (exit != null && exit.isStartError()) {
             return List.of();
         }
         Instant startedAt = container.startedAt();
-        return pod.lifecycle().suspects(container.name(), startedAt == null ? null : Duration.between(startedAt, time), started);
+        return pod.lifecycle()
+                .suspects(container.name(), startedAt == null ? null : Duration.between(startedAt, time), started);
     }
 
     /**
@@ -91,18 +97,21 @@ private Verdicts() {}
      *
      * @param exit null or lost if the time is only the last tick that saw its cgroup
      */
-    static boolean hasOutlasted(Lifecycle.Deletion deletion, Pod pod, String name, @Nullable ContainerExit exit, Instant time) {
+    static boolean hasOutlasted(
+            Lifecycle.Deletion deletion, Pod pod, String name, @Nullable ContainerExit exit, Instant time) {
         PodSpec spec = pod.info().spec();
         Instant late = deletion.deadline().minusSeconds(Math.min(CLOCK_SKEW_SECONDS, deletion.graceSeconds() / 2));
         boolean wasKilled = exit == null || exit.finishedAt() == null
-                ? time.isAfter(deletion.deadline().minusSeconds(1)) && time.isBefore(deletion.deadline().plus(KILL_TO_REMOVAL))
+                ? time.isAfter(deletion.deadline().minusSeconds(1))
+                        && time.isBefore(deletion.deadline().plus(KILL_TO_REMOVAL))
                 : exit.code() == ContainerExit.SIGKILL && !time.isBefore(late);
         if (!wasKilled || spec.allContainers().noneMatch(each -> each.name().equals(name))) {
             return false;
         }
         return !spec.container(name).sidecar()
                 || spec.containers().stream()
-                        .allMatch(main -> current(pod, main.name()).anyMatch(each -> hasEndedBy(each, late.minusSeconds(1))));
+                        .allMatch(main ->
+                                current(pod, main.name()).anyMatch(each -> hasEndedBy(each, late.minusSeconds(1))));
     }
 
     /** True for a container that runs once, before the others. */
@@ -115,13 +124,16 @@ private Verdicts() {}
     static boolean isDone(Pod pod, Instant time) {
         PodSpec spec = pod.info().spec();
         if (spec.containers().isEmpty()) {
-            return pod.info().hasEnded() && pod.lastExit().filter(last -> !last.isAfter(time)).isPresent();
+            return pod.info().hasEnded()
+                    && pod.lastExit().filter(last -> !last.isAfter(time)).isPresent();
         }
         boolean hasInitFailed = spec.initContainers().stream()
                 .flatMap(init -> lastExit(pod, init.name(), time))
                 .anyMatch(exit -> exit.code() != 0);
         return hasInitFailed
-                || spec.containers().stream().allMatch(main -> lastExit(pod, main.name(), time).findAny().isPresent());
+                || spec.containers().stream()
+                        .allMatch(main ->
+                                lastExit(pod, main.name(), time).findAny().isPresent());
     }
 
     /** The exit of a container that had ended by this time and will not run again. */
@@ -133,7 +145,8 @@ private Verdicts() {}
     }
 
     private static Stream<Pod.Container> current(Pod pod, String name) {
-        return pod.containers().values().stream().filter(each -> each.current() && each.name().equals(name));
+        return pod.containers().values().stream()
+                .filter(each -> each.current() && each.name().equals(name));
     }
 
     static boolean hasEndedBy(Pod.Container container, Instant time) {

@@ -111,7 +111,13 @@ final class DisruptionReader {
         Matcher shortage = SHORTAGE.matcher(message);
         if (shortage.lookingAt()) {
             return new Disruption(
-                    reason, message, true, time, shortage.group(1), amount(shortage.group(2)), amount(shortage.group(3)));
+                    reason,
+                    message,
+                    true,
+                    time,
+                    shortage.group(1),
+                    amount(shortage.group(2)),
+                    amount(shortage.group(3)));
         }
         String resource = STORAGE_LIMIT.matcher(message).find() ? STORAGE : "unknown";
         return new Disruption(reason, message, true, time, resource, null, null);

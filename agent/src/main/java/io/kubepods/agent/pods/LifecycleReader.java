@@ -71,7 +71,8 @@ final class LifecycleReader {
                 restarting.addAll(container.path("resources").findValues(text(policy, "resourceName")));
             }
         }
-        JsonNode status = named(pod.path("status"), text(container, "name"), "containerStatuses", "initContainerStatuses");
+        JsonNode status =
+                named(pod.path("status"), text(container, "name"), "containerStatuses", "initContainerStatuses");
         JsonNode state = status.path("state");
         return new Lifecycle.Container(
                 policy(pod.path("spec"), container),
@@ -94,8 +95,8 @@ final class LifecycleReader {
     /** An init container that has succeeded does not run again, whatever the pod's policy. */
     static RestartPolicy policy(JsonNode spec, JsonNode container) {
         String own = text(container, "restartPolicy");
-        boolean isInit = !find(spec, "initContainers", "name", text(container, "name"))
-                .isMissingNode();
+        boolean isInit =
+                !find(spec, "initContainers", "name", text(container, "name")).isMissingNode();
         return switch (own.isEmpty() ? text(spec, "restartPolicy") : own) {
             case "Always" -> isInit && own.isEmpty() ? RestartPolicy.ON_FAILURE : RestartPolicy.ALWAYS;
             case "OnFailure" -> RestartPolicy.ON_FAILURE;
@@ -118,7 +119,8 @@ final class LifecycleReader {
     }
 
     private static @Nullable Instant changedAt(JsonNode pod) {
-        Instant latest = later(instant(pod.path("metadata"), "creationTimestamp"), instant(pod.path("status"), "startTime"));
+        Instant latest =
+                later(instant(pod.path("metadata"), "creationTimestamp"), instant(pod.path("status"), "startTime"));
         for (JsonNode condition : pod.path("status").path("conditions")) {
             latest = later(latest, instant(condition, "lastTransitionTime"));
         }

@@ -28,8 +28,14 @@ final class PodFields {
     /** More than a valid object has of resize policies, of the conditions below, or of sizes of huge pages. */
     private static final int FEW = 8;
 
-    private static final Set<String> CONDITIONS =
-            Set.of("PodResizePending", "PodResizeInProgress", "DisruptionTarget", "Ready", "ContainersReady", "PodReadyToStartContainers", "AllContainersRestarting");
+    private static final Set<String> CONDITIONS = Set.of(
+            "PodResizePending",
+            "PodResizeInProgress",
+            "DisruptionTarget",
+            "Ready",
+            "ContainersReady",
+            "PodReadyToStartContainers",
+            "AllContainersRestarting");
 
     private static final Fields AMOUNTS = object().with(WORD, "cpu", "memory");
     private static final Fields RESOURCES = object().with(AMOUNTS, "requests", "limits");
@@ -48,8 +54,8 @@ final class PodFields {
                     object().with(object().with(WORD, "containerName", "resource"), "resourceFieldRef"), "valueFrom");
     private static final Fields CONTAINER = object().with(WORD, "name", "restartPolicy")
             .with(RestartRules.FIELDS, "restartPolicyRules")
-.with(IMAGE, "image")
-.with(RESOURCES, "resources")
+            .with(IMAGE, "image")
+            .with(RESOURCES, "resources")
             .with(PROBE, "livenessProbe", "startupProbe", "readinessProbe")
             .with(list(object().with(WORD, "resourceName", "restartPolicy"), FEW), "resizePolicy")
             .with(list(VARIABLE, PodLimits.VARIABLES, PodFields::isMemoryLimit), "env");
@@ -63,6 +69,7 @@ final class PodFields {
     /** Never add "message" here or to "waiting": a program's last words can hold secrets. */
     private static final Fields INSTANCE =
             object().with(WORD, "startedAt", "finishedAt", "exitCode", "reason").with(ID, "containerID");
+
     private static final Fields STATE =
             object().with(INSTANCE, "running", "terminated").with(object().with(WORD, "reason"), "waiting");
     private static final Fields CONTAINER_STATUS = object().with(WORD, "name", "restartCount", "ready", "started")

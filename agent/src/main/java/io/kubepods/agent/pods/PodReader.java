@@ -134,7 +134,7 @@ public final class PodReader {
             if (container.hasNonNull("name")) {
                 JsonNode state = container.path("state");
                 JsonNode ended = state.path("terminated");
-JsonNode spec = LifecycleReader.named(podSpec, text(container, "name"), "containers", "initContainers");
+                JsonNode spec = LifecycleReader.named(podSpec, text(container, "name"), "containers", "initContainers");
                 images += image(container).length() + text(container, "imageID").length();
                 boolean withImage = images <= PodLimits.ALL_IMAGES;
                 // Adds ended instances first, so that the current one wins if an id appears twice.
@@ -158,7 +158,12 @@ JsonNode spec = LifecycleReader.named(podSpec, text(container, "name"), "contain
      * @param current false for an ended instance, which may have had another image
      */
     private static void put(
-            JsonNode state, boolean current, boolean withImage, JsonNode spec, JsonNode status, Map<String, Pod.Container> byId) {
+            JsonNode state,
+            boolean current,
+            boolean withImage,
+            JsonNode spec,
+            JsonNode status,
+            Map<String, Pod.Container> byId) {
         String id = text(current ? status : state, "containerID");
         if (id.isEmpty()) {
             return; // not created yet
@@ -185,7 +190,8 @@ JsonNode spec = LifecycleReader.named(podSpec, text(container, "name"), "contain
             return null;
         }
         int code = state.path("exitCode").asInt();
-        return new ContainerExit(code, text(state, "reason"), instant(state, "finishedAt"), RestartRules.action(spec, code));
+        return new ContainerExit(
+                code, text(state, "reason"), instant(state, "finishedAt"), RestartRules.action(spec, code));
     }
 
     /** Some runtimes report the image's id here if the image is pinned by digest. Then imageID has its name. */

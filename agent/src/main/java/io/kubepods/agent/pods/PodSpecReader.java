@@ -254,7 +254,8 @@ public final class PodSpecReader {
         return names;
     }
 
-    private static List<ContainerSpec> containers(JsonNode list, Map<String, JsonNode> statuses, Set<String> inEnv, boolean areInit) {
+    private static List<ContainerSpec> containers(
+            JsonNode list, Map<String, JsonNode> statuses, Set<String> inEnv, boolean areInit) {
         List<ContainerSpec> containers = new ArrayList<>();
         for (JsonNode container : list) {
             String name = text(container, "name");

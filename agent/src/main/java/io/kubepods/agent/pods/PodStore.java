@@ -182,9 +182,11 @@ public class PodStore implements PodSource {
         if (last == null) {
             return new Claim(pod, deletedAt, null);
         }
-        boolean startsDeletion = pod.lifecycle().isDeleted() && !last.pod.lifecycle().isDeleted();
-        boolean keepsLast = last.pod.restartsAll() || (startsDeletion && last.pod.lastExit().isPresent());
-    return new Claim(pod, deletedAt, keepsLast ? last.pod : last.earlier);
+        boolean startsDeletion =
+                pod.lifecycle().isDeleted() && !last.pod.lifecycle().isDeleted();
+        boolean keepsLast =
+                last.pod.restartsAll() || (startsDeletion && last.pod.lastExit().isPresent());
+        return new Claim(pod, deletedAt, keepsLast ? last.pod : last.earlier);
     }
 
     @Override

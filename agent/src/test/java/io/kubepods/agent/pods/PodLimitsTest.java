@@ -1,6 +1,5 @@
 package io.kubepods.agent.pods;
 
-import io.kubepods.kubelet.Lifecycle.RestartPolicy;
 import static io.kubepods.agent.pods.WatchCostTest.allocatedBytes;
 import static io.kubepods.agent.pods.WatchCostTest.times;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -10,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.kube.RequestSender;
 import io.kubepods.agent.kube.ResponseBody;
+import io.kubepods.kubelet.Lifecycle.RestartPolicy;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodResources;
 import io.kubepods.kubelet.PodSource;

@@ -1,41 +1,20 @@
 package io.kubepods.agent.termination;
 
-import static io.kubepods.PlainNode.containerPath;
-import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.podPath;
-import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.PlainNode;
-import io.kubepods.kernel.Errno;
 import io.kubepods.kubelet.Lifecycle;
-import io.kubepods.oom.OomIncident;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
-import io.kubepods.termination.TerminationLog;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pods that Kubernetes stops as a whole. Paths are below pkg/ of Kubernetes; the statuses are the same in 1.30 and 1.37. */
 class DisruptionsTest extends EndsNode {
     /** As TerminatePod of kubelet/status/status_manager.go writes it for a container that is already removed. */
-    private static final String LOST =
-            mains("{name: main, state: {terminated: {exitCode: 137, reason: ContainerStatusUnknown, finishedAt: null}}}");
+    private static final String LOST = mains(
+            "{name: main, state: {terminated: {exitCode: 137, reason: ContainerStatusUnknown, finishedAt: null}}}");
 
     private static final String JOB_WITH_INIT = "restartPolicy: Never, initContainers: [{name: fetch}]";
 
@@ -54,7 +33,8 @@ class DisruptionsTest extends EndsNode {
                 "Words of a later kubelet.                                   | stopped   | TerminationByKubelet",
             })
     void theConditionTellsWhyAPodHasSucceeded(String message, String cause, String reason) {
-        String status = dated("phase: Succeeded, " + target("TerminationByKubelet, message: '" + message + "'") + exit(1, 0, "Completed"));
+        String status = dated("phase: Succeeded, " + target("TerminationByKubelet, message: '" + message + "'")
+                + exit(1, 0, "Completed"));
         end("", ALWAYS, status);
         show(DELETED, ALWAYS, status);
         assertEquals(cause, causes());
@@ -97,7 +77,10 @@ class DisruptionsTest extends EndsNode {
     @Test
     void aRunningPodIsRejectedNowAndNotAtItsStart() {
         Instant rejectedAt = now();
-        end("", ALWAYS, "phase: Failed, reason: NodeAffinity, message: 'Pod was rejected: Predicate failed', startTime: NOW-90000");
+        end(
+                "",
+                ALWAYS,
+                "phase: Failed, reason: NodeAffinity, message: 'Pod was rejected: Predicate failed', startTime: NOW-90000");
         assertEquals("stopped", causes());
         assertEquals(rejectedAt, last().time());
         assertEquals(1, counted());
@@ -105,7 +88,8 @@ class DisruptionsTest extends EndsNode {
 
     /** kubelet/active_deadline.go looks only at startTime, whenever the status is made again. */
     @ParameterizedTest
-    @CsvSource({"Succeeded, 0, 600, ''", "Failed, 1, 600, error", "Failed, 143, 100, stopped", "Failed, 0, 100, stopped"})
+    @CsvSource({"Succeeded, 0, 600, ''", "Failed, 1, 600, error", "Failed, 143, 100, stopped", "Failed, 0, 100, stopped"
+    })
     void aDeadlineStopsOnlyAPodThatStillRan(String phase, int code, int deadline, String causes) {
         end(
                 "",

@@ -5,31 +5,20 @@ import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
 import io.kubepods.kernel.Errno;
-import io.kubepods.kubelet.Lifecycle;
 import io.kubepods.oom.OomIncident;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
-import io.kubepods.termination.TerminationLog;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** OOM kills from before the agent's first start, of which the status says only Error. */
 class EarlierOomKillsTest extends EndsNode {
@@ -42,7 +31,11 @@ class EarlierOomKillsTest extends EndsNode {
     /** @param restarts before the instance that has ended */
     private void startAfterEnd(int code, int restarts) {
         installAgent();
-        pods.put(pod(1, "", ALWAYS, exit(1, code, "Error").replace("{name: main,", "{name: main, restartCount: " + restarts + ",")));
+        pods.put(pod(
+                1,
+                "",
+                ALWAYS,
+                exit(1, code, "Error").replace("{name: main,", "{name: main, restartCount: " + restarts + ",")));
         second += 5;
     }
 

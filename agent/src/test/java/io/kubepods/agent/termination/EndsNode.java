@@ -38,7 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class EndsNode {
     static final String ALWAYS = "restartPolicy: Always";
     static final String DELETED = "deletionTimestamp: NOW";
-    static final String LOW_MEMORY = "The node was low on resource: memory. Threshold quantity: 100Mi, available: 51200Ki. ";
+    static final String LOW_MEMORY =
+            "The node was low on resource: memory. Threshold quantity: 100Mi, available: 51200Ki. ";
     static final String EVICTED = "phase: Failed, reason: Evicted, message: '" + LOW_MEMORY + "'";
 
     private static final Instant START = Instant.parse("2026-03-01T10:00:00Z");
@@ -129,7 +130,8 @@ abstract class EndsNode {
     /** Replaces NOW, so that the text keeps its times. */
     String dated(String yaml) {
         return TIME.matcher(yaml)
-                .replaceAll(time -> "'" + now().plusSeconds(time.group(1) == null ? 0 : Long.parseLong(time.group(1))) + "'");
+                .replaceAll(time ->
+                        "'" + now().plusSeconds(time.group(1) == null ? 0 : Long.parseLong(time.group(1))) + "'");
     }
 
     Pod pod(int number, String metadata, String spec, String status) {

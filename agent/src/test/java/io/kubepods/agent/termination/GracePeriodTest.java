@@ -1,35 +1,17 @@
 package io.kubepods.agent.termination;
 
-import static io.kubepods.PlainNode.containerPath;
-import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.podPath;
-import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.PlainNode;
-import io.kubepods.kernel.Errno;
-import io.kubepods.kubelet.Lifecycle;
-import io.kubepods.oom.OomIncident;
 import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
 import io.kubepods.termination.TerminationLog;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Containers of deleted pods. killContainer of pkg/kubelet/kuberuntime/kuberuntime_container.go is the same in 1.30 and 1.37. */
 class GracePeriodTest extends EndsNode {
@@ -73,14 +55,22 @@ class GracePeriodTest extends EndsNode {
     @ParameterizedTest
     @CsvSource({"30, killed", "10, ''", "200, ''"})
     void theCgroupTellsTheTimeIfTheStatusIsLost(int seconds, String causes) {
-        delete(30, seconds, ALWAYS, mains("{name: main, state: {terminated: {exitCode: 137, reason: ContainerStatusUnknown}}}"));
+        delete(
+                30,
+                seconds,
+                ALWAYS,
+                mains("{name: main, state: {terminated: {exitCode: 137, reason: ContainerStatusUnknown}}}"));
         assertEquals(causes, causes());
     }
 
     @ParameterizedTest
     @CsvSource({"137, NOW, main", "0, NOW-25, proxy"})
     void aSidecarIsBlamedOnlyIfItHadTime(int code, String mainEnd, String blamed) {
-        delete(30, 30, WITH_SIDECAR, inits(ended("proxy", 7, 137, "Error")) + exit(1, code, "Error").replace("NOW", mainEnd));
+        delete(
+                30,
+                30,
+                WITH_SIDECAR,
+                inits(ended("proxy", 7, 137, "Error")) + exit(1, code, "Error").replace("NOW", mainEnd));
         assertEquals("killed", causes());
         assertEquals(blamed, lastContainer().container());
     }
@@ -111,7 +101,11 @@ class GracePeriodTest extends EndsNode {
     void rolloutsPushOutNoOtherEnd() {
         end("", ALWAYS, exit(1, 137, "Error"));
         for (int number = 2; number < 2 + 2 * TerminationLog.MAX_RECORDS; number++) {
-            pods.put(pod(number, "deletionTimestamp: NOW, deletionGracePeriodSeconds: 30", ALWAYS, exit(number, 137, "Error")));
+            pods.put(pod(
+                    number,
+                    "deletionTimestamp: NOW, deletionGracePeriodSeconds: 30",
+                    ALWAYS,
+                    exit(number, 137, "Error")));
         }
         ticks(15);
         assertEquals(33, log().all().size());

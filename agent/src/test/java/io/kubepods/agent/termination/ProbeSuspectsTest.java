@@ -1,35 +1,13 @@
 package io.kubepods.agent.termination;
 
-import static io.kubepods.PlainNode.containerPath;
-import static io.kubepods.PlainNode.id;
-import static io.kubepods.PlainNode.podPath;
-import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.PlainNode;
-import io.kubepods.kernel.Errno;
 import io.kubepods.kubelet.Lifecycle;
-import io.kubepods.oom.OomIncident;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
-import io.kubepods.termination.TerminationLog;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which probes can have ended a container, by doProbe of pkg/kubelet/prober/worker.go, 1.30 to 1.37. */
 class ProbeSuspectsTest extends EndsNode {
@@ -63,7 +41,10 @@ class ProbeSuspectsTest extends EndsNode {
     void onlyAProbeThatCanHaveFailedIsASuspect(String probes, int age, @Nullable Boolean started, String suspects) {
         String spec = ALWAYS + ", containers: [{name: main, " + probes + "}]";
         show("", spec, mains("{name: main, containerID: ID1, started: " + started + ", state: {running: {}}}"));
-        end("", spec, exit(1, 137, "Error, startedAt: NOW-" + age).replace("{name: main,", "{name: main, started: false,"));
+        end(
+                "",
+                spec,
+                exit(1, 137, "Error, startedAt: NOW-" + age).replace("{name: main,", "{name: main, started: false,"));
         assertEquals(suspects, suspects());
     }
 

@@ -1,35 +1,13 @@
 package io.kubepods.agent.termination;
 
-import static io.kubepods.PlainNode.containerPath;
-import static io.kubepods.PlainNode.id;
-import static io.kubepods.PlainNode.podPath;
-import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.PlainNode;
-import io.kubepods.kernel.Errno;
-import io.kubepods.kubelet.Lifecycle;
-import io.kubepods.oom.OomIncident;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
-import io.kubepods.termination.TerminationLog;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
-import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import io.kubepods.kubelet.ContainerExit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Why the kubelet restarts a container, and whether that is trouble. Paths are below pkg/ of Kubernetes 1.37. */
 class RestartsTest extends EndsNode {
@@ -49,7 +27,10 @@ class RestartsTest extends EndsNode {
         "Never,  Always,    3, error",
     })
     void aContainersOwnPolicyDecides(String ofPod, String own, int code, String causes) {
-        end("", "restartPolicy: " + ofPod + ", containers: [{name: main, restartPolicy: " + own + "}]", exit(1, code, "Error"));
+        end(
+                "",
+                "restartPolicy: " + ofPod + ", containers: [{name: main, restartPolicy: " + own + "}]",
+                exit(1, code, "Error"));
         assertEquals(causes, causes());
     }
 
@@ -113,7 +94,12 @@ class RestartsTest extends EndsNode {
             pods.put(pod(1, "", spec, restarting + mains(ended("main", 1, 88, "Error"), running("peer", 2))));
             ticks(seconds);
         }
-        pods.put(pod(1, "", spec, restarting + mains("{name: main, containerID: ID1, " + removed + "}", "{name: peer, " + removed + "}")));
+        pods.put(pod(
+                1,
+                "",
+                spec,
+                restarting
+                        + mains("{name: main, containerID: ID1, " + removed + "}", "{name: peer, " + removed + "}")));
         ticks(seconds);
         end(
                 "",
@@ -123,7 +109,8 @@ class RestartsTest extends EndsNode {
                         "{name: peer, containerID: ID4, state: {running: {}}, " + RESET + "}"));
         assertEquals(causes, causes());
         assertEquals("main", lastContainer().container());
-        assertEquals(seconds < 0 ? -1 : 88, Objects.requireNonNull(lastContainer().exit()).code());
+        ContainerExit exit = lastContainer().exit();
+        assertEquals(seconds < 0 ? null : 88, exit == null ? null : exit.code());
         assertEquals(1, counted());
     }
 
@@ -152,7 +139,8 @@ class RestartsTest extends EndsNode {
     }
 
     private String sandbox(String status, String since) {
-        return dated("conditions: [{type: PodReadyToStartContainers, status: '" + status + "', lastTransitionTime: " + since + "}], ");
+        return dated("conditions: [{type: PodReadyToStartContainers, status: '" + status + "', lastTransitionTime: "
+                + since + "}], ");
     }
 
     /** computePodActions of kubelet/kuberuntime/kuberuntime_manager.go kills all containers if the sandbox has changed. */

@@ -1,9 +1,9 @@
 package io.kubepods.diagnosis.checks.ends;
 
-import io.kubepods.termination.Termination;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
 import java.util.Objects;
 
@@ -18,7 +18,7 @@ public final class Drained implements Check {
     @Override
     public Result run(Facts facts) {
         Termination end = Objects.requireNonNull(facts.end());
-if (end.cause() != TerminationCause.DRAINED) {
+        if (end.cause() != TerminationCause.DRAINED) {
             return Result.FINE;
         }
         Problem.Builder problem = Problem.titled("drained through the eviction API")
@@ -26,6 +26,6 @@ if (end.cause() != TerminationCause.DRAINED) {
                 .evidence("kubectl drain, autoscalers and deschedulers use this API.")
                 .fix(FIX)
                 .fixedBy(Problem.OPERATOR);
-return Result.of(GracePeriodExceeded.addTo(problem, end));
+        return Result.of(GracePeriodExceeded.addTo(problem, end));
     }
 }

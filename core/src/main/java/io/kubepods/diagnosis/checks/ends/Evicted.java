@@ -31,7 +31,7 @@ public final class Evicted implements Check {
         Problem.Builder problem = switch (Objects.requireNonNullElse(disruption.resource(), "")) {
             case "memory" -> forMemory(end, disruption);
             case "ephemeral-storage", "inodes" -> forStorage(disruption);
-    case "pids" ->
+            case "pids" ->
                 Problem.titled("evicted because the node was short of process ids")
                         .evidence(Stopped.quote(disruption))
                         .fix("Find the pod that leaks threads, and set the kubelet's podPidsLimit.")
@@ -49,14 +49,18 @@ public final class Evicted implements Check {
         String writeLess = "Let it write less to its own files, logs and emptyDir volumes";
         if (disruption.message().isEmpty()) {
             return Problem.titled("evicted by the kubelet")
-                    .evidence("Its containers should keep running, but the pod has ended, and its status gives no reason.")
-                    .suspicion("It used more storage than its limit. Only that eviction leaves no reason if the containers exit with 0.")
+                    .evidence(
+                            "Its containers should keep running, but the pod has ended, and its status gives no reason.")
+                    .suspicion(
+                            "It used more storage than its limit. Only that eviction leaves no reason if the containers exit with 0.")
                     .fix(writeLess + ", or raise the limit. The pod's Events say which.");
         }
         if (disruption.isForShortage()) {
-            return Problem.titled("evicted because the node was short of " + ("inodes".equals(disruption.resource()) ? "inodes" : "disk space"))
+            return Problem.titled("evicted because the node was short of "
+                            + ("inodes".equals(disruption.resource()) ? "inodes" : "disk space"))
                     .evidence(Stopped.quote(disruption))
-                    .fix("Find what fills the node's disk. A requests.ephemeral-storage that covers this pod's use protects it.")
+                    .fix(
+                            "Find what fills the node's disk. A requests.ephemeral-storage that covers this pod's use protects it.")
                     .fixedBy(Problem.OPERATOR);
         }
         return Problem.titled("evicted because it used more storage than its limit")

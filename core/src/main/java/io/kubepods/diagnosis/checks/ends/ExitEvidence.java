@@ -55,7 +55,9 @@ final class ExitEvidence {
         if (exit != null && ContainerExit.RESTART_ALL.equals(exit.ruleAction())) {
             problem.evidence("Its restartPolicyRules restart all containers of the pod for this code.");
         }
-        return exit == null || exit.isLost() ? problem : problem.evidence(kernel(Objects.requireNonNull(facts.end()), container, exit));
+        return exit == null || exit.isLost()
+                ? problem
+                : problem.evidence(kernel(Objects.requireNonNull(facts.end()), container, exit));
     }
 
     /** Compares the status with the kernel's counters. */

@@ -1,20 +1,15 @@
 package io.kubepods.diagnosis.checks.ends;
 
 import io.kubepods.diagnosis.Check;
-import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.kubelet.Lifecycle;
-import io.kubepods.termination.EndedContainer;
 import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
 import java.util.Objects;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 public final class GracePeriodExceeded implements Check {
-    private static final String FIX = "Let the program end on SIGTERM. A shell as the first process does not pass the signal on: use exec."
-            + " If the program or its preStop hook needs more time, raise terminationGracePeriodSeconds.";
+    private static final String FIX =
+            "Let the program end on SIGTERM. A shell as the first process does not pass the signal on: use exec."
+                    + " If the program or its preStop hook needs more time, raise terminationGracePeriodSeconds.";
 
     @Override
     public Kind kind() {
@@ -32,7 +27,8 @@ public final class GracePeriodExceeded implements Check {
         if (!end.isSlowDeletion()) {
             return Result.FINE;
         }
-        return Result.of(Problem.titled("killed after its grace period of " + end.containers().get(0).gracePeriodSeconds() + " s")
+        return Result.of(Problem.titled("killed after its grace period of "
+                        + end.containers().get(0).gracePeriodSeconds() + " s")
                 .severity(15)
                 .evidence("The pod was deleted, and the container did not end in time after SIGTERM.")
                 .fix(FIX));
@@ -42,7 +38,8 @@ public final class GracePeriodExceeded implements Check {
     static Problem.Builder addTo(Problem.Builder problem, Termination end) {
         end.containers().stream()
                 .filter(each -> each.gracePeriodSeconds() != null)
-                .forEach(each -> problem.evidence("Container " + each.container() + " did not end after SIGTERM, and was killed after its grace period of "
+                .forEach(each -> problem.evidence("Container " + each.container()
+                        + " did not end after SIGTERM, and was killed after its grace period of "
                         + each.gracePeriodSeconds() + " s."));
         return problem;
     }

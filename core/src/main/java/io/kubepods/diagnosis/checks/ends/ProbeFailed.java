@@ -1,6 +1,5 @@
 package io.kubepods.diagnosis.checks.ends;
 
-import org.jspecify.annotations.Nullable;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.Facts;
@@ -12,6 +11,7 @@ import io.kubepods.termination.TerminationCause;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** After a failed probe the kubelet sends SIGTERM, which a program can answer with any exit code. Only Events prove that a probe has failed. */
 public final class ProbeFailed implements Check {
@@ -51,16 +51,18 @@ public final class ProbeFailed implements Check {
                 .severity(80);
         ExitEvidence.add(problem, facts, container);
         container.probes().forEach(each -> problem.evidence(settings(each)));
-        
+
         if (slowness.isEmpty()) {
-            return Result.of(problem.suspicion("The probe failed. The pod's Events say so if it did.").fix(fix(probe, null)));
+            return Result.of(problem.suspicion("The probe failed. The pod's Events say so if it did.")
+                    .fix(fix(probe, null)));
         }
         Problem slow = slowness.get();
-        return Result.of(problem.suspicion("It was too slow to " + (probe.isStartup() ? "start in time" : "answer the probe")
-                        + ". The pod's Events say so if it was.")
-                .fix(fix(probe, slow))
-                .lacks(slow.resource())
-                .chart(slow.chart()));
+        return Result.of(
+                problem.suspicion("It was too slow to " + (probe.isStartup() ? "start in time" : "answer the probe")
+                                + ". The pod's Events say so if it was.")
+                        .fix(fix(probe, slow))
+                        .lacks(slow.resource())
+                        .chart(slow.chart()));
     }
 
     private static String settings(Lifecycle.Probe probe) {

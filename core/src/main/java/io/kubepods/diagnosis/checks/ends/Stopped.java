@@ -1,16 +1,12 @@
 package io.kubepods.diagnosis.checks.ends;
 
 import io.kubepods.diagnosis.Check;
-import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.kubelet.Lifecycle;
 import io.kubepods.termination.EndedContainer;
 import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
 import java.util.Objects;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 public final class Stopped implements Check {
     @Override
@@ -66,7 +62,9 @@ public final class Stopped implements Check {
             case "DeletionByPodGC" ->
                 byOperator("deleted because its node is gone from the API", "Find out who deleted the Node object.");
             default ->
-                byOperator("stopped by Kubernetes: " + disruption.reason(), "Look at the Events of the pod and of its node.");
+                byOperator(
+                        "stopped by Kubernetes: " + disruption.reason(),
+                        "Look at the Events of the pod and of its node.");
         };
     }
 
@@ -80,9 +78,12 @@ public final class Stopped implements Check {
                         .severity(30);
             case EndedContainer.POST_START_HOOK ->
                 Problem.titled("stopped because its postStart hook failed")
-                        .fix("Fix lifecycle.postStart. It starts together with the program, which may not be ready yet.")
+                        .fix(
+                                "Fix lifecycle.postStart. It starts together with the program, which may not be ready yet.")
                         .severity(80);
-            default -> byOperator("stopped by the kubelet: " + stoppedFor, "Look at the pod's Events.").severity(30);
+            default ->
+                byOperator("stopped by the kubelet: " + stoppedFor, "Look at the pod's Events.")
+                        .severity(30);
         };
     }
 

@@ -9,15 +9,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ProbeFailedTest {
     private static final String PROBE = "probes.0.type=liveness, probes.0.timeoutSeconds=1";
 
-    private static final String STARTUP = "probes.0.type=startup, probes.0.failureThreshold=3, probes.0.periodSeconds=5";
+    private static final String STARTUP =
+            "probes.0.type=startup, probes.0.failureThreshold=3, probes.0.periodSeconds=5";
 
-@ParameterizedTest
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-"cause=KILLED, exit.code=137, " + STARTUP + " | probe_failed …failed startup probe…allows 3 × 5 s…raise the startup probe's failureThreshold.",
-"cause=KILLED, exit.code=137, cpu.own.share=1, " + STARTUP + " | probe_failed …too slow to start…failureThreshold. Raise its limits.cpu…",
-"cause=KILLED, exit.code=137, containers.0.earlierOomKills=1, " + PROBE + " | killed …at least 1 OOM kill before the agent started. Suspicion: It was OOM-killed…",
+                "cause=KILLED, exit.code=137, " + STARTUP
+                        + " | probe_failed …failed startup probe…allows 3 × 5 s…raise the startup probe's failureThreshold.",
+                "cause=KILLED, exit.code=137, cpu.own.share=1, " + STARTUP
+                        + " | probe_failed …too slow to start…failureThreshold. Raise its limits.cpu…",
+                "cause=KILLED, exit.code=137, containers.0.earlierOomKills=1, " + PROBE
+                        + " | killed …at least 1 OOM kill before the agent started. Suspicion: It was OOM-killed…",
                 "cause=KILLED, exit.code=137, cpu.own.share=1, " + PROBE
                         + " | probe_failed …Before: throttled in 100 %…Suspicion: It was too slow…Raise its limits.cpu…",
                 "cause=KILLED, exit.code=137, ioWait=0.7, " + PROBE

@@ -19,15 +19,19 @@ class StoppedTest {
                 STOPPED + "DeadlineExceeded | stopped owner …activeDeadlineSeconds…",
                 STOPPED + "Terminated | stopped operator …its node shut down…",
                 STOPPED + "DeletionByTaintManager | stopped operator …NoExecute taint…",
-                STOPPED + "OutOfcpu, disruption.message=Pod was rejected: no room | stopped operator …rejected by the kubelet: OutOfcpu…no room…",
+                STOPPED
+                        + "OutOfcpu, disruption.message=Pod was rejected: no room | stopped operator …rejected by the kubelet: OutOfcpu…no room…",
                 STOPPED + "Later | stopped operator …stopped by Kubernetes: Later…",
                 "cause=STOPPED, exit.code=143, containers.0.stoppedFor=sandbox | stopped operator …sandbox was lost…",
                 "cause=KILLED, exit.code=143, containers.0.stoppedFor=post_start_hook | stopped owner …postStart hook failed…",
-                STORAGE + ", disruption.message=Usage of EmptyDir | evicted owner …more storage than its limit. Kubernetes says…sizeLimit.",
+                STORAGE
+                        + ", disruption.message=Usage of EmptyDir | evicted owner …more storage than its limit. Kubernetes says…sizeLimit.",
                 STORAGE + ", disruption.message=The node was low | evicted operator …the node was short of disk space…",
                 STORAGE + " | evicted owner …Suspicion: It used more storage than its limit…",
-                "cause=KILLED, " + LATE + " | grace_period_exceeded owner …killed after its grace period of 30 s…SIGTERM…",
-                "cause=DRAINED, disruption.reason=E, " + LATE + " | drained operator …killed after its grace period of 30 s…",
+                "cause=KILLED, " + LATE
+                        + " | grace_period_exceeded owner …killed after its grace period of 30 s…SIGTERM…",
+                "cause=DRAINED, disruption.reason=E, " + LATE
+                        + " | drained operator …killed after its grace period of 30 s…",
                 "cause=KILLED, exit.code=137 | killed owner …",
             })
     void verdicts(String facts, String verdict) {
