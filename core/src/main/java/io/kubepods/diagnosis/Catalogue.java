@@ -28,6 +28,7 @@ import io.kubepods.diagnosis.checks.ends.ProbeFailed;
 import io.kubepods.diagnosis.checks.ends.StartFailed;
 import io.kubepods.diagnosis.checks.ends.Stopped;
 import io.kubepods.diagnosis.checks.memory.LeftoverFiles;
+import io.kubepods.diagnosis.checks.memory.MemoryHigh;
 import io.kubepods.diagnosis.checks.memory.MemoryNearLimit;
 import io.kubepods.diagnosis.checks.memory.MemoryUnit;
 import io.kubepods.diagnosis.checks.memory.NodeMemoryShort;
@@ -65,6 +66,7 @@ public final class Catalogue {
                             new MemoryNearLimit(),
                             new PodMemoryNearLimit(),
                             new Reclaiming(),
+                            new MemoryHigh(),
                             new NodeMemoryShort(),
                             new LeftoverFiles(),
                             new ThreadsNearLimit(),

@@ -1,0 +1,60 @@
+package io.kubepods.diagnosis.checks.memory;
+
+import static io.kubepods.diagnosis.HumanUnits.limit;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.node.Reclaim;
+import java.util.Set;
+
+public final class MemoryHigh implements Check {
+    /** Freeing cache takes less. So much is the sleep with which the kernel punishes a cgroup that stays above memory.high. */
+    private static final double PUNISHED = 0.5;
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "memory_high",
+                Scope.RUNNING_CONTAINER,
+                "The container waits for memory or rereads its files at `memory.high`, which the kubelet's MemoryQoS sets between its request"
+                        + " and its limit. Above that value, the kernel slows it down instead of killing it.",
+                "Raise `limits.memory` or `requests.memory`. If the two are equal, MemoryQoS sets no `memory.high`.",
+                Set.of("io_wait", "cpu_contention", "listen_overflows"));
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        MemoryShortage shortage = MemoryShortage.of(facts.measured());
+        if (shortage == null || shortage.cause() != MemoryShortage.Cause.HIGH) {
+            return Result.FINE;
+        }
+        Reclaim.Amounts amounts = shortage.reclaim().amounts();
+        boolean isStuckAbove =
+                amounts.usage() != null && amounts.high() != null && amounts.usage() > 1.01 * amounts.high();
+        boolean isWaitUnknown = facts.measured().memory().waiting() == null;
+        if (!shortage.isHarmful() && shortage.waiting() < PUNISHED && !(isWaitUnknown && isStuckAbove)) {
+            return shortage.reclaim().rates() == null ? Reclaiming.NO_RATE : Result.FINE;
+        }
+        String symptom = isWaitUnknown && !shortage.rereads() ? "is slowed down" : shortage.symptom();
+        String high = amounts.high() == null ? "" : " of " + limit(amounts.high());
+        return Result.of(Problem.titled("MemoryQoS holds it back: it " + symptom + " at its memory.high" + high)
+                .severity(shortage.severity())
+                .evidence(shortage.cost())
+                .evidence(shortage.use())
+                .evidence(origin(amounts))
+                .fix(
+                        amounts.limit() == null
+                                ? "Let it use less, or set limits.memory and an equal requests.memory. Then it gets no memory.high."
+                                : "Raise its limits.memory, or raise requests.memory to the limit. Then it gets no memory.high.")
+                .lacks(Problem.MEMORY)
+                .chart(Problem.MEMORY));
+    }
+
+    private static String origin(Reclaim.Amounts amounts) {
+        String top =
+                amounts.limit() == null ? "the node's allocatable memory" : "its limit of " + limit(amounts.limit());
+        return "The kubelet sets memory.high between its request and " + top
+                + ", by its memoryThrottlingFactor. Above it, the kernel slows the container down instead of killing it.";
+    }
+}
