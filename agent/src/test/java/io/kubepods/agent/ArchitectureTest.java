@@ -127,7 +127,7 @@ class ArchitectureTest {
                 .mayOnlyAccessLayers("cluster", "client", "kube", "pods", "view", "node", "kubelet")
                 .whereLayer("plugin")
                 .mayOnlyAccessLayers(
-                        "workloads", "cluster", "client", "kube", "view", "logging", "cli", "node", "kubelet")
+                        "workloads", "cluster", "evidence", "client", "kube", "view", "logging", "cli", "node", "kubelet")
                 .whereLayer("plugin")
                 .mayNotBeAccessedByAnyLayer()
                 .whereLayer("cli")

@@ -5,6 +5,7 @@ import io.kubepods.diagnosis.checks.AuditFinding;
 import io.kubepods.diagnosis.checks.Drift;
 import io.kubepods.diagnosis.checks.IoWait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
+import io.kubepods.diagnosis.checks.NotReady;
 import io.kubepods.diagnosis.checks.NotRunning;
 import io.kubepods.diagnosis.checks.ResizeInfeasible;
 import io.kubepods.diagnosis.checks.Restarted;
@@ -56,7 +57,7 @@ public final class Catalogue {
                             new Failed(),
                             new Exited(),
                             new Ended(),
-                            new NotRunning(),
+                            new NotRunning(), new NotReady(),
                             new Restarted(),
                             new Throttled(),
                             new PodThrottled(),

@@ -74,7 +74,7 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
                 || effect.container() == null
                 || cause.container().equals(effect.container());
         if (cause.time() != null) {
-            return isSameSubject && Ends.CONSEQUENCES.contains(effect.id());
+            return isSameSubject && effect.isNote() && Ends.CONSEQUENCES.contains(effect.id());
         }
         return isSameSubject && !cause.isNote() && Catalogue.explains(cause, effect);
     }

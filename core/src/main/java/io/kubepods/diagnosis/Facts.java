@@ -3,6 +3,7 @@ package io.kubepods.diagnosis;
 import io.kubepods.audit.Finding;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSpec;
+import io.kubepods.kubelet.Unready;
 import io.kubepods.node.Measurements;
 import io.kubepods.termination.Termination;
 import java.time.Instant;
@@ -124,6 +125,15 @@ public record Facts(
 
     public PodSpec spec() {
         return pod == null ? PodSpec.NONE : pod.info().spec();
+    }
+
+    /** Returns null unless this container, or for the pod a readiness gate, should be ready by now and is not. */
+    public @Nullable Unready overdue() {
+        List<Unready> all = pod == null ? List.of() : pod.lifecycle().unready();
+        return all.stream()
+                .filter(each -> each.container().equals(Objects.requireNonNullElse(container, "")) && each.isOverdue(time))
+                .findFirst()
+                .orElse(null);
     }
 
     public boolean isRunning() {

@@ -1,6 +1,7 @@
 package io.kubepods.kubelet;
 
 import java.time.Instant;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param dueAt until then, it is only starting
  */
 public record Unready(String container, @Nullable String waiting, Instant since, Instant dueAt) {
+ private static final Set<String> AFTER_END = Set.of("CrashLoopBackOff", "RunContainerError", "PostStartHookError");
+
+
+    /** True if it waits for its restart after an end, which says more. */
+    public boolean waitsAfterEnd() {
+        return waiting != null && AFTER_END.contains(waiting);
+    }
+
     public boolean isOverdue(Instant now) {
         return !now.isBefore(dueAt);
     }

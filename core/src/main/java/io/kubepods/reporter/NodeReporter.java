@@ -1,5 +1,7 @@
 package io.kubepods.reporter;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import io.kubepods.audit.Audit;
 import io.kubepods.audit.EnforcedFile;
 import io.kubepods.audit.Finding;
@@ -138,7 +140,29 @@ public final class NodeReporter {
                 containers.add(stopped(name, past, pod, state, diagnosis.about(name.container), now));
             }
         });
+        Set<String> listed = containers.stream().map(ContainerReport::path).collect(Collectors.toSet());
+        for (PodState state : model.shownPods()) {
+            for (Name name : waiting(state, now)) {
+                Diagnosis diagnosis = byPod.computeIfAbsent(state, diagnoses::of).about(name.container);
+                ContainerReport row = stopped(name, pasts.getOrDefault(name, new Past()), state.pod(), state, diagnosis, now);
+                if (row.trouble() > 0 && !listed.contains(row.path())) {
+                    containers.add(row);
+                }
+            }
+        }
         return containers;
+    }
+
+    /** The containers that should have started by now. */
+    private static List<Name> waiting(PodState state, Instant now) {
+        Pod pod = state.pod();
+        if (pod == null) {
+            return List.of();
+        }
+        return pod.lifecycle().unready().stream()
+                .filter(each -> each.waiting() != null && each.isOverdue(now))
+                .map(each -> new Name(state.namespace(), state.name(), each.container()))
+                .toList();
     }
 
     /** If a pod was stopped while nothing ran, that counts for its main containers. */

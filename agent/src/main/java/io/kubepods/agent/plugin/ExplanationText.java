@@ -1,5 +1,6 @@
 package io.kubepods.agent.plugin;
 
+import io.kubepods.agent.plugin.evidence.Events;
 import static io.kubepods.diagnosis.HumanUnits.count;
 
 import io.kubepods.agent.plugin.cluster.Explanation;
@@ -71,9 +72,12 @@ record ExplanationText(Terminal terminal, boolean isWide, int columns, Instant n
     }
 
     private void verdict(Replica pod) {
+ // The last lines say once why Events are missing.
+ List<String> notChecked = pod.notChecked().stream().filter(each -> !each.equals(Events.UNREAD)).toList();
+ Diagnosis diagnosis = new Diagnosis(pod.problems(), pod.notes(), notChecked);
         PodReport report = pod.report();
         terminal.problems(
-                new ProblemText(columns, now, report == null ? List.of() : report.history()).of(pod.diagnosis()));
+                new ProblemText(columns, now, report == null ? List.of() : report.history()).of(diagnosis));
     }
 
     private static String status(Replica pod) {

@@ -1,5 +1,8 @@
 package io.kubepods.diagnosis.checks;
 
+import java.time.Duration;
+import io.kubepods.kubelet.Unready;
+import static io.kubepods.diagnosis.HumanUnits.duration;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
@@ -7,17 +10,25 @@ import io.kubepods.kubelet.Pod;
 import java.util.Objects;
 
 public final class NotRunning implements Check {
-    @Override
+    private static final String FIX = "The pod's Events say what it waits for.";
+
+@Override
     public Kind kind() {
         return new Kind(
                 "not_running",
                 Scope.CONTAINER,
-                "A note: a main container has no cgroup, has not succeeded, and the agent knows of no abnormal end.",
-                "The pod's Events say what it waits for.");
+                "A container waits because of an error, or for more than two minutes. The plugin reports this as `not_started`. A note if"
+ + " a main container only has no cgroup, has not succeeded, and the agent knows of no abnormal end.",
+                FIX);
     }
 
     @Override
     public Result run(Facts facts) {
+        Unready unready = facts.overdue();
+        if (unready != null && unready.waiting() != null && !unready.waitsAfterEnd() && !facts.isRunning()) {
+            String waited = duration(Duration.between(unready.since(), facts.time()));
+            return Result.of(Problem.titled("not started for " + waited + ": " + unready.waiting()).severity(70).fix(FIX));
+        }
         Pod pod = facts.pod();
         String name = Objects.requireNonNull(facts.container());
         boolean isMain =
@@ -25,6 +36,6 @@ public final class NotRunning implements Check {
         if (pod == null || !isMain || facts.isRunning() || pod.hasSucceeded(name)) {
             return Result.FINE;
         }
-        return Result.of(Problem.titled("not running").fix("The pod's Events say what it waits for."));
+        return Result.of(Problem.titled("not running").fix(FIX));
     }
 }

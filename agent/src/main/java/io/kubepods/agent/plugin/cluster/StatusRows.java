@@ -1,5 +1,6 @@
 package io.kubepods.agent.plugin.cluster;
 
+import io.kubepods.diagnosis.checks.NotReady;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
 import io.kubepods.agent.plugin.evidence.PodEvidence;
@@ -22,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 /** The problems that {@code top} takes from the pods' status. A pod may have no node yet, and an older agent does not report them. */
 final class StatusRows {
     /** The ids of agents for the same facts. */
-    private static final Set<String> OF_STATUS = Set.of("not_ready", "not_running");
+    private static final Set<String> OF_STATUS = Set.of(NotReady.ID, "not_running");
 
     private record Troubled(ClusterPod pod, String qosClass, List<Problem> problems) {}
 
@@ -88,7 +89,7 @@ final class StatusRows {
     private static ContainerReport unmeasured(Troubled troubled, String container) {
         ClusterPod pod = troubled.pod;
         boolean isRunning =
-                about(troubled, container).stream().anyMatch(each -> each.id().equals("not_ready"));
+                about(troubled, container).stream().anyMatch(each -> each.id().equals(NotReady.ID));
         return new ContainerReport(
                 pod.namespace(),
                 pod.pod(),

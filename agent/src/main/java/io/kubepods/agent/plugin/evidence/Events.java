@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
 public record Events(List<Event> all, boolean isReadable) {
     public static final Events UNREADABLE = new Events(List.of(), false);
 
+    /** The entry under "Not checked" for them. */
+    public static final String UNREAD = "Events (they cannot be listed)";
+
     /** The API server's default. It counts from an Event's last update. */
     private static final Duration LIFETIME = Duration.ofHours(1);
 

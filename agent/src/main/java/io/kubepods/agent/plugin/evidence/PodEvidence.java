@@ -1,5 +1,6 @@
 package io.kubepods.agent.plugin.evidence;
 
+import io.kubepods.diagnosis.checks.NotReady;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
 import io.kubepods.agent.view.ReportedProblems;
@@ -47,7 +48,7 @@ public record PodEvidence(
         List<Problem> ooms,
         Instant now) {
     /** The agent knows these from the status too, but without messages and Events. */
-    private static final Set<String> OF_STATUS = Set.of("not_ready", "not_running");
+    private static final Set<String> OF_STATUS = Set.of(NotReady.ID, "not_running");
 
     /** These checks need only the spec. */
     private static final Set<String> OF_SPEC = Set.of("memory_unit", "resize_infeasible");
@@ -198,9 +199,9 @@ public record PodEvidence(
             gaps.add("CPU, memory and the kernel's OOM kills (no report from the agent of its node)");
         }
         boolean needsEvents = found.stream()
-                .anyMatch(each -> each.id().equals("not_ready") || each.id().equals(PluginKind.NOT_STARTED.id()));
+                .anyMatch(each -> each.id().equals(NotReady.ID) || each.id().equals(PluginKind.NOT_STARTED.id()));
         if (!events.isReadable()) {
-            gaps.add("Events (they cannot be listed)");
+            gaps.add(Events.UNREAD);
         } else if (needsEvents && api.events().isEmpty()) {
             gaps.add("Events (the pod has none; they may have expired)");
         }

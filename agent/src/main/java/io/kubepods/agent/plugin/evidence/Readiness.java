@@ -1,5 +1,6 @@
 package io.kubepods.agent.plugin.evidence;
 
+import io.kubepods.diagnosis.checks.NotReady;
 import static io.kubepods.agent.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
@@ -14,8 +15,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Says why a pod whose containers run is not ready. */
 final class Readiness {
-    private static final String ID = "not_ready";
-    private static final int SEVERITY = 60;
+    
     private static final Duration FIRST_PROBES = Duration.ofSeconds(30);
 
     private Readiness() {}
@@ -107,6 +107,6 @@ final class Readiness {
     }
 
     private static Problem.Builder notReady(ApiPod pod, Instant since, String why) {
-        return Problem.titled("not ready for " + pod.since(since) + why).id(ID).severity(SEVERITY);
+        return Problem.titled("not ready for " + pod.since(since) + why).id(NotReady.ID).severity(NotReady.SEVERITY);
     }
 }

@@ -15,9 +15,6 @@ import tools.jackson.databind.JsonNode;
 
 /** Says why the containers of a pod on a node have not started. */
 final class Startup {
-    /** The reasons of a container that waits for its restart. Its end says more. */
-    private static final Set<String> AFTER_END = Set.of("CrashLoopBackOff", "RunContainerError", "PostStartHookError");
-
     /** A first failed attempt to mount a volume or to create the sandbox is common. */
     private static final Duration FIRST_RETRIES = Duration.ofSeconds(15);
 
@@ -35,7 +32,7 @@ final class Startup {
         List<Unready> creating = new ArrayList<>();
         for (Unready container : pod.parsed().lifecycle().unready()) {
             String reason = container.waiting();
-            if (reason == null || (AFTER_END.contains(reason) && ended.contains(container.container()))) {
+            if (reason == null || (container.waitsAfterEnd() && ended.contains(container.container()))) {
                 continue;
             }
             if (container.dueAt().isAfter(container.since())) {

@@ -1,5 +1,6 @@
 package io.kubepods.agent.plugin.evidence;
 
+import io.kubepods.diagnosis.checks.NotReady;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
 import io.kubepods.diagnosis.Problem;
@@ -84,6 +85,6 @@ final class Warnings {
                 && !pod.isDeleted()
                 && !event.message().startsWith("Startup")
                 && event.last().isAfter(isReadiness ? startedAt.plus(START) : startedAt)
-                && known.stream().noneMatch(each -> isReadiness && each.id().equals("not_ready"));
+                && known.stream().noneMatch(each -> isReadiness && each.id().equals(NotReady.ID));
     }
 }

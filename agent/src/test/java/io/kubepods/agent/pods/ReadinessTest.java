@@ -1,0 +1,60 @@
+package io.kubepods.agent.pods;
+
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.io.IOException;
+import io.kubepods.sampler.NodeSampler;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.kubepods.diagnosis.Problem;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import io.kubepods.kernel.PosixFiles;
+import io.kubepods.PlainNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+
+/** From a pod's status to the rows of the node's report. PAST is long ago, and SOON stands for a time that has just begun. */
+class ReadinessTest {
+    private static final String UID = "00000000-0000-4000-8000-000000000001";
+    private static final String ID = "c".repeat(64);
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            PAST | ready: false, state: {running: {startedAt: PAST}} | a: b                    | app not_ready
+            SOON | ready: false, state: {running: {startedAt: SOON}} | a: b                    | app
+            PAST | ready: false, state: {running: {startedAt: PAST}} | deletionTimestamp: SOON | app
+            PAST | state: {waiting: {reason: ImagePullBackOff}}      | a: b                    | app not_running
+            PAST | state: {waiting: {reason: ContainerCreating}}     | a: b                    | app not_running
+            SOON | state: {waiting: {reason: ContainerCreating}}     | a: b                    | ''
+            """)
+    void rows(String since, String status, String metadata, String expected, @TempDir Path directory) throws IOException {
+        PlainNode node = PlainNode.withKubepods(directory.resolve("node"));
+        node.add(UID, ID);
+        boolean runs = status.contains("running");
+        if (!runs) {
+            node.remove(PlainNode.containerPath(UID, ID));
+        }
+        String pod = """
+                kind: Pod
+                metadata: {namespace: shop, name: web, uid: %s, %s}
+                spec: {containers: [{name: app}]}
+                status:
+                  conditions: [{type: Ready, status: 'False', lastTransitionTime: %s}]
+                  containerStatuses: [{name: app, containerID: '%s', %s}]
+                """.formatted(UID, metadata, since, runs ? "containerd://" + ID : "", status)
+                .replace("PAST", "'2001-01-01T00:00:00Z'")
+                .replace("SOON", "'2101-01-01T00:00:00Z'");
+        Path list = Files.writeString(directory.resolve("pods.json"), YAMLMapper.shared().readTree(pod).toString());
+        PosixFiles posix = new PosixFiles();
+        try (NodeSampler sampler = new NodeSampler(posix, posix, node.cgroupfs, node.procfs, new PodsFile(list, "", Set.of()), System::nanoTime)) {
+            sampler.tick();
+            String rows = sampler.nodeReport().containers().stream()
+                    .flatMap(row -> Stream.concat(Stream.of(row.container()), row.problems().stream().map(Problem::id)))
+                    .collect(Collectors.joining(" "));
+            assertEquals(expected, rows);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.kubepods.diagnosis.checks;
+
+import io.kubepods.diagnosis.Check;
+import java.time.Duration;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.Unready;
+import static io.kubepods.diagnosis.HumanUnits.duration;
+public final class NotReady implements Check {
+    public static final String ID = "not_ready";
+    public static final int SEVERITY = 60;
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                ID,
+                Scope.POD_AND_CONTAINERS,
+                "A running container is not ready, so Services send the pod no traffic. A new container first gets the time that its probes"
+                        + " allow, and at least 30 s. A readiness gate gets two minutes.",
+                "The plugin shows the probe's answer or the gate.");
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        Unready unready = facts.overdue();
+        if (unready == null || unready.waiting() != null) {
+            return Result.FINE;
+        }
+        String why = facts.container() == null ? ": a readiness gate is closed" : "";
+        return Result.of(Problem.titled("not ready for " + duration(Duration.between(unready.since(), facts.time())) + why)
+                .severity(SEVERITY)
+                .fix("kubectl kubepods explain and the pod's Events say why."));
+    }
+}
