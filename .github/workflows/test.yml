@@ -33,7 +33,7 @@ jobs:
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git unzip zstd
       - uses: actions/checkout@v4
-        with: {persist-credentials: false}
+        with: {persist-credentials: false, fetch-depth: 0} # the released commits are built too
       - uses: actions/setup-java@v4
         with:
           distribution: temurin

@@ -39,10 +39,11 @@ class ArchitectureTest {
             value = {
                 "kernel     > ''",
                 "fairness   > ''",
+                "json       > ''",
                 "cgroup     > fairness kernel kubelet",
                 "procfs     > kernel cgroup",
                 "kubelet    > ''",
-                "history    > cgroup",
+                "history    > json cgroup",
                 "throttling > cgroup",
                 "advice     > cgroup procfs kubelet",
                 "usage      > cgroup procfs kubelet advice",
@@ -51,10 +52,10 @@ class ArchitectureTest {
                 "oom.log    > kernel cgroup",
                 "oom        > fairness kernel cgroup procfs kubelet node",
                 "termination > fairness cgroup kubelet history throttling node oom",
-                "report     > fairness history termination cgroup procfs kubelet throttling advice audit node oom diagnosis",
+                "report     > json fairness history termination cgroup procfs kubelet throttling advice audit node oom diagnosis",
                 "sizing     > fairness cgroup procfs kubelet advice usage node oom",
-                "diagnosis  > cgroup procfs kubelet history audit node oom termination",
-                "reporter   > fairness history termination cgroup procfs kubelet throttling advice usage audit node oom diagnosis report",
+                "diagnosis  > json cgroup procfs kubelet history audit node oom termination",
+                "reporter   > json fairness history termination cgroup procfs kubelet throttling advice usage audit node oom diagnosis report",
                 "sampler    > fairness termination kernel cgroup procfs kubelet node oom sizing diagnosis report reporter",
             })
     void arrows(String from, String to) {
@@ -77,6 +78,7 @@ class ArchitectureTest {
                 .resideInAnyPackage(Stream.of(
                                 "kernel",
                                 "fairness",
+                                "json",
                                 "cgroup",
                                 "procfs",
                                 "kubelet",

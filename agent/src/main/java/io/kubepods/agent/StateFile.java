@@ -1,6 +1,5 @@
 package io.kubepods.agent;
 
-import io.kubepods.cgroup.Value;
 import io.kubepods.kernel.OncePerHour;
 import io.kubepods.oom.OomState;
 import io.kubepods.termination.TerminationLog;
@@ -16,9 +15,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.LongNode;
-import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.StringNode;
 
 /**
  * Keeps the OOM counts and the terminations across restarts in one JSON file, which is read once and replaced as a whole. It is not synced
@@ -34,6 +30,7 @@ public final class StateFile {
     private final String bootId;
     private final AtomicLong errors = new AtomicLong();
     private final OncePerHour warning = new OncePerHour();
+    private LaterState later = new LaterState();
 
     /** Older agents neither write nor read the terminations. */
     public record State(OomState ooms, TerminationLog.State terminations) {}
@@ -95,18 +92,8 @@ public final class StateFile {
             JsonNode written = StateJson.MAPPER.readTree(Files.readAllBytes(file));
             int version = written.path("version").asInt(VERSION);
             if (version == VERSION) {
-                for (JsonNode incident : written.path("ooms").path("incidents")) {
-                    if (incident instanceof ObjectNode fields) { // an earlier build did not write these two
-                        fields.putIfAbsent("unattributedBytes", LongNode.valueOf(Value.ABSENT));
-                        fields.putIfAbsent("limitSource", StringNode.valueOf(""));
-                    }
-                }
-                OomState ooms = StateJson.MAPPER.treeToValue(written.required("ooms"), OomState.class);
-                if (ooms.bootId().equals(bootId)) {
-                    return Optional.of(new State(ooms, terminations(written)));
-                }
-                log.info("State file {} is from an earlier boot. OOM counts start from zero.", file);
-                return Optional.empty();
+
+                return read(written);
             }
             problem = "it has version " + version + ", this agent needs version " + VERSION;
         } catch (JacksonException | IllegalArgumentException | DateTimeException | NullPointerException e) {
@@ -118,15 +105,41 @@ public final class StateFile {
         return Optional.empty();
     }
 
+    private Optional<State> read(JsonNode written) {
+        LaterState unknown = new LaterState();
+        JsonNode readable = unknown.readable(written);
+        OomState ooms = StateJson.MAPPER.treeToValue(readable.required("ooms"), OomState.class);
+        if (!ooms.bootId().equals(bootId)) {
+            log.info("State file {} is from an earlier boot. OOM counts start from zero.", file);
+            return Optional.empty();
+        }
+        State state = new State(ooms, terminations(readable));
+        if (state.terminations.equals(TerminationLog.State.EMPTY)) {
+            written.asObject().remove("terminations"); // damage is not written back
+        }
+        unknown.keepDifferences(written, StateJson.MAPPER.readTree(json(state)));
+        if (unknown.unreadRecords() > 0) {
+            log.warn(
+                    "State file {} has {} records that are damaged, or from a newer agent. They stay in the file, but are not shown.",
+                    file,
+                    unknown.unreadRecords());
+        }
+        later = unknown;
+        return Optional.of(state);
+    }
+
+    private static byte[] json(State state) {
+        return StateJson.MAPPER.writeValueAsBytes(
+                Map.of("version", VERSION, "ooms", state.ooms, "terminations", state.terminations));
+    }
+
     private TerminationLog.State terminations(JsonNode written) {
         try {
             return written.hasNonNull("terminations")
                     ? StateJson.MAPPER.treeToValue(written.get("terminations"), TerminationLog.State.class)
                     : TerminationLog.State.EMPTY;
         } catch (JacksonException | DateTimeException e) {
-            log.warn(
-                    "Ignoring the terminations in state file {}: they are damaged, or from a newer agent. OOM counts continue.",
-                    file);
+            log.warn("Ignoring the terminations in state file {}: they are damaged. OOM counts continue.", file);
             return TerminationLog.State.EMPTY;
         }
     }
@@ -145,10 +158,7 @@ public final class StateFile {
     public boolean write(State state, long now) {
         Path written = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.write(
-                    written,
-                    StateJson.MAPPER.writeValueAsBytes(
-                            Map.of("version", VERSION, "ooms", state.ooms, "terminations", state.terminations)));
+            Files.write(written, later.addTo(json(state)));
             Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             return true;
         } catch (IOException e) {

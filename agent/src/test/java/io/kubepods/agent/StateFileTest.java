@@ -95,7 +95,8 @@ class StateFileTest {
                 8192,
                 "spec.resources.limits.memory",
                 4096,
-                victim);
+                victim,
+                null);
     }
 
     private static final String POD =
@@ -199,17 +200,6 @@ class StateFileTest {
         assertEquals(text, Files.readString(directory.resolve("ooms.json.aside")));
     }
 
-    @Test
-    void whatALaterVersionAddedIsLeftOut() throws IOException {
-        file.write(STATE, 0);
-        String added = Files.readString(path)
-                .replaceFirst("\\{", "{\"throttling\":{\"since\":[1]},")
-                .replace("{\"id\":", "{\"depth\":[2],\"id\":");
-        assertTrue(added.contains("depth"), added);
-        Files.writeString(path, added);
-        assertEquals(Optional.of(STATE), file.read());
-    }
-
     /** A file of version 0.1.0. Every later version must read it, so never regenerate it. */
     @Test
     void whatTheFirstVersionWroteIsRead() throws IOException {
@@ -268,7 +258,7 @@ class StateFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"logPosition", "namespace", "time", "cause", "unattributed", "command"})
+    @ValueSource(strings = {"logPosition", "namespace", "unattributed"})
     void aMissingOrNullFieldIsDamage(String field) throws IOException {
         for (String replacement : List.of("\"other\":", "\"" + field + "\":null,\"other\":")) {
             file.write(STATE, 0);

@@ -31,6 +31,10 @@ public record Basis(Kind kind, long amount) {
         NODE_SIZE,
         HIGHEST_CONTAINER_LIMIT,
         SUM_OF_REQUESTS,
+        /** A raise of a resource that the container has a problem with. */
+        RAISED_WITH_PROBLEM,
+        /** Withholds a value in reports, because the container has a problem with the resource. */
+        HAS_PROBLEM,
         /** No value, but other replicas and runs may still lower it. */
         SHORT_RUN,
 
@@ -51,6 +55,11 @@ public record Basis(Kind kind, long amount) {
                     true;
                 default -> false;
             };
+        }
+
+        /** True if the container lacks the resource now. */
+        public boolean isShortage() {
+            return isLowerBound() || this == RAISED_WITH_PROBLEM || this == HAS_PROBLEM;
         }
     }
 

@@ -1,8 +1,10 @@
 package io.kubepods.advice;
 
 import io.kubepods.kubelet.Quantities;
+import io.kubepods.kubelet.Resources;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +25,36 @@ public record Recommendation(
         List<SideEffect> notes) {
     /** One core is worth as much as this memory. Clouds rent out general machines in this proportion. */
     public static final long BYTES_PER_CORE = 4L << 30;
+
+    /** Withholds all values. */
+    public static Recommendation unobserved(String container, Resources now) {
+        Stream<ResourceSetting> requests = Stream.of(Resource.values())
+                .map(each -> ResourceSetting.withheld(each, false, each.request(now), Basis.Kind.NOT_OBSERVED));
+        Stream<ResourceSetting> limits = Stream.of(Resource.values())
+                .map(each -> ResourceSetting.withheld(each, true, each.limit(now), Basis.Kind.NOT_OBSERVED));
+        return new Recommendation(
+                container,
+                Stream.concat(requests, limits).toList(),
+                List.of(),
+                Duration.ZERO,
+                new Quantities(0, 0),
+                List.of());
+    }
+
+    /** The values of a resource that the container has a problem with can only rise. */
+    public Recommendation withProblems(Set<Resource> lacking) {
+        return new Recommendation(
+                container,
+                settings.stream()
+                        .map(each -> lacking.contains(each.resource()) ? each.withProblem() : each)
+                        .toList(),
+                podSettings,
+                observed,
+                new Quantities(
+                        lacking.contains(Resource.CPU) ? 0 : surplus.cpuMillis(),
+                        lacking.contains(Resource.MEMORY) ? 0 : surplus.memoryBytes()),
+                notes);
+    }
 
     public ResourceSetting request(Resource resource) {
         return settings.get(resource == Resource.CPU ? 0 : 1);

@@ -41,6 +41,21 @@ public record ResourceSetting(
         return need == Quantities.ABSENT;
     }
 
+    public static ResourceSetting withheld(Resource resource, boolean isLimit, long now, Basis.Kind reason) {
+        return new ResourceSetting(resource, isLimit, now, Quantities.ABSENT, now, null, new Basis(reason));
+    }
+
+    /** Keeps only what gives the container more, and calls nothing enough. */
+    ResourceSetting withProblem() {
+        boolean isNewRequest = !isLimit && now == Quantities.ABSENT && !isWithheld();
+        boolean isMore = change == Change.RAISE || isNewRequest;
+        if (!isMore && reason.kind() != Basis.Kind.NODE_SIZE) {
+            return withheld(resource, isLimit, now, Basis.Kind.HAS_PROBLEM);
+        }
+        Basis why = reason.kind().isLowerBound() ? reason : new Basis(Basis.Kind.RAISED_WITH_PROBLEM);
+        return new ResourceSetting(resource, isLimit, now, need, recommended, change, why);
+    }
+
     /** Formats an amount as in a spec. */
     public String text(long amount) {
         return resource == Resource.CPU ? QuantityText.milliCpu(amount) : QuantityText.bytes(amount);

@@ -25,4 +25,9 @@ public enum EnforcedFile {
     public String fileName() {
         return fileName;
     }
+
+    @Override
+    public String toString() {
+        return fileName;
+    }
 }

@@ -1,9 +1,10 @@
 package io.kubepods.history;
 
+import io.kubepods.json.Code;
 import org.jspecify.annotations.Nullable;
 
 /** How a working set developed before a container ended: from one value to another in this many seconds. */
-public record Growth(Shape shape, long fromBytes, long toBytes, int seconds) {
+public record Growth(Code<Shape> shape, long fromBytes, long toBytes, int seconds) {
     public enum Shape {
         STEADY,
         GRADUAL,
@@ -50,6 +51,6 @@ public record Growth(Shape shape, long fromBytes, long toBytes, int seconds) {
 
     private static Growth between(Shape shape, Series memory, int from, int to) {
         int seconds = memory.secondsAgo()[from] - memory.secondsAgo()[to];
-        return new Growth(shape, memory.values()[from], memory.values()[to], Math.max(1, seconds));
+        return new Growth(Code.of(shape), memory.values()[from], memory.values()[to], Math.max(1, seconds));
     }
 }

@@ -108,6 +108,7 @@ public final class EarlierKills {
                 limit.bytes(),
                 limit.source(),
                 Value.ABSENT,
-                victim);
+                victim,
+                null);
     }
 }

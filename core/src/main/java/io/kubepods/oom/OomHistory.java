@@ -292,7 +292,8 @@ public final class OomHistory {
                 limit.bytes(),
                 limit.source(),
                 limit.unattributedBytes(),
-                report == null ? null : report.victim());
+                report == null ? null : report.victim(),
+                null);
         keep(incident);
         newIncidents.add(new NewIncident(incident, now + NAME_WAIT_NANOS));
         listener.accept(incident);

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     known
  * @param unattributedBytes the part of a pod's limit that none of its containers used; {@link Value#ABSENT} if it is small or not known
  * @param victim the process that the kernel chose, from the kernel log; null without the log
+ * @param laterCause the cause that a later version has saved, if this one does not know it
  */
 public record OomIncident(
         Instant time,
@@ -34,7 +35,8 @@ public record OomIncident(
         long limitBytes,
         String limitSource,
         long unattributedBytes,
-        @Nullable OomKill victim) {
+        @Nullable OomKill victim,
+        @Nullable String laterCause) {
 
     /** Returns true if the API had named the pod, and the container if one is known. */
     public boolean hasName() {
@@ -60,6 +62,7 @@ public record OomIncident(
                 limitBytes,
                 limitSource,
                 unattributedBytes,
-                victim);
+                victim,
+                laterCause);
     }
 }

@@ -12,8 +12,8 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +50,11 @@ public final class OomTotals {
         private long kills;
         private boolean known;
         private OomState.@Nullable Instance first;
+
+        /** The saved events of causes that only a later version knows, by label. They count as unknown, and are saved as they were. */
+        private Map<String, Long> laterIncidents = Map.of();
+
+        private Map<String, Instant> laterTimes = Map.of();
 
         /** The first instance of the container that was exported with these counts; null if there was none. */
         public OomState.@Nullable Instance first() {
@@ -131,33 +136,50 @@ public final class OomTotals {
             for (int i = 0; i < incidents.length; i++) {
                 incidents[i] += other.incidents[i];
             }
+            other.laterIncidents.forEach((label, count) -> keepLater(label, count, other.laterTimes.get(label)));
+        }
+
+        private void keepLater(String label, long count, @Nullable Instant time) {
+            laterIncidents = new HashMap<>(laterIncidents);
+            laterIncidents.merge(label, count, Long::sum);
+            if (time != null) {
+                laterTimes = new HashMap<>(laterTimes);
+                laterTimes.put(label, time);
+            }
         }
 
         OomState.Counts save() {
-            Map<String, Long> nonZero = new HashMap<>();
+            Map<String, Long> nonZero = new HashMap<>(laterIncidents);
+            Map<String, Instant> times = new HashMap<>(laterTimes);
+            long later = nonZero.values().stream().mapToLong(Long::longValue).sum();
             for (OomCause cause : CAUSES) {
-                long count = incidents[cause.ordinal()];
+                long count = incidents[cause.ordinal()] - (cause == OomCause.UNKNOWN ? later : 0);
+                Instant time = last(cause);
                 if (count != 0) {
                     nonZero.put(cause.label(), count);
                 }
+                if (count != 0 && time != null) {
+                    times.put(cause.label(), time);
+                }
             }
-            Map<String, Instant> times = last == null
-                    ? null
-                    : last.entrySet().stream()
-                            .collect(Collectors.toMap(each -> each.getKey().label(), Map.Entry::getValue));
-            return new OomState.Counts(kills, nonZero, first, times);
+            return new OomState.Counts(kills, nonZero, first, times.isEmpty() ? null : times);
         }
 
-        /** Adds saved counts. A cause that this version does not know counts as unknown. */
+        /** Adds saved counts. */
         void restore(OomState.Counts saved) {
             if (saved.kills() != 0 || !saved.incidents().isEmpty()) {
                 addKills(saved.kills());
             }
-            saved.incidents().forEach((label, count) -> addIncidents(OomCause.ofLabel(label), count));
+            Map<String, Instant> times = Objects.requireNonNullElse(saved.last(), Map.of());
+            saved.incidents().forEach((label, count) -> {
+                OomCause cause = OomCause.ofLabel(label);
+                addIncidents(cause, count);
+                if (!cause.label().equals(label)) {
+                    keepLater(label, count, times.get(label));
+                }
+            });
+            times.forEach((label, time) -> addTime(OomCause.ofLabel(label), time));
             first = saved.first();
-            if (saved.last() != null) {
-                saved.last().forEach((label, time) -> addTime(OomCause.ofLabel(label), time));
-            }
         }
     }
 

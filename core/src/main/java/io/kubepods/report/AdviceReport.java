@@ -3,6 +3,7 @@ package io.kubepods.report;
 import io.kubepods.advice.Basis;
 import io.kubepods.advice.ResourceSetting;
 import io.kubepods.advice.SideEffect;
+import io.kubepods.json.Code;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,20 +36,33 @@ public record AdviceReport(
             List<Setting> podSettings,
             List<Reason<SideEffect>> notes)
             implements PodName {
-        /** The settings that should change in this direction, those of the pod last. */
-        public List<Setting> changes(ResourceSetting.Change change) {
-            return Stream.concat(settings.stream(), podSettings.stream())
-                    .filter(setting -> setting.change == change)
-                    .toList();
+        /** Those of the pod come last. */
+        public Stream<Setting> allSettings() {
+            return Stream.concat(settings.stream(), podSettings.stream());
         }
     }
 
-    /** A {@link ResourceSetting} with its amounts as Kubernetes quantities, such as {@code 450m}. A withheld one has no need. */
+    /**
+     * A {@link ResourceSetting} with its amounts as Kubernetes quantities, such as {@code 450m}.
+     *
+     * @param need null if it is withheld
+     * @param reason begins with "no advice" if the need is withheld, because the plugin of commit 493012cb looks for that
+     * @param reasonCode null only from an older agent
+     */
     public record Setting(
             String setting,
             @Nullable String now,
             @Nullable String recommended,
             @Nullable String need,
-            ResourceSetting.@Nullable Change change,
-            Reason<Basis> reason) {}
+            @Nullable Code<ResourceSetting.Change> change,
+            Reason<Basis> reason,
+            @Nullable Code<Basis.Kind> reasonCode) {
+        public boolean is(ResourceSetting.Change direction) {
+            return change != null && change.is(direction);
+        }
+
+        public boolean isBecauseOf(Basis.Kind kind) {
+            return reasonCode != null && reasonCode.is(kind);
+        }
+    }
 }

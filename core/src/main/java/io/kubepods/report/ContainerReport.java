@@ -3,6 +3,7 @@ package io.kubepods.report;
 import io.kubepods.audit.EnforcedFile;
 import io.kubepods.audit.Finding;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.json.Code;
 import io.kubepods.node.Known;
 import io.kubepods.node.LimitUse;
 import io.kubepods.oom.OomCause;
@@ -35,9 +36,9 @@ public record ContainerReport(
         @Nullable Long ooms,
         @Nullable LastOom lastOom,
         @Nullable LastTermination lastTermination,
-        List<EnforcedFile> drift,
-        List<EnforcedFile> podDrift,
-        List<Finding> findings,
+        List<Code<EnforcedFile>> drift,
+        List<Code<EnforcedFile>> podDrift,
+        List<Code<Finding>> findings,
         @Nullable Integer oomRank,
         @Nullable Integer evictionRank)
         implements PodName {
@@ -86,11 +87,14 @@ public record ContainerReport(
         public static final PodLimits UNKNOWN = new PodLimits(null, null, null, null);
     }
 
-    public record LastOom(Instant time, OomCause cause) {}
+    public record LastOom(Instant time, Code<OomCause> cause) {}
 
     /** @param throttled true if it was throttled in most periods before */
     public record LastTermination(
-            Instant time, TerminationCause cause, @Nullable Integer exitCode, boolean throttled) {}
+            Instant time,
+            Code<TerminationCause> cause,
+            @Nullable Integer exitCode,
+            boolean throttled) {}
 
     public ContainerReport {
         cpu = Objects.requireNonNullElse(cpu, Cpu.UNKNOWN);

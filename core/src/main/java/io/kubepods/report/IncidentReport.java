@@ -2,6 +2,7 @@ package io.kubepods.report;
 
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.fairness.Gap;
+import io.kubepods.json.Code;
 import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomIncident;
 import java.time.Instant;
@@ -21,7 +22,7 @@ public record IncidentReport(List<Incident> incidents, List<Gap> dropped) {
             @Nullable String podUid,
             @Nullable String container,
             @Nullable String containerId,
-            OomCause cause,
+            Code<OomCause> cause,
             @Nullable Long kills,
             @Nullable Long limitBytes,
             @Nullable Long unattributedBytes,

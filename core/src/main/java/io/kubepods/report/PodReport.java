@@ -9,6 +9,7 @@ import io.kubepods.audit.Finding;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.history.Timeline;
+import io.kubepods.json.Code;
 import io.kubepods.kubelet.OomScoreReason;
 import io.kubepods.kubelet.QosReason;
 import io.kubepods.kubelet.Resize;
@@ -40,7 +41,7 @@ public record PodReport(
         List<Problem> problems,
         List<Problem> notes,
         List<String> notChecked,
-        Resize resize,
+        Code<Resize> resize,
         Qos qos,
         @Nullable Integer evictionRank,
         @Nullable Long evictionRanks,
@@ -65,15 +66,15 @@ public record PodReport(
             @Nullable String status,
             @Nullable String directory) {}
 
-    public record Oom(Instant time, OomCause cause, String sentence) {}
+    public record Oom(Instant time, Code<OomCause> cause, String sentence) {}
 
     /** @param kernel the content of the file */
     public record FileCheck(
-            EnforcedFile file,
+            Code<EnforcedFile> file,
             @Nullable Reason<Asked> asked,
             @Nullable Reason<Accepted> expected,
             @Nullable String kernel,
-            Audit.Verdict verdict) {}
+            Code<Audit.Verdict> verdict) {}
 
     /** @param oomRanks the number of containers that have a rank */
     public record Container(
@@ -84,7 +85,7 @@ public record PodReport(
             @Nullable Long oomRanks,
             List<Found> findings) {}
 
-    public record Found(Finding finding, String sentence) {}
+    public record Found(Code<Finding> finding, String sentence) {}
 
     /** @param sourceProblem the error message of the pods' source; null if the source works but does not have the pod */
     public record MissingSpec(@Nullable String sourceProblem) {}
@@ -103,11 +104,6 @@ public record PodReport(
     /** True if the pod has no cgroup on this node, so that only its terminations are known. */
     public boolean hasEnded() {
         return containers.isEmpty() && qos.directory == null && !terminations.isEmpty();
-    }
-
-    /** Agents without a history have no terminations either, and lower values after an hour. */
-    public boolean isOfOlderAgent() {
-        return history.isEmpty() && !containers.isEmpty();
     }
 
     public PodReport {

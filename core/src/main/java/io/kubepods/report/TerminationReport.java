@@ -2,6 +2,7 @@ package io.kubepods.report;
 
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.fairness.Gap;
+import io.kubepods.json.Code;
 import io.kubepods.kubelet.Lifecycle;
 import io.kubepods.oom.OomCause;
 import io.kubepods.termination.EndedContainer;
@@ -27,8 +28,8 @@ public record TerminationReport(List<Entry> terminations, List<Gap> dropped) {
             @Nullable String namespace,
             @Nullable String pod,
             @Nullable String podUid,
-            TerminationCause cause,
-            @Nullable OomCause oomCause,
+            Code<TerminationCause> cause,
+            @Nullable Code<OomCause> oomCause,
             List<EndedContainer> containers,
             Lifecycle.@Nullable Disruption disruption,
             @Nullable Shortage shortage,

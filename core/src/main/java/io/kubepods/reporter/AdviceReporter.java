@@ -5,15 +5,22 @@ import io.kubepods.advice.Recommendation;
 import io.kubepods.advice.Resource;
 import io.kubepods.advice.ResourceSetting;
 import io.kubepods.advice.SideEffect;
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.json.Code;
+import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.Quantities;
 import io.kubepods.node.NodeModel;
 import io.kubepods.node.NodeState;
-import io.kubepods.node.PodState;
 import io.kubepods.report.AdviceReport;
+import io.kubepods.report.ContainerReport;
+import io.kubepods.report.NodeReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.Reason;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,29 +30,49 @@ import org.jspecify.annotations.Nullable;
 public final class AdviceReporter {
     private static final double MILLIS = 1e3;
 
-    private record Row(PodRecommendation pod, Recommendation advice) {
+    private record Row(String namespace, String pod, Recommendation advice) {
         String name() {
-            return pod.namespace() + "/" + pod.pod() + "/" + advice.container();
+            return namespace + "/" + pod + "/" + advice.container();
         }
     }
 
     private AdviceReporter() {}
 
-    public static AdviceReport report(NodeModel model, List<PodRecommendation> pods) {
-        List<Row> all = pods.stream()
-                .flatMap(pod -> pod.containers().stream().map(each -> new Row(pod, each)))
+    public static AdviceReport report(NodeModel model, List<PodRecommendation> pods, NodeReport diagnosed) {
+        Map<String, Row> rows = new HashMap<>();
+        pods.stream()
+                .flatMap(pod -> pod.containers().stream().map(each -> new Row(pod.namespace(), pod.pod(), each)))
                 .filter(each -> !each.advice.isOfShortRuns())
+                .forEach(row -> rows.put(row.name(), row));
+        long unobserved = model.shownContainers().stream()
+                .filter(container -> !container.advice().isEnough() && !rows.containsKey(container.toString()))
+                .count();
+        Map<String, PodSpec> specs = new HashMap<>();
+        model.pods().forEach(pod -> specs.put(pod.toString(), pod.spec()));
+        for (ContainerReport container : diagnosed.containers()) {
+            Set<Resource> lacking = lacking(container.problems());
+            if (!lacking.isEmpty()) {
+                // Also without a recommendation, or a plugin would lower the value by earlier days.
+                String pod = container.namespace() + "/" + container.pod();
+                String name = pod + "/" + container.container();
+                Row row = rows.get(name);
+                PodSpec spec = specs.getOrDefault(pod, PodSpec.NONE);
+                Recommendation advice = row == null
+                        ? Recommendation.unobserved(
+                                container.container(),
+                                spec.container(container.container()).resources())
+                        : row.advice;
+                rows.put(name, new Row(container.namespace(), container.pod(), advice.withProblems(lacking)));
+            }
+        }
+        List<Row> all = rows.values().stream()
                 .sorted(Comparator.comparingDouble((Row each) -> -each.advice.risk())
                         .thenComparingDouble(each -> -each.advice.savings())
                         .thenComparing(Row::name))
                 .toList();
-        Set<String> known = all.stream().map(Row::name).collect(Collectors.toSet());
-        long unobserved = model.shownContainers().stream()
-                .filter(container -> !container.advice().isEnough() && !known.contains(container.toString()))
-                .count();
-        Set<String> names = model.pods().stream().map(PodState::toString).collect(Collectors.toSet());
+
         List<PodRecommendation> running = pods.stream()
-                .filter(pod -> names.contains(pod.namespace() + "/" + pod.pod()))
+                .filter(pod -> specs.containsKey(pod.namespace() + "/" + pod.pod()))
                 .toList();
         NodeState node = model.node().get(0);
         return new AdviceReport(
@@ -61,6 +88,13 @@ public final class AdviceReporter {
                 all.stream().map(AdviceReporter::container).toList());
     }
 
+    private static Set<Resource> lacking(List<Problem> problems) {
+        return Stream.of(Resource.values())
+                .filter(resource -> problems.stream()
+                        .anyMatch(each -> Code.of(resource).text().equals(each.resource())))
+                .collect(Collectors.toSet());
+    }
+
     private static AdviceReport.@Nullable Share share(NodeState node, List<PodRecommendation> pods, Resource resource) {
         long allocatable = resource.in(node.status().allocatable());
         long now = resource.in(node.totals().requests());
@@ -74,8 +108,8 @@ public final class AdviceReporter {
     private static AdviceReport.Container container(Row row) {
         Recommendation advice = row.advice;
         return new AdviceReport.Container(
-                row.pod.namespace(),
-                row.pod.pod(),
+                row.namespace,
+                row.pod,
                 advice.container(),
                 minutes(advice),
                 advice.savings(),
@@ -87,7 +121,9 @@ public final class AdviceReporter {
     }
 
     /** The container's block. */
-    public static PodReport.Recommended recommended(Recommendation advice) {
+    static PodReport.Recommended recommended(Recommendation measured, Diagnosis ofPod) {
+        Recommendation advice =
+                measured.withProblems(lacking(ofPod.about(measured.container()).problems()));
         List<SideEffect> notes = Stream.concat(
                         advice.podSettings().stream().map(SideEffect.PodNeedsMore::new), advice.notes().stream())
                 .toList();
@@ -113,8 +149,9 @@ public final class AdviceReporter {
                 text(of, of.now()),
                 text(of, of.recommended()),
                 text(of, of.need()),
-                of.change(),
-                Reason.of(of.reason()));
+                of.change() == null ? null : Code.of(of.change()),
+                Reason.of(of.reason()),
+                Code.of(of.reason().kind()));
     }
 
     private static @Nullable String text(ResourceSetting setting, long amount) {

@@ -4,6 +4,7 @@ import io.kubepods.cgroup.Value;
 import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
+import io.kubepods.json.Code;
 import io.kubepods.node.Known;
 import io.kubepods.oom.OomHistory;
 import io.kubepods.oom.OomIncident;
@@ -45,8 +46,8 @@ public final class IncidentReporter {
                 Known.text(end.namespace()),
                 Known.text(end.pod()),
                 Known.text(end.podUid()),
-                end.cause(),
-                oom == null ? null : oom.cause(),
+                Code.of(end.cause()),
+                oom == null ? null : Code.of(oom.cause()),
                 end.containers(),
                 end.disruption(),
                 end.shortage(),
@@ -72,7 +73,7 @@ public final class IncidentReporter {
                 Known.text(oom.podUid()),
                 Known.text(oom.container()),
                 Known.text(oom.containerId()),
-                oom.cause(),
+                Code.of(oom.cause()),
                 Known.amount(oom.kills()),
                 Known.amount(oom.limitBytes()),
                 Known.amount(oom.unattributedBytes()),

@@ -13,6 +13,7 @@ import io.kubepods.cgroup.Value;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.ProblemLine;
+import io.kubepods.json.Code;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.node.ContainerState;
@@ -42,6 +43,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -108,7 +110,7 @@ public final class NodeReporter {
         for (OomIncident oom : incidents) {
             Past past = pastOf.apply(new Name(oom.namespace(), oom.pod(), oom.container()));
             if (past.oom == null) {
-                past.oom = new LastOom(oom.time(), oom.cause());
+                past.oom = new LastOom(oom.time(), Code.of(oom.cause()));
                 past.podUid = oom.hasName() && !oom.container().isEmpty() ? oom.podUid() : "";
             }
         }
@@ -168,7 +170,7 @@ public final class NodeReporter {
     /** If a pod was stopped while nothing ran, that counts for its main containers. */
     private static Map<String, LastTermination> byContainer(Termination end, @Nullable Pod pod) {
         Map<String, LastTermination> ended = new HashMap<>();
-        LastTermination ofPod = new LastTermination(end.time(), end.cause(), null, false);
+        LastTermination ofPod = new LastTermination(end.time(), Code.of(end.cause()), null, false);
         for (EndedContainer each : end.containers()) {
             ContainerExit exit = each.exit();
             if (end.disruption() != null) {
@@ -178,7 +180,7 @@ public final class NodeReporter {
                         each.container(),
                         new LastTermination(
                                 end.time(),
-                                end.cause(),
+                                Code.of(end.cause()),
                                 exit == null || exit.isLost() ? null : exit.code(),
                                 each.wasThrottled()));
             }
@@ -192,7 +194,10 @@ public final class NodeReporter {
     /** True if a container without a cgroup ended just now, and was neither deleted on purpose nor successful in a later attempt. */
     private static boolean isMissed(Name name, Past past, @Nullable Pod pod, Instant now) {
         Instant since = now.minus(Ends.JUST_NOW);
-        TerminationCause cause = past.end != null && past.end.time().isAfter(since) ? past.end.cause() : null;
+        TerminationCause cause = Optional.ofNullable(past.end)
+                .filter(end -> end.time().isAfter(since))
+                .flatMap(end -> end.cause().in(TerminationCause.class))
+                .orElse(null);
         if (cause == TerminationCause.EVICTED
                 || cause == TerminationCause.PREEMPTED
                 || cause == TerminationCause.STOPPED) {
@@ -225,7 +230,7 @@ public final class NodeReporter {
                 past.end,
                 drift(container.audit()),
                 drift(pod.audit()),
-                Stream.of(Finding.values()).filter(container::has).toList(),
+                Stream.of(Finding.values()).filter(container::has).map(Code::of).toList(),
                 Known.positive(container.oomRank()),
                 Known.positive(pod.evictionRank()));
     }
@@ -300,9 +305,10 @@ public final class NodeReporter {
                 Known.number(LimitUse.share(pod.single(CgroupFile.PIDS_CURRENT), pod.single(CgroupFile.PIDS_MAX))));
     }
 
-    private static List<EnforcedFile> drift(Audit audit) {
+    private static List<Code<EnforcedFile>> drift(Audit audit) {
         return Stream.of(EnforcedFile.values())
                 .filter(file -> audit.verdict(file) == Audit.Verdict.DRIFT)
+                .map(Code::of)
                 .toList();
     }
 }

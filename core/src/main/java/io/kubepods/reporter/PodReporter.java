@@ -14,6 +14,7 @@ import io.kubepods.diagnosis.checks.AuditFinding;
 import io.kubepods.diagnosis.checks.memory.LeftoverFiles;
 import io.kubepods.fairness.Gap;
 import io.kubepods.history.Timeline;
+import io.kubepods.json.Code;
 import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.kubelet.OomScoreAdj;
 import io.kubepods.kubelet.Pod;
@@ -88,7 +89,7 @@ public final class PodReporter {
                 diagnosis.problems(),
                 diagnosis.notes(),
                 notChecked(diagnosis, dropped),
-                pod.spec().resize(),
+                Code.of(pod.spec().resize()),
                 qos(pod),
                 Known.positive(pod.evictionRank()),
                 ranks(pod.evictionRank(), model.pods().stream().map(PodState::evictionRank)),
@@ -97,8 +98,8 @@ public final class PodReporter {
                 pod.spec().refused(),
                 ooms.stream()
                         .limit(MAX_OOMS)
-                        .map(oom ->
-                                new PodReport.Oom(oom.time(), oom.cause(), IncidentReporter.line(Termination.of(oom))))
+                        .map(oom -> new PodReport.Oom(
+                                oom.time(), Code.of(oom.cause()), IncidentReporter.line(Termination.of(oom))))
                         .toList(),
                 files(pod.audit()),
                 asked.stream().map(each -> container(each, model)).toList(),
@@ -110,7 +111,7 @@ public final class PodReporter {
                         .orElse(null),
                 pod.recommendations().stream()
                         .filter(each -> isAsked.test(each.container()))
-                        .map(AdviceReporter::recommended)
+                        .map(each -> AdviceReporter.recommended(each, diagnosis))
                         .toList(),
                 IncidentReporter.entries(ends),
                 Stream.concat(asked.stream().map(terminations::timeline), history(ends, only))
@@ -139,7 +140,7 @@ public final class PodReporter {
                 diagnosis.problems(),
                 diagnosis.notes(),
                 notChecked(diagnosis, dropped),
-                Resize.NONE,
+                Code.of(Resize.NONE),
                 new PodReport.Qos(null, null, null, null),
                 null,
                 null,
@@ -234,7 +235,7 @@ public final class PodReporter {
                 ranks(container.oomRank(), model.shownContainers().stream().map(ContainerState::oomRank)),
                 Stream.of(Finding.values())
                         .filter(container::has)
-                        .map(finding -> new PodReport.Found(finding, new AuditFinding(finding).sentence()))
+                        .map(finding -> new PodReport.Found(Code.of(finding), new AuditFinding(finding).sentence()))
                         .toList());
     }
 
@@ -250,11 +251,11 @@ public final class PodReporter {
         Expectation expected = audit.expectation(file);
         Asked asked = expected == null ? null : expected.asked();
         return new PodReport.FileCheck(
-                file,
+                Code.of(file),
                 asked == null ? null : Reason.of(asked),
                 expected == null ? null : Reason.of(expected.accepted()),
                 audit.value(file) == Value.ABSENT ? null : content(audit, file),
-                audit.verdict(file));
+                Code.of(audit.verdict(file)));
     }
 
     static String content(Audit audit, EnforcedFile file) {

@@ -300,8 +300,9 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
                 Instant.ofEpochMilli(wallMillis.getAsLong())));
     }
 
-    public AdviceReport adviceReport() {
-        return sample(model -> AdviceReporter.report(model, advisor.recommendations()));
+    public synchronized AdviceReport adviceReport() {
+        NodeReport diagnosed = nodeReport();
+        return AdviceReporter.report(model, advisor.recommendations(), diagnosed);
     }
 
     /** Like {@link #sample}, but also reads the counters of the pods' TCP connections and sockets. */

@@ -173,8 +173,7 @@ public final class PodSizer {
     }
 
     private static ResourceSetting withheld(Resource resource, boolean isLimit, long now, Need need) {
-        return new ResourceSetting(
-                resource, isLimit, now, ABSENT, now, null, new Basis(Objects.requireNonNull(need.doubt())));
+        return ResourceSetting.withheld(resource, isLimit, now, Objects.requireNonNull(need.doubt()));
     }
 
     private ResourceSetting optionalLimit(Need limit, ResourceSetting request, long gap) {

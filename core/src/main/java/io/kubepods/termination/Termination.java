@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param shortage null unless the node was short of memory
  * @param history of those containers that the agent has seen
  * @param before their measurements from just before the end; null in the records of older versions
+ * @param laterCause the cause that a later version has saved, if this one does not know it
  */
 public record Termination(
         Instant time,
@@ -30,7 +31,8 @@ public record Termination(
         Lifecycle.@Nullable Disruption disruption,
         @Nullable Shortage shortage,
         List<Timeline> history,
-        @Nullable List<Measurements> before) {
+        @Nullable List<Measurements> before,
+        @Nullable String laterCause) {
     /** For an end of which nothing was measured. */
     public Termination(
             Instant time,
@@ -43,7 +45,7 @@ public record Termination(
             Lifecycle.@Nullable Disruption disruption,
             @Nullable Shortage shortage,
             List<Timeline> history) {
-        this(time, namespace, pod, podUid, cause, containers, oom, disruption, shortage, history, null);
+        this(time, namespace, pod, podUid, cause, containers, oom, disruption, shortage, history, null, null);
     }
 
     /** For an OOM kill that has no record here. */
@@ -63,7 +65,18 @@ public record Termination(
 
     Termination with(List<Measurements> measured) {
         return new Termination(
-                time, namespace, pod, podUid, cause, containers, oom, disruption, shortage, history, measured);
+                time,
+                namespace,
+                pod,
+                podUid,
+                cause,
+                containers,
+                oom,
+                disruption,
+                shortage,
+                history,
+                measured,
+                laterCause);
     }
 
     /** Older versions kept only the throttling and the contention. */

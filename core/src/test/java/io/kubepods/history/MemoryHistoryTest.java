@@ -45,12 +45,12 @@ class MemoryHistoryTest {
     /** Each pair is a second and a value, with straight lines between them. */
     @ParameterizedTest
     @CsvSource({
-        "0:100 500:600,                  GRADUAL 109 600 491",
-        "0:0 3:600 303:900,              GRADUAL 606 900 294",
-        "0:0 3:700 300:700 302:1000,     JUMP 700 1000 2",
-        "0:500 300:500 302:900 304:10,   JUMP 500 900 2",
-        "0:0 2:1000,                     JUMP 0 1000 2",
-        "0:0 3:990 300:1000,             STEADY 990 1000 291",
+        "0:100 500:600,                  gradual 109 600 491",
+        "0:0 3:600 303:900,              gradual 606 900 294",
+        "0:0 3:700 300:700 302:1000,     jump 700 1000 2",
+        "0:500 300:500 302:900 304:10,   jump 500 900 2",
+        "0:0 2:1000,                     jump 0 1000 2",
+        "0:0 3:990 300:1000,             steady 990 1000 291",
     })
     void tellsGrowthFromAJump(String corners, String expected) {
         int[] numbers =

@@ -74,13 +74,14 @@ public final class AgentClient {
                 throw new IOException(envelope.error());
             }
             if (envelope != null && envelope.containers() != null) {
-                return ReportJson.read(reply.body(), type);
+                return AgentAnswer.read(reply, type).required();
             }
         } catch (JacksonException e) {
             // another server
         }
-        throw new IOException("The server on " + address
-                + " is not a kubepods-exporter of this version. Set --web.listen-address to the agent's address.");
+        throw new IOException(
+                "The server on " + address
+                        + " is not a kubepods-exporter, or is too old for this command. Set --web.listen-address to the agent's address.");
     }
 
     private Reply get(String path, boolean withTls, String authorization) throws IOException, InterruptedException {

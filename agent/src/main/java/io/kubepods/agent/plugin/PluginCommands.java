@@ -131,8 +131,10 @@ final class PluginCommands {
             Explanation report = Explanation.ask(cluster, agents(cluster), target(words), container);
             int columns = terminal.size().columns();
             int code = print(report, report.coverage(), () -> printText(report, columns));
-if (report.error() != null) { throw new IOException(report.error()); }
-return code;
+            if (report.error() != null) {
+                throw new IOException(report.error());
+            }
+            return code;
         }
     }
 

@@ -4,6 +4,7 @@ import io.kubepods.advice.Basis;
 import io.kubepods.advice.ResourceSetting.Change;
 import io.kubepods.agent.text.SafeText;
 import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.json.Code;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.AdviceReport.Container;
 import io.kubepods.report.AdviceReport.Setting;
@@ -28,7 +29,7 @@ public final class AdviceText {
     static final String LOWER_VALUES =
             "Lower values need days of all replicas: see kubectl kubepods advise, or the dashboard \"kubepods / Recommended resources\".";
 
-    record Group(String heading, Change change, List<Container> containers) {}
+    record Group(String heading, Code<Change> change, List<Container> containers) {}
 
     private AdviceText() {}
 
@@ -37,7 +38,7 @@ public final class AdviceText {
         for (Group group : groups(node)) {
             text.append(group.heading() + ":\n");
             group.containers().forEach(each -> container(each, group.change(), text));
-            text.append(group.change() == Change.LOWER ? LOWER_VALUES + "\n" : "");
+            text.append(group.change().is(Change.LOWER) ? LOWER_VALUES + "\n" : "");
         }
         String shares = requestedShares(node);
         return text.append(shares.isEmpty() ? "" : shares + "\n")
@@ -46,20 +47,28 @@ public final class AdviceText {
                 .toString();
     }
 
-    /** The containers with settings to raise, and then those with settings to lower. Empty groups are left out. */
+    /** The containers with settings to raise, to lower, and with changes that only a newer agent knows. Empty groups are left out. */
     static List<Group> groups(AdviceReport node) {
-        return Stream.of(group(node, Change.RAISE), group(node, Change.LOWER))
+        Stream<Code<Change>> reported = node.containers().stream()
+                .flatMap(Container::allSettings)
+                .flatMap(setting -> Stream.ofNullable(setting.change()));
+        return Stream.concat(Stream.of(Change.values()).map(Code::of), reported)
+                .distinct()
+                .map(change -> group(node, change))
                 .filter(group -> !group.containers().isEmpty())
                 .toList();
     }
 
-    private static Group group(AdviceReport node, Change change) {
+    private static Group group(AdviceReport node, Code<Change> change) {
         List<Container> found = new ArrayList<>(node.containers());
         found.removeIf(container -> listed(container, change).isEmpty());
         boolean isOne = found.size() == 1;
         String count = found.size() + (isOne ? " container " : " containers ");
-        if (change == Change.RAISE) {
+        if (change.is(Change.RAISE)) {
             return new Group(count + (isOne ? "needs more than it has" : "need more than they have"), change, found);
+        }
+        if (!change.is(Change.LOWER)) {
+            return new Group(count + "with the change " + SafeText.of(change.text()), change, found);
         }
         found.sort(Comparator.comparing(container -> -container.savings()));
         return new Group(
@@ -67,17 +76,15 @@ public final class AdviceText {
     }
 
     /** Includes what should rise but cannot on this node. Leaves out lower requests that would free nothing. */
-    static List<Setting> listed(Container container, Change change) {
-        if (change == Change.LOWER) {
-            return container.savings() > 0 ? container.changes(change) : List.of();
+    static List<Setting> listed(Container container, Code<Change> change) {
+        if (change.is(Change.LOWER) && container.savings() <= 0) {
+            return List.of();
         }
-        return Stream.concat(container.settings().stream(), container.podSettings().stream())
-                .filter(setting -> setting.change() == change || isAtNodeSize(setting))
+        return container
+                .allSettings()
+                .filter(setting -> change.equals(setting.change())
+                        || (change.is(Change.RAISE) && setting.isBecauseOf(Basis.Kind.NODE_SIZE)))
                 .toList();
-    }
-
-    private static boolean isAtNodeSize(Setting setting) {
-        return Sentences.of(setting.reason()).equals(AdviceSentences.of(new Basis(Basis.Kind.NODE_SIZE)));
     }
 
     static String change(Setting setting) {
@@ -90,7 +97,7 @@ public final class AdviceText {
     }
 
     static String reason(Setting setting) {
-        return setting.change() == Change.LOWER && isKept(setting) ? "may be too high" : Sentences.of(setting.reason());
+        return setting.is(Change.LOWER) && isKept(setting) ? "may be too high" : Sentences.of(setting.reason());
     }
 
     static String observed(Container container) {
@@ -102,8 +109,8 @@ public final class AdviceText {
         return minutes + (minutes == 1 ? " minute" : " minutes");
     }
 
-    static List<String> notes(Container container, Change change) {
-        return change == Change.RAISE
+    static List<String> notes(Container container, Code<Change> change) {
+        return change.is(Change.RAISE)
                 ? container.notes().stream().map(Sentences::of).toList()
                 : List.of();
     }
@@ -135,7 +142,7 @@ public final class AdviceText {
                         + " no recommendation yet. It takes ten minutes without a restart. ";
     }
 
-    private static void container(Container container, Change change, StringBuilder text) {
+    private static void container(Container container, Code<Change> change, StringBuilder text) {
         List<String> lines = new ArrayList<>();
         lines.add("  " + container.podPath() + "/" + container.container() + observed(container));
         listed(container, change).forEach(each -> lines.add("    " + change(each) + ": " + reason(each)));
@@ -178,7 +185,7 @@ public final class AdviceText {
     static List<String> remarks(PodReport.Recommended container) {
         List<String> lines = new ArrayList<>();
         container.notes().forEach(note -> lines.add(Sentences.of(note)));
-        if (container.settings().stream().anyMatch(each -> each.change() == Change.LOWER && isKept(each))) {
+        if (container.settings().stream().anyMatch(each -> each.is(Change.LOWER) && isKept(each))) {
             lines.add(LOWER_VALUES);
         }
         return lines;

@@ -1,6 +1,7 @@
 package io.kubepods.agent.view;
 
 import io.kubepods.audit.Asked;
+import io.kubepods.audit.Audit;
 import io.kubepods.audit.EnforcedFile;
 import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.QuantityText;
@@ -37,13 +38,20 @@ final class AuditSentences {
     }
 
     static String verdict(PodReport.FileCheck file) {
-        return switch (file.verdict()) {
+        return file.verdict()
+                .in(Audit.Verdict.class)
+                .map(known -> verdict(known, file))
+                .orElse(file.verdict().text());
+    }
+
+    private static String verdict(Audit.Verdict verdict, PodReport.FileCheck file) {
+        return switch (verdict) {
             case AS_ASKED -> "as asked";
             case DIFFERS -> "differs";
             case DRIFT -> "DRIFT";
             case RESIZING -> "resize in progress";
             case NOT_THERE ->
-                file.file() == EnforcedFile.OOM_SCORE_ADJ ? "no visible process" : "not supported by this kernel";
+                file.file().is(EnforcedFile.OOM_SCORE_ADJ) ? "no visible process" : "not supported by this kernel";
             case UNKNOWN -> "spec unknown";
         };
     }

@@ -190,7 +190,13 @@ record Chart(
                 long age = age(end.time());
                 if (age >= 0 && age <= seconds) {
                     boolean hasRoom = x(age) <= freeUntil && x(age) >= MARK_WIDTH;
-                    marks.add(new Label(x(age), hasRoom ? mark(end.cause()) : ""));
+                    marks.add(new Label(
+                            x(age),
+                            hasRoom
+                                    ? mark(end.cause()
+                                            .in(TerminationCause.class)
+                                            .orElse(TerminationCause.UNKNOWN))
+                                    : ""));
                     freeUntil = hasRoom ? x(age) - MARK_WIDTH : freeUntil;
                 }
             }

@@ -37,11 +37,6 @@ public final class ExplainText {
 
     /** Each container's block starts with an empty line. */
     public static List<String> recommended(PodReport pod) {
-        if (pod.isOfOlderAgent()) {
-            return List.of(
-                    "",
-                    "This older agent knows OOM kills, but no other ends. Its recommended resources may be too low, and are not shown.");
-        }
         if (pod.recommended().isEmpty()
                 && !pod.hasEnded()
                 && !pod.terminations().isEmpty()) {

@@ -4,27 +4,16 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
-import io.kubepods.advice.ResourceSetting;
 import io.kubepods.agent.text.SafeText;
-import io.kubepods.audit.Audit;
-import io.kubepods.audit.EnforcedFile;
-import io.kubepods.audit.Finding;
-import io.kubepods.history.Growth;
-import io.kubepods.kubelet.Resize;
-import io.kubepods.oom.OomCause;
+import io.kubepods.json.Code;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.Reason;
 import io.kubepods.report.TerminationReport;
-import io.kubepods.termination.TerminationCause;
 import java.io.OutputStream;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -50,11 +39,12 @@ public final class ReportJson {
             .changeDefaultPropertyInclusion(all -> all.withValueInclusion(Include.NON_NULL))
             .withConfigOverride(
                     List.class, lists -> lists.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
+            .addMixIn(Code.class, AsText.class)
             .addMixIn(PodReport.class, PodFields.class)
             .addMixIn(PodReport.Qos.class, QosFields.class)
             .addMixIn(IncidentReport.class, DroppedField.class)
             .addMixIn(TerminationReport.class, DroppedField.class)
-            .addModule(strings())
+            .addModule(reasons())
             .build();
 
     interface PodFields {
@@ -74,6 +64,11 @@ public final class ReportJson {
     interface DroppedField {
         @JsonInclude(Include.NON_EMPTY)
         List<?> dropped();
+    }
+
+    interface AsText {
+        @JsonValue
+        String text();
     }
 
     interface QosFields {
@@ -115,43 +110,19 @@ public final class ReportJson {
         return MAPPER.readValue(json, type);
     }
 
-    private static String label(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT);
-    }
-
-    private static SimpleModule strings() {
-        SimpleModule module = new SimpleModule();
-        asString(module, Reason.class, Sentences::of, text -> Optional.of(new Reason.Quoted<>(text)));
-        asLabel(module, EnforcedFile.class, EnforcedFile::fileName);
-        asLabel(module, Finding.class, Finding::label);
-        asLabel(module, OomCause.class, OomCause::label);
-        asLabel(module, TerminationCause.class, TerminationCause::label);
-        asLabel(module, Growth.Shape.class, ReportJson::label);
-        asLabel(module, Resize.class, ReportJson::label);
-        asLabel(module, Audit.Verdict.class, ReportJson::label);
-        asLabel(module, ResourceSetting.Change.class, ReportJson::label);
-        return module;
-    }
-
-    private static <T extends Enum<T>> void asLabel(SimpleModule module, Class<T> type, Function<T, String> label) {
-        Map<String, T> byLabel = EnumSet.allOf(type).stream().collect(Collectors.toMap(label, value -> value));
-        asString(module, type, label, text -> Optional.ofNullable(byLabel.get(text)));
-    }
-
-    private static <T> void asString(
-            SimpleModule module, Class<T> type, Function<T, String> format, Function<String, Optional<T>> parse) {
-        module.addSerializer(type, new ValueSerializer<T>() {
-            @Override
-            public void serialize(T value, JsonGenerator out, SerializationContext context) {
-                out.writeString(format.apply(value));
-            }
-        });
-        module.addDeserializer(type, new ValueDeserializer<T>() {
-            @Override
-            public T deserialize(JsonParser in, DeserializationContext context) {
-                String text = context.readValue(in, String.class);
-                return parse.apply(text).orElseThrow(() -> context.weirdStringException(text, type, "unknown value"));
-            }
-        });
+    private static SimpleModule reasons() {
+        return new SimpleModule()
+                .addSerializer(Reason.class, new ValueSerializer<Object>() {
+                    @Override
+                    public void serialize(Object reason, JsonGenerator out, SerializationContext context) {
+                        out.writeString(Sentences.of((Reason<?>) reason));
+                    }
+                })
+                .addDeserializer(Reason.class, new ValueDeserializer<Reason<?>>() {
+                    @Override
+                    public Reason<?> deserialize(JsonParser in, DeserializationContext context) {
+                        return new Reason.Quoted<>(context.readValue(in, String.class));
+                    }
+                });
     }
 }

@@ -32,7 +32,13 @@ public final class ReportedProblems {
         Stream.of(pod.limits().stream(), Stream.ofNullable(pod.unattributedMemory()), drift(pod))
                 .flatMap(sentences -> sentences)
                 .forEach(sentence -> problems.add(quoted(sentence).build()));
-        return new Diagnosis(problems, List.of(), notChecked);
+        List<Problem> notes = pod.containers().stream()
+                .flatMap(each -> each.findings().stream()
+                        .map(found -> Problem.titled("Finding " + found.finding() + " in container " + each.container())
+                                .evidence(found.sentence())
+                                .build()))
+                .toList();
+        return new Diagnosis(problems, notes, notChecked);
     }
 
     public static Problem of(TerminationReport.Entry end) {
@@ -52,8 +58,8 @@ public final class ReportedProblems {
 
     private static Stream<String> drift(PodReport pod) {
         return Stream.concat(pod.files().stream(), pod.containers().stream().flatMap(each -> each.files().stream()))
-                .filter(file -> file.verdict() == Audit.Verdict.DRIFT)
-                .map(file -> file.file().fileName() + " is " + file.kernel() + ", which differs from the spec.");
+                .filter(file -> file.verdict().is(Audit.Verdict.DRIFT))
+                .map(file -> file.file() + " is " + file.kernel() + ", which differs from the spec.");
     }
 
     private static Problem.Builder quoted(String sentence) {

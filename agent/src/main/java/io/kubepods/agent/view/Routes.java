@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** The pages and the JSON API. */
 public final class Routes {
@@ -57,7 +58,8 @@ public final class Routes {
     }
 
     private Response json(int status, Record body, boolean lacksRecords) {
-        Map<String, String> headers = lacksRecords ? Map.of(INCOMPLETE, DROPPED) : gapHeader();
+        Map<String, String> headers = new TreeMap<>(AgentVersion.headers(version));
+        headers.putAll(lacksRecords ? Map.of(INCOMPLETE, DROPPED) : gapHeader());
         return new Response(status, "application/json", headers, out -> ReportJson.write(body, out));
     }
 

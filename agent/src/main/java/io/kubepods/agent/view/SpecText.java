@@ -44,9 +44,11 @@ public final class SpecText {
         mismatch(qos.computed(), qos.status(), "The API server reports QoS class");
         mismatch(qos.computed(), qos.directory(), "The pod's cgroup belongs to QoS class");
         pod.refused().forEach(this::line);
-        if (pod.resize().isUnderWay() && pod.resize() != Resize.INFEASIBLE) {
-            line("A resize is " + (pod.resize() == Resize.PENDING ? "pending" : "in progress")
+        if (pod.resize().is(Resize.PENDING) || pod.resize().is(Resize.IN_PROGRESS)) {
+            line("A resize is " + pod.resize().text().replace('_', ' ')
                     + ": files may differ from the spec until it is done.");
+        } else if (pod.resize().in(Resize.class).isEmpty()) {
+            line("The state of its resize is " + pod.resize() + ".");
         }
         line(
                 pod.evictionRank() != null
@@ -83,7 +85,7 @@ public final class SpecText {
         differencesFirst.sort(Comparator.comparing(file -> !isDifferent(file)));
         for (PodReport.FileCheck file : differencesFirst) {
             rows.add(List.of(
-                    file.file().fileName(),
+                    file.file().text(),
                     dash(file.asked()),
                     dash(file.expected()),
                     Objects.toString(file.kernel(), "-"),
@@ -102,7 +104,7 @@ public final class SpecText {
     }
 
     private static boolean isDifferent(PodReport.FileCheck file) {
-        return file.verdict() == Audit.Verdict.DRIFT || file.verdict() == Audit.Verdict.DIFFERS;
+        return file.verdict().is(Audit.Verdict.DRIFT) || file.verdict().is(Audit.Verdict.DIFFERS);
     }
 
     private static String dash(@Nullable Reason<?> reason) {

@@ -1,6 +1,7 @@
 package io.kubepods.agent.contract;
 
 import io.kubepods.agent.view.ReportJson;
+import io.kubepods.json.Code;
 import io.kubepods.report.Reason;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
@@ -60,6 +61,8 @@ final class DeclaredJson {
             return Set.of(sample(arguments[0]));
         } else if (raw == Map.class) {
             return Map.of(sample(arguments[0]), sample(arguments[1]));
+        } else if (raw == Code.class) {
+            return Code.class.getMethod("of", Enum.class).invoke(null, sample(arguments[0]));
         } else if (raw.isEnum()) {
             Object[] values = raw.getEnumConstants();
             choices = Math.max(choices, values.length);

@@ -38,8 +38,9 @@ class ReleasedStateTest {
     @Test
     void everyValueIsRead() throws IOException {
         StateFile.State state = StateFile.open(file, node.procfs).read().orElseThrow();
-
-        JsonNode read = JSON.readTree(JSON.writeValueAsString(state));
+        StateFile.open(file, node.procfs)
+                .write(state, 0); // another instance, which cannot write back what was not read
+        JsonNode read = JSON.readTree(Files.readString(file));
         for (String part : List.of("ooms", "terminations")) {
             assertKept(part, written.path(part), read.path(part));
         }

@@ -31,7 +31,8 @@ class OomExemplarsTest {
                 Value.ABSENT,
                 "",
                 Value.ABSENT,
-                victim);
+                victim,
+                null);
     }
 
     private static OomSeries series(String pod, String container) {

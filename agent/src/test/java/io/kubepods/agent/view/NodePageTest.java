@@ -10,6 +10,7 @@ import io.kubepods.agent.http.Response;
 import io.kubepods.audit.Finding;
 import io.kubepods.cgroup.Value;
 import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.json.Code;
 import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.report.ContainerOrder;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -65,7 +67,7 @@ class NodePageTest {
                 null,
                 List.of(),
                 List.of(),
-                List.of(findings),
+                Stream.of(findings).map(Code::of).toList(),
                 1,
                 2);
     }
@@ -82,6 +84,7 @@ class NodePageTest {
             1 << 20,
             "its limits.memory",
             Value.ABSENT,
+            null,
             null);
     private static final TerminationReport OOMS =
             new TerminationReport(IncidentReporter.entries(List.of(Termination.of(OOM))), List.of());

@@ -282,7 +282,7 @@ public final class RandomAdvice {
                             .put(path[1], gauge == null ? setting.now() : setting.need());
                 }
                 assertTrue(
-                        setting.change() != ResourceSetting.Change.RAISE
+                        !setting.is(ResourceSetting.Change.RAISE)
                                 || String.valueOf(setting.need()).matches("\\d{1,5}(m|Mi|Gi)?"),
                         context);
             }

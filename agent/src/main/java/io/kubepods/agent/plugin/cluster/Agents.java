@@ -1,9 +1,9 @@
 package io.kubepods.agent.plugin.cluster;
 
+import io.kubepods.agent.client.AgentAnswer;
 import io.kubepods.agent.client.AgentLogin;
 import io.kubepods.agent.client.HttpExchange.Reply;
 import io.kubepods.agent.plugin.cluster.AgentFinder.AgentPod;
-import io.kubepods.agent.view.ReportJson;
 import io.kubepods.agent.view.Routes;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
@@ -24,7 +24,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 
 /** Asks the agents of many nodes, a limited number at a time. */
 public final class Agents {
@@ -71,19 +70,17 @@ public final class Agents {
         Reply get(String path) throws IOException, InterruptedException;
 
         default <T extends Record> T report(String path, Class<T> type) throws IOException, InterruptedException {
-            return find(path, type).orElseThrow(() -> new IOException("the agent has no " + path + "; upgrade it"));
+            return ask(path, type).required();
         }
 
         default <T extends Record> Optional<T> find(String path, Class<T> type)
                 throws IOException, InterruptedException {
-            Reply reply = get(path);
-            try {
-                return reply.status() == 404
-                        ? Optional.empty()
-                        : Optional.ofNullable(ReportJson.read(reply.body(), type));
-            } catch (JacksonException e) {
-                throw new IOException("cannot read the agent's report; upgrade the plugin if the agent is newer", e);
-            }
+            return ask(path, type).report();
+        }
+
+        default <T extends Record> AgentAnswer<T> ask(String path, Class<T> type)
+                throws IOException, InterruptedException {
+            return AgentAnswer.read(get(path), type);
         }
     }
 

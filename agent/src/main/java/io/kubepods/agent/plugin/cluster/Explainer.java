@@ -53,7 +53,7 @@ final class Explainer {
 
     private @Nullable String error;
 
- Explainer(Cluster cluster, Agents agents, Target target, String container) {
+    Explainer(Cluster cluster, Agents agents, Target target, String container) {
         this.cluster = cluster;
         this.agents = agents;
         this.target = target;
@@ -95,7 +95,8 @@ final class Explainer {
             }
             coverage = coverage.with(notFound);
         }
-        return new Explanation(coverage, ofWorkload.problems(), ofWorkload.notes(), ofWorkload.notChecked(), replicas, error);
+        return new Explanation(
+                coverage, ofWorkload.problems(), ofWorkload.notes(), ofWorkload.notChecked(), replicas, error);
     }
 
     private void listPods(String fields) throws IOException, InterruptedException {
@@ -165,7 +166,7 @@ final class Explainer {
             }
             // Without any agent, Kubernetes' own evidence remains.
             error = e.getMessage();
-Map<String, String> unanswered = new TreeMap<>();
+            Map<String, String> unanswered = new TreeMap<>();
             byNode.keySet().forEach(node -> unanswered.put(node, "no agent was found"));
             return new Agents.Coverage(byNode.size(), unanswered, List.of());
         }

@@ -15,14 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param problems of the workload, like {@code notes}
  * @param notChecked the objects that could not be read, with the reason in parentheses
  * @param error why no agent could be asked; null if they were found
-
+ *
  */
 public record Explanation(
         Agents.Coverage coverage,
         List<Problem> problems,
         List<Problem> notes,
         List<String> notChecked,
-        List<Replica> pods, @Nullable String error) {
+        List<Replica> pods,
+        @Nullable String error) {
     static final String DELETED = "Deleted";
 
     /**

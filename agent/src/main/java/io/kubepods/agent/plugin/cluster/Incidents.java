@@ -1,8 +1,11 @@
 package io.kubepods.agent.plugin.cluster;
 
+import io.kubepods.agent.client.AgentAnswer;
+import io.kubepods.agent.view.AgentVersion.Ability;
 import io.kubepods.agent.view.ReportedProblems;
 import io.kubepods.agent.view.Routes;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.json.Code;
 import io.kubepods.oom.OomCause;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodName;
@@ -43,8 +46,8 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
             @Nullable String namespace,
             @Nullable String pod,
             List<String> containers,
-            TerminationCause cause,
-            @Nullable OomCause oomCause,
+            Code<TerminationCause> cause,
+            @Nullable Code<OomCause> oomCause,
             String sentence,
             List<Problem> problems)
             implements PodName {
@@ -68,7 +71,7 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
                     oom.namespace(),
                     oom.pod(),
                     Stream.ofNullable(oom.container()).toList(),
-                    TerminationCause.OOM,
+                    Code.of(TerminationCause.OOM),
                     oom.cause(),
                     oom.sentence(),
                     List.of(ReportedProblems.of(oom)));
@@ -92,8 +95,9 @@ public record Incidents(Instant since, Agents.Coverage coverage, List<Incident> 
         Set<String> incomplete = ConcurrentHashMap.newKeySet();
         Agents.Question question = (node, agent) -> {
             IncidentReport ooms = agent.report("/api/v1/oom", IncidentReport.class);
-            Optional<TerminationReport> ends = agent.find("/api/v1/terminations", TerminationReport.class);
-            old.addAndGet(ends.isEmpty() ? 1 : 0);
+            AgentAnswer<TerminationReport> answer = agent.ask("/api/v1/terminations", TerminationReport.class);
+            Optional<TerminationReport> ends = answer.report();
+            old.addAndGet(answer.agent().has(Ability.TERMINATIONS) ? 0 : 1);
             if (Stream.concat(ooms.dropped().stream(), ends.stream().flatMap(all -> all.dropped().stream()))
                     .anyMatch(gap -> !gap.until().isBefore(since) && selection.mayLack(gap, pods))) {
                 incomplete.add(node);

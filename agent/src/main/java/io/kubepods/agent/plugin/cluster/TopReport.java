@@ -1,7 +1,8 @@
 package io.kubepods.agent.plugin.cluster;
 
-import io.kubepods.kubelet.Memory;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.kubepods.agent.client.AgentAnswer;
+import io.kubepods.agent.view.AgentVersion.Ability;
 import io.kubepods.report.ContainerOrder;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.NodeReport;
@@ -48,8 +49,9 @@ public record TopReport(
                 .filter(pod -> !statuses.has(pod.podPath()))
                 .forEach(pod -> ranking.unseen.put(pod.podPath(), pod.status()));
         Agents.Question question = (node, agent) -> {
-            NodeReport report = agent.report("/api/v1/node", NodeReport.class);
-            if (report.containers().isEmpty()) { // older agents do not say that they are blind
+            AgentAnswer<NodeReport> answer = agent.ask("/api/v1/node", NodeReport.class);
+            NodeReport report = answer.required();
+            if (report.containers().isEmpty() && !answer.agent().has(Ability.GAPS)) {
                 throw new IOException("the agent sees no container, not even its own");
             }
             ranking.add(node, report.containers().stream().filter(isSelected).toList());

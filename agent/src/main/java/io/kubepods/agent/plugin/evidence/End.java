@@ -1,6 +1,7 @@
 package io.kubepods.agent.plugin.evidence;
 
 import static io.kubepods.diagnosis.HumanUnits.duration;
+
 import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.kubelet.ContainerExit;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -101,8 +103,20 @@ record End(Problem problem, Termination facts) {
                         null,
                         List.of()))
                 .toList();
-        return termination(
-                entry.time(), Objects.toString(entry.podUid(), ""), entry.cause(), containers, entry.disruption());
+        Optional<TerminationCause> cause = entry.cause().in(TerminationCause.class);
+        return new Termination(
+                entry.time(),
+                "",
+                "",
+                Objects.toString(entry.podUid(), ""),
+                cause.orElse(TerminationCause.UNKNOWN),
+                containers,
+                null,
+                entry.disruption(),
+                null,
+                List.of(),
+                null,
+                cause.isPresent() ? null : entry.cause().text());
     }
 
     /** Returns the ends in the pod's status that the agent has not recorded. */

@@ -3,9 +3,6 @@ package io.kubepods.agent.plugin.workloads;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kubepods.advice.Basis;
-import io.kubepods.agent.view.Sentences;
-import io.kubepods.report.Reason;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -13,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -85,19 +81,11 @@ final class NeedHistory {
     private static void add(WorkloadNeeds.Container container, String column, JsonNode labels, double value) {
         switch (column) {
             case "Observed" -> container.observedInHistory = Duration.ofSeconds(Math.round(value));
-            case "Withheld" -> container.withheld.put(text(labels, "setting"), reason(text(labels, "reason")));
+            case "Withheld" -> container.withheld.put(text(labels, "setting"), Why.withheld(text(labels, "reason")));
             default ->
                 (column.startsWith("last:") ? container.lastRecorded : container.history)
                         .put(column.replace("last:", ""), Math.round(column.endsWith("cpu") ? 1e3 * value : value));
         }
-    }
-
-    private static String reason(String label) {
-        return Stream.of(Basis.Kind.values())
-                .filter(kind -> kind.name().equalsIgnoreCase(label))
-                .map(kind -> Sentences.of(Reason.of(new Basis(kind))))
-                .findFirst()
-                .orElse("no advice: " + label);
     }
 
     /** A string of JSON is also one of PromQL. */

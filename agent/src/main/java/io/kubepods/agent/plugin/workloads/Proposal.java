@@ -5,78 +5,96 @@ import static io.kubepods.kubelet.Quantities.ABSENT;
 import io.kubepods.advice.Resource;
 import io.kubepods.kubelet.QuantityText;
 import io.kubepods.kubelet.Resources;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One request or limit of a workload while its value is decided. */
 final class Proposal {
+    private static final Why HIGHEST_NEED = new Why("highest_need", "the highest need of all replicas");
+
     final Resource resource;
     final boolean isLimit;
     final long now;
     long value;
     private long wanted;
-    private String reason = "";
+    private Why reason = Why.NOT_SET;
 
-    /** @param againstLowering a reason that the history does not know, or "" */
+    /** @param againstLowering a reason that the history does not know */
     Proposal(
-            Resource resource, boolean isLimit, Resources spec, WorkloadNeeds.Container needs, String againstLowering) {
+            Resource resource,
+            boolean isLimit,
+            Resources spec,
+            WorkloadNeeds.Container needs,
+            @Nullable Why againstLowering) {
         this.resource = resource;
         this.isLimit = isLimit;
         now = isLimit ? resource.limit(spec) : resource.request(spec);
-        WorkloadNeeds.Need recent = needs.recent.getOrDefault(name(), new WorkloadNeeds.Need(ABSENT, false, ""));
+        WorkloadNeeds.Need recent =
+                needs.recent.getOrDefault(name(), new WorkloadNeeds.Need(ABSENT, false, Why.NOT_SET));
         long history = needs.history.getOrDefault(name(), ABSENT);
         long need = Math.max(history, recent.amount());
         boolean hasADay = needs.observedInHistory.toDays() >= 1;
-        String doubt = needs.recentDoubts.getOrDefault(name(), againstLowering);
-        boolean isSafe = history != ABSENT && hasADay;
+        Why doubt = needs.recentDoubts.getOrDefault(name(), againstLowering);
+        Why shortage = needs.shortages.get(name());
+        Why withheld = needs.withheld.get(name());
         if (now == ABSENT && (isLimit || (!recent.isRaise() && history == ABSENT))) {
-            keep("");
+            keep(Why.NOT_SET);
         } else if (now == ABSENT) {
-            set(need, "without a request, nothing is reserved for it");
-        } else if (need > now || (isSafe && doubt.isEmpty())) {
-            set(
-                    need,
-                    recent.isRaise() && recent.amount() == need ? recent.reason() : "the highest need of all replicas");
-        } else if (isSafe || needs.withheld.containsKey(name())) {
-            keep(isSafe ? doubt : needs.withheld.getOrDefault(name(), ""));
-        } else if (hasADay) {
-            keep("not lowered yet, because a value was raised in the last day, or another one is withheld");
+            set(need, new Why("no_request", "without a request, nothing is reserved for it"));
+        } else if (need > now) {
+            set(need, recent.isRaise() && recent.amount() == need ? recent.reason() : HIGHEST_NEED);
+        } else if (shortage != null) {
+            keep(shortage);
+        } else if (history != ABSENT && hasADay) {
+            set(doubt == null ? need : now, Objects.requireNonNullElse(doubt, HIGHEST_NEED));
+        } else if (withheld != null) {
+            keep(withheld);
         } else {
-            keep(
-                    need == ABSENT
-                            ? "no advice yet"
-                            : need < now && !isLimit
-                                    ? "may be too high; a lower value needs a day of history"
-                                    : "enough");
+            keep(withoutHistory(need, hasADay));
         }
+    }
+
+    private Why withoutHistory(long need, boolean hasADay) {
+        if (hasADay) {
+            return new Why(
+                    "recently_raised",
+                    "not lowered yet, because a value was raised in the last day, or another one is withheld");
+        }
+        if (need == ABSENT) {
+            return new Why("not_observed", "no advice yet");
+        }
+        return need < now && !isLimit
+                ? new Why("needs_history", "may be too high; a lower value needs a day of history")
+                : new Why("enough", "enough");
     }
 
     private String name() {
         return isLimit ? resource.limitName : resource.requestName;
     }
 
-    void keep(String why) {
+    void keep(Why why) {
         set(now, why);
     }
 
-    private void set(long amount, String why) {
+    private void set(long amount, Why why) {
         value = amount;
         wanted = amount;
         reason = why;
     }
 
     /** Overrides the need. */
-    void force(long amount, String why) {
+    void force(long amount, Why why) {
         if (amount != value) {
             value = amount;
             reason = why;
         }
     }
 
-    void atLeast(long least, String why) {
+    void atLeast(long least, Why why) {
         force(value == ABSENT ? ABSENT : Math.max(value, least), why);
     }
 
-    void atMost(long most, String why) {
+    void atMost(long most, Why why) {
         force(Math.min(value, most), why);
     }
 
@@ -88,7 +106,12 @@ final class Proposal {
     WorkloadAdvice.Setting result() {
         boolean isBlocked = wanted != now && wanted != value && (value == now || value < wanted);
         return new WorkloadAdvice.Setting(
-                name(), quantity(now), quantity(value), isBlocked ? quantity(wanted) : null, reason);
+                name(),
+                quantity(now),
+                quantity(value),
+                isBlocked ? quantity(wanted) : null,
+                reason.text(),
+                reason.code());
     }
 
     private @Nullable String quantity(long amount) {

@@ -34,7 +34,8 @@ public record WorkloadAdvice(
             @Nullable String now,
             @Nullable String recommended,
             @Nullable String blocked,
-            String reason) {
+            String reason,
+            String reasonCode) {
         public boolean isChanged() {
             return !Objects.equals(now, recommended);
         }

@@ -2,6 +2,7 @@ package io.kubepods.agent.plugin.workloads;
 
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
+import io.kubepods.agent.client.AgentAnswer;
 import io.kubepods.agent.plugin.cluster.Agents;
 import io.kubepods.agent.plugin.cluster.Cluster;
 import io.kubepods.agent.plugin.cluster.ClusterPod;
@@ -173,9 +174,10 @@ public final class WorkloadAdvisor {
             nodes.addAll(ClusterPod.nodes(needs.pods));
         }
         return agents.ask(nodes, (node, agent) -> {
-            for (AdviceReport.Container replica :
-                    agent.report("/api/v1/advice", AdviceReport.class).containers()) {
-                Optional.ofNullable(byPod.get(replica.podPath())).ifPresent(needs -> needs.add(replica));
+            AgentAnswer<AdviceReport> answer = agent.ask("/api/v1/advice", AdviceReport.class);
+            for (AdviceReport.Container replica : answer.required().containers()) {
+                Optional.ofNullable(byPod.get(replica.podPath()))
+                        .ifPresent(needs -> needs.add(replica, answer.agent()));
             }
         });
     }

@@ -9,13 +9,13 @@ import io.kubepods.advice.ResourceSetting;
 import io.kubepods.agent.plugin.cluster.Cluster;
 import io.kubepods.agent.plugin.cluster.ClusterPod;
 import io.kubepods.agent.pods.QuantityReader;
+import io.kubepods.agent.view.AgentVersion;
 import io.kubepods.agent.view.Sentences;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.Resources;
 import io.kubepods.kubelet.Workload;
 import io.kubepods.report.AdviceReport;
-import io.kubepods.report.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,12 +38,11 @@ final class WorkloadNeeds {
     /** The name under which the pod's own resources stand among its containers. */
     static final String POD = "";
 
-    private static final List<String> TOO_EARLY = Stream.of(Basis.Kind.NOT_OBSERVED, Basis.Kind.START_NOT_SEEN)
-            .map(kind -> Sentences.of(Reason.of(new Basis(kind))))
-            .toList();
+    private static final List<Basis.Kind> TOO_EARLY =
+            List.of(Basis.Kind.NOT_OBSERVED, Basis.Kind.SHORT_RUN, Basis.Kind.START_NOT_SEEN);
 
     /** @param isRaise true if a replica needs more than it has */
-    record Need(long amount, boolean isRaise, String reason) {}
+    record Need(long amount, boolean isRaise, Why reason) {}
 
     static final class Container {
         /** The highest of all replicas in the last hour. */
@@ -53,9 +52,12 @@ final class WorkloadNeeds {
         /** The last values that the history has: a container's limits, and the requests of {@link #POD}. */
         final Map<String, Long> lastRecorded = new HashMap<>();
 
-        final Map<String, String> withheld = new HashMap<>();
+        final Map<String, Why> withheld = new HashMap<>();
         /** Withheld values that earlier days cannot vouch for, such as after a kill. */
-        final Map<String, String> recentDoubts = new HashMap<>();
+        final Map<String, Why> recentDoubts = new HashMap<>();
+
+        /** The values that are too low for a replica, whatever its need says. */
+        final Map<String, Why> shortages = new HashMap<>();
 
         final Set<String> notes = new LinkedHashSet<>();
         boolean hasOlderAgent;
@@ -64,9 +66,21 @@ final class WorkloadNeeds {
 
         private void add(AdviceReport.Setting setting, boolean isFromOlderAgent) {
             String name = setting.setting().replace("spec.resources.", "");
-            String reason = Sentences.of(setting.reason());
-            boolean isRaise = setting.change() == ResourceSetting.Change.RAISE;
-            String need = isRaise ? setting.recommended() : isFromOlderAgent ? null : setting.need();
+            Why reason = Why.of(setting);
+            boolean isRaise = setting.is(ResourceSetting.Change.RAISE);
+            hasOlderAgent |= isFromOlderAgent;
+            if (isFromOlderAgent && !isRaise) {
+                return;
+            }
+            if (Stream.of(Basis.Kind.values()).anyMatch(kind -> kind.isShortage() && setting.isBecauseOf(kind))) {
+                shortages.put(name, reason);
+            }
+            if (setting.change() != null
+                    && setting.change().in(ResourceSetting.Change.class).isEmpty()) {
+                recentDoubts.put(name, reason);
+                withheld.put(name, reason);
+            }
+            String need = isRaise ? setting.recommended() : setting.need();
             if (need != null) {
                 Resource resource = name.endsWith("cpu") ? Resource.CPU : Resource.MEMORY;
                 long amount = resource.in(QuantityReader.quantities(
@@ -76,13 +90,12 @@ final class WorkloadNeeds {
                         new Need(amount, isRaise, reason),
                         BinaryOperator.maxBy(
                                 Comparator.comparingLong(Need::amount).thenComparing(Need::isRaise)));
-            } else if (reason.startsWith("no advice")) {
+            } else {
                 withheld.put(name, reason);
-                if (!TOO_EARLY.contains(reason)) {
+                if (TOO_EARLY.stream().noneMatch(setting::isBecauseOf)) {
                     recentDoubts.put(name, reason);
                 }
             }
-            hasOlderAgent |= isFromOlderAgent;
         }
     }
 
@@ -111,11 +124,9 @@ final class WorkloadNeeds {
         return containers.computeIfAbsent(name, key -> new Container());
     }
 
-    synchronized void add(AdviceReport.Container replica) {
+    synchronized void add(AdviceReport.Container replica, AgentVersion agent) {
         Container container = container(replica.container());
-        // Commit 64de99bd reports no observed time, and gives the current value as the need if it knows none.
-        boolean isFromOlderAgent =
-                replica.observedMinutes() == null && replica.settings().stream().allMatch(each -> each.need() != null);
+        boolean isFromOlderAgent = !agent.has(AgentVersion.Ability.NEEDS);
         replica.settings().forEach(each -> container.add(each, isFromOlderAgent));
         replica.podSettings().forEach(each -> container(POD).add(each, isFromOlderAgent));
         if (container.notes.size()

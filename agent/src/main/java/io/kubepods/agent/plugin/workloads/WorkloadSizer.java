@@ -20,16 +20,17 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fits the highest needs of a workload to what an agent does not know: the template, autoscalers and LimitRanges. The needs are round already.
  * The next pod is valid, fits a node and has the same QoS class.
  */
 final class WorkloadSizer {
-    private static final String KEEPS_CLASS = "the pod keeps its QoS class";
+    private static final Why KEEPS_CLASS = new Why("keeps_qos_class", "the pod keeps its QoS class");
 
     private record Pair(String container, Resource resource, Proposal request, Proposal limit) {
-        void undo(String why) {
+        void undo(Why why) {
             request.force(request.now, why);
             limit.force(limit.now, why);
         }
@@ -74,40 +75,46 @@ final class WorkloadSizer {
 
     private Pair size(String name, Resource resource) {
         Resources now = resources(spec, name);
-        String doubt = againstLowering(name, resource);
+        Why doubt = againstLowering(name, resource);
         Proposal request = new Proposal(resource, false, now, needs.container(name), doubt);
         Proposal limit = new Proposal(resource, true, now, needs.container(name), doubt);
         Pair pair = new Pair(name, resource, request, limit);
         if (request.now == ABSENT && resource.isSetIn(spec.podLevel())) {
-            request.keep("");
+            request.keep(Why.NOT_SET);
         }
         if (needs.manifest != null && !needs.manifest.has(name)) {
-            pair.undo("the template does not have this container; change it where it is injected");
+            pair.undo(new Why(
+                    "injected_container", "the template does not have this container; change it where it is injected"));
         } else if (qos == QosClass.BESTEFFORT) {
-            pair.undo("the pod would become Burstable; add it by hand if you want that");
+            pair.undo(new Why("best_effort", "the pod would become Burstable; add it by hand if you want that"));
         } else if (resource.in(now.limits().rounded()) == 0) {
-            pair.undo(resource.limitName + " is 0, which allows no request; remove that limit first");
+            pair.undo(new Why(
+                    "zero_limit", resource.limitName + " is 0, which allows no request; remove that limit first"));
         } else {
             constrain(pair);
         }
         // The limit is a webhook's, or was just removed from the template. A request above it would be rejected.
         if (isOnlyInPods(pair) && request.value <= limit.now) {
-            limit.force(limit.now, "the template does not have this limit; change it where it is added");
+            limit.force(
+                    limit.now,
+                    new Why("injected_limit", "the template does not have this limit; change it where it is added"));
         }
         return pair;
     }
 
-    /** Returns a reason that the history does not know, or "". */
-    private String againstLowering(String name, Resource resource) {
+    /** Returns a reason that the history does not know. */
+    private @Nullable Why againstLowering(String name, Resource resource) {
         if (needs.latestPods().stream().anyMatch(pod -> hasMore(spec, pod.spec(), name, resource))) {
-            return "not lowered, because a raise is not rolled out yet";
+            return new Why("not_rolled_out", "not lowered, because a raise is not rolled out yet");
         }
         long podRequest = resource.in(PodResources.of(spec).requests());
         if (needs.isAboveRecorded(name, resource.limitName, resource.limit(resources(spec, name)))
                 || needs.isAboveRecorded(POD, resource.requestName, podRequest)) {
-            return "not lowered, because the history is from before a raise";
+            return new Why("history_before_raise", "not lowered, because the history is from before a raise");
         }
-        return hasSilentNode ? "not lowered, because the agent of a replica did not answer" : "";
+        return hasSilentNode
+                ? new Why("agent_silent", "not lowered, because the agent of a replica did not answer")
+                : null;
     }
 
     private boolean isOnlyInPods(Pair pair) {
@@ -122,27 +129,27 @@ final class WorkloadSizer {
         Resource resource = pair.resource;
         boolean isEqual = limit.now != ABSENT && request.now == limit.now;
         boolean mustBeEqual = isEqual && qos == QosClass.GUARANTEED;
-        Optional<String> scaled = needs.autoscaler(pair.container, resource)
-                .map(name -> "the HorizontalPodAutoscaler " + name + " scales by " + resource.requestName);
+        Optional<Why> scaled = needs.autoscaler(pair.container, resource)
+                .map(name -> new Why(
+                        "autoscaler", "the HorizontalPodAutoscaler " + name + " scales by " + resource.requestName));
         if (scaled.isPresent()) {
             request.force(request.now, scaled.get());
-            limit.force(
-                    mustBeEqual ? limit.now : limit.value, scaled.get() + ", and a Guaranteed pod's limit equals it");
+            limit.force(mustBeEqual ? limit.now : limit.value, scaled.get().and("a Guaranteed pod's limit equals it"));
         } else if (mustBeEqual || (isEqual && resource == Resource.MEMORY)) {
-            request.atLeast(limit.value, "it stays equal to the limit");
+            request.atLeast(limit.value, new Why("equals_limit", "it stays equal to the limit"));
         }
-        limit.atLeast(request.value, "a limit must cover its request");
+        limit.atLeast(request.value, new Why("covers_request", "a limit must cover its request"));
         LimitRanges.Bounds bounds = ranges.bounds(pair.container.equals(POD) ? "Pod" : "Container", resource);
         for (Proposal each : scaled.isPresent() ? List.of(limit) : List.of(request, limit)) {
-            each.atLeast(bounds.min(), "a LimitRange allows no less");
-            each.atMost(Math.max(bounds.max(), each.now), "a LimitRange allows no more");
+            each.atLeast(bounds.min(), new Why("limit_range_min", "a LimitRange allows no less"));
+            each.atMost(Math.max(bounds.max(), each.now), new Why("limit_range_max", "a LimitRange allows no more"));
         }
         if (request.value > 0 && limit.value > bounds.ratio() * request.value) {
-            String why = "a LimitRange caps the ratio of limit to request";
+            Why why = new Why("limit_range_ratio", "a LimitRange caps the ratio of limit to request");
             if (scaled.isPresent()) {
                 limit.atMost(
                         Math.max(limit.now, resource.roundDown((long) (bounds.ratio() * request.value))),
-                        why + ", and " + scaled.get());
+                        why.and(scaled.get().text()));
             } else {
                 request.atLeast(
                         Math.min(limit.value, resource.roundUp((long) Math.ceil(limit.value / bounds.ratio()))), why);
@@ -151,14 +158,13 @@ final class WorkloadSizer {
     }
 
     private void undoIfInvalid(Resource resource) {
-        String problem = problem(resource);
-        if (!problem.isEmpty()) {
+        Why problem = problem(resource);
+        if (problem != null) {
             pairs.stream().filter(pair -> pair.resource == resource).forEach(pair -> pair.undo(problem));
         }
     }
 
-    /** Returns "" if there is none. */
-    private String problem(Resource resource) {
+    private @Nullable Why problem(Resource resource) {
         PodSpec next = next();
         PodResources whole = PodResources.of(next);
         long request = resource.in(whole.requests());
@@ -167,7 +173,7 @@ final class WorkloadSizer {
                         > Math.max(
                                 resource.in(nodeSize),
                                 resource.in(PodResources.of(spec).requests()))) {
-            return "the pod would not fit its nodes";
+            return new Why("node_size", "the pod would not fit its nodes");
         }
         long ownRequest = resource.request(next.podLevel());
         long ownLimit = resource.limit(next.podLevel());
@@ -176,13 +182,15 @@ final class WorkloadSizer {
         if ((most != ABSENT && requests > most)
                 || (ownLimit != ABSENT
                         && next.allContainers().anyMatch(each -> resource.limit(each.resources()) > ownLimit))) {
-            return "it would exceed the pod's own spec.resources; raise those first";
+            return new Why("pod_resources", "it would exceed the pod's own spec.resources; raise those first");
         }
         boolean isAllowed = ranges.bounds("Pod", resource)
                 .allow(
                         Math.max(ownRequest, requests),
                         ownLimit == ABSENT ? sum(next, resource, Resources::limits) : ownLimit);
-        return isAllowed ? "" : "a LimitRange for pods would reject the sum of all containers";
+        return isAllowed
+                ? null
+                : new Why("limit_range_pod", "a LimitRange for pods would reject the sum of all containers");
     }
 
     /** The most that containers have at the same time. A missing value counts as 0. */

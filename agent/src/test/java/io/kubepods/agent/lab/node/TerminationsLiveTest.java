@@ -41,7 +41,7 @@ class TerminationsLiveTest {
 
     /** The kubelet's garbage collection can remove a container before its end is reported. */
     private static boolean isSkippedByStatus(TerminationReport.Entry end) {
-        return end.cause() == TerminationCause.UNKNOWN
+        return end.cause().is(TerminationCause.UNKNOWN)
                 && Set.of("lab/crashing", "lab/probed").contains(end.podPath());
     }
 
@@ -59,7 +59,7 @@ class TerminationsLiveTest {
                         "probed killed",
                         "victim evicted"),
                 ends.stream()
-                        .map(end -> end.pod() + " " + end.cause().label())
+                        .map(end -> end.pod() + " " + end.cause())
                         .distinct()
                         .sorted()
                         .toList());

@@ -1,6 +1,5 @@
 package io.kubepods.agent.plugin.evidence;
 
-import io.kubepods.diagnosis.checks.ends.Failed;
 import io.kubepods.diagnosis.Diagnosis;
 import java.util.List;
 import java.util.stream.Stream;

@@ -45,7 +45,7 @@ final class OomEvidence {
         String time = duration(Duration.ofSeconds(growth.seconds()));
         String range = " from " + bytes(growth.fromBytes()) + " to " + bytes(growth.toBytes());
         return subject
-                + switch (growth.shape()) {
+                + switch (growth.shape().in(Growth.Shape.class).orElse(Growth.Shape.GRADUAL)) {
                     case STEADY -> " had been near " + bytes(growth.toBytes()) + " for " + time + ".";
                     case GRADUAL -> " grew" + range + " in " + time + ".";
                     case JUMP -> " jumped" + range + " within " + time + ".";

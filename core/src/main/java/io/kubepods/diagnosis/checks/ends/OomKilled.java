@@ -63,7 +63,10 @@ public final class OomKilled implements Check {
                                         : "The limit is that of the cgroup " + oom.limitSource() + ".")
                         .fix("Raise that limit, not the container's.");
             default ->
-                Problem.titled("OOM-killed at an unknown limit")
+                Problem.titled(
+                                oom.laterCause() == null
+                                        ? "OOM-killed at an unknown limit"
+                                        : "OOM-killed with the cause " + oom.laterCause())
                         .fix("Compare its memory with its limits.memory, and with the node's.");
         };
     }

@@ -37,7 +37,10 @@ public final class ProbeFailed implements Check {
                 TerminationCause.EXITED,
                 TerminationCause.ERROR,
                 TerminationCause.UNKNOWN);
-        if (container == null || container.probes().isEmpty() || container.earlierOomKills() != null) {
+        if (container == null
+                || end.laterCause() != null
+                || container.probes().isEmpty()
+                || container.earlierOomKills() != null) {
             return Result.FINE;
         }
         Optional<Problem> slowness = slowness(Ends.before(end));
