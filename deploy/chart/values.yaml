@@ -160,7 +160,7 @@ serviceAccount:
   # Annotations of the new ServiceAccount.
   annotations: {}
 
-# For users of `kubectl kubepods`. agent/README.md says what they can see.
+# For users of `kubectl kubepods`. agent/PLUGIN.md says what they can see.
 plugin:
   # Create their roles, and with web.kubernetesAuth the ServiceAccount whose tokens the plugin sends. Needs rbac.create.
   rbac: true

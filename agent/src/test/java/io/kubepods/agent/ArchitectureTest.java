@@ -127,7 +127,16 @@ class ArchitectureTest {
                 .mayOnlyAccessLayers("cluster", "client", "kube", "pods", "view", "node", "kubelet")
                 .whereLayer("plugin")
                 .mayOnlyAccessLayers(
-                        "workloads", "cluster", "evidence", "client", "kube", "view", "logging", "cli", "node", "kubelet")
+                        "workloads",
+                        "cluster",
+                        "evidence",
+                        "client",
+                        "kube",
+                        "view",
+                        "logging",
+                        "cli",
+                        "node",
+                        "kubelet")
                 .whereLayer("plugin")
                 .mayNotBeAccessedByAnyLayer()
                 .whereLayer("cli")

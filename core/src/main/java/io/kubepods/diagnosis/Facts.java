@@ -131,7 +131,8 @@ public record Facts(
     public @Nullable Unready overdue() {
         List<Unready> all = pod == null ? List.of() : pod.lifecycle().unready();
         return all.stream()
-                .filter(each -> each.container().equals(Objects.requireNonNullElse(container, "")) && each.isOverdue(time))
+                .filter(each ->
+                        each.container().equals(Objects.requireNonNullElse(container, "")) && each.isOverdue(time))
                 .findFirst()
                 .orElse(null);
     }

@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param dueAt until then, it is only starting
  */
 public record Unready(String container, @Nullable String waiting, Instant since, Instant dueAt) {
- private static final Set<String> AFTER_END = Set.of("CrashLoopBackOff", "RunContainerError", "PostStartHookError");
-
+    private static final Set<String> AFTER_END = Set.of("CrashLoopBackOff", "RunContainerError", "PostStartHookError");
 
     /** True if it waits for its restart after an end, which says more. */
     public boolean waitsAfterEnd() {

@@ -1,7 +1,5 @@
 package io.kubepods.reporter;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import io.kubepods.audit.Audit;
 import io.kubepods.audit.EnforcedFile;
 import io.kubepods.audit.Finding;
@@ -44,7 +42,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -145,8 +145,10 @@ public final class NodeReporter {
         Set<String> listed = containers.stream().map(ContainerReport::path).collect(Collectors.toSet());
         for (PodState state : model.shownPods()) {
             for (Name name : waiting(state, now)) {
-                Diagnosis diagnosis = byPod.computeIfAbsent(state, diagnoses::of).about(name.container);
-                ContainerReport row = stopped(name, pasts.getOrDefault(name, new Past()), state.pod(), state, diagnosis, now);
+                Diagnosis diagnosis =
+                        byPod.computeIfAbsent(state, diagnoses::of).about(name.container);
+                ContainerReport row =
+                        stopped(name, pasts.getOrDefault(name, new Past()), state.pod(), state, diagnosis, now);
                 if (row.trouble() > 0 && !listed.contains(row.path())) {
                     containers.add(row);
                 }

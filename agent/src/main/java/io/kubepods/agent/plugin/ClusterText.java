@@ -1,5 +1,6 @@
 package io.kubepods.agent.plugin;
 
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.agent.plugin.cluster.Agents.Coverage;
 import io.kubepods.agent.plugin.cluster.Incidents;
 import io.kubepods.agent.plugin.cluster.Incidents.Incident;
@@ -108,8 +109,11 @@ record ClusterText(Terminal terminal, boolean isWide) {
     }
 
     private static Object kind(Incident incident) {
+        Problem problem = incident.problems().get(0);
+        // The sentences of a released agent have no id, and differ in their numbers.
+        boolean isOfOneCause = problem.id().isEmpty() || problem.id().equals("probe_failed");
         return Arrays.asList(
-                incident.problems().get(0).id(), incident.containers(), incident.cause(), incident.oomCause());
+                problem.id(), isOfOneCause ? "" : problem.title(), incident.containers(), incident.oomCause());
     }
 
     static <T> List<List<T>> groups(Collection<T> all, Function<T, Object> key) {

@@ -1,10 +1,10 @@
 package io.kubepods.agent.plugin;
 
-import io.kubepods.agent.plugin.evidence.Events;
 import static io.kubepods.diagnosis.HumanUnits.count;
 
 import io.kubepods.agent.plugin.cluster.Explanation;
 import io.kubepods.agent.plugin.cluster.Explanation.Replica;
+import io.kubepods.agent.plugin.evidence.Events;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.SpecText;
@@ -18,8 +18,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The text of {@code explain}. */
-record ExplanationText(Terminal terminal, boolean isWide, int columns, Instant now) {
+/**
+ * The text of {@code explain}.
+ *
+ * @param container "" for all
+ */
+record ExplanationText(Terminal terminal, boolean isWide, int columns, String container, Instant now) {
     private static final int MAX_PODS = 5;
 
     void print(Explanation explanation) {
@@ -63,7 +67,9 @@ record ExplanationText(Terminal terminal, boolean isWide, int columns, Instant n
         PodReport report = pod.report();
         if (report != null && !report.hasEnded()) {
             List<String> lines = new ArrayList<>(isWide ? SpecText.of(report) : List.of());
-            ExplainText.recommended(report).stream().skip(isWide ? 0 : 1).forEach(lines::add);
+            ExplainText.recommended(report, container).stream()
+                    .skip(isWide ? 0 : 1)
+                    .forEach(lines::add);
             lines.forEach(terminal::line);
             if (!lines.isEmpty()) {
                 terminal.line("");
@@ -72,12 +78,13 @@ record ExplanationText(Terminal terminal, boolean isWide, int columns, Instant n
     }
 
     private void verdict(Replica pod) {
- // The last lines say once why Events are missing.
- List<String> notChecked = pod.notChecked().stream().filter(each -> !each.equals(Events.UNREAD)).toList();
- Diagnosis diagnosis = new Diagnosis(pod.problems(), pod.notes(), notChecked);
+        // The last lines say once why Events are missing.
+        List<String> notChecked = pod.notChecked().stream()
+                .filter(each -> !each.equals(Events.UNREAD))
+                .toList();
+        Diagnosis diagnosis = new Diagnosis(pod.problems(), pod.notes(), notChecked);
         PodReport report = pod.report();
-        terminal.problems(
-                new ProblemText(columns, now, report == null ? List.of() : report.history()).of(diagnosis));
+        terminal.problems(new ProblemText(columns, now, report == null ? List.of() : report.history()).of(diagnosis));
     }
 
     private static String status(Replica pod) {

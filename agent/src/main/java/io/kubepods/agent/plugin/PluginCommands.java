@@ -130,7 +130,7 @@ final class PluginCommands {
         try (Cluster cluster = connect()) {
             Explanation report = Explanation.ask(cluster, agents(cluster), target(words), container);
             int columns = terminal.size().columns();
-            int code = print(report, report.coverage(), () -> printText(report, columns));
+            int code = print(report, report.coverage(), () -> printText(report, columns, container));
             if (report.error() != null) {
                 throw new IOException(report.error());
             }
@@ -138,8 +138,8 @@ final class PluginCommands {
         }
     }
 
-    private void printText(Explanation report, int columns) {
-        new ExplanationText(terminal, format == Format.WIDE, columns, Instant.now()).print(report);
+    private void printText(Explanation report, int columns, String container) {
+        new ExplanationText(terminal, format == Format.WIDE, columns, container, Instant.now()).print(report);
         text().coverage(report.coverage());
     }
 
@@ -315,7 +315,7 @@ final class PluginCommands {
                     .findFirst()
                     .orElse(null);
             if (pod == null) {
-                printText(found, terminal.size().columns());
+                printText(found, terminal.size().columns(), "");
                 throw new IOException("No agent has a page for " + String.join("/", words) + ".");
             }
             try (PageProxy proxy = new PageProxy(agents.connect(pod.node()), port)) {

@@ -26,6 +26,8 @@ final class ReadinessReader {
     /** A readiness probe sets no deadline for the start. This is its default period times its default threshold. */
     private static final int MIN_START_SECONDS = 30;
 
+    private static final int STATUS_DELAY_SECONDS = 10;
+
     private ReadinessReader() {}
 
     static List<Unready> read(JsonNode pod) {
@@ -87,7 +89,9 @@ final class ReadinessReader {
     }
 
     private static Unready running(JsonNode spec, Instant since, Instant startedAt) {
-        if (since.isAfter(startedAt)) {
+        // After a kill by the kubelet, the condition changes only when the next instance runs.
+        int delay = spec.path("readinessProbe").path("initialDelaySeconds").asInt(0);
+        if (since.isAfter(startedAt.plusSeconds(STATUS_DELAY_SECONDS).plusSeconds(delay))) {
             return new Unready(text(spec, "name"), null, since, since); // it has been ready
         }
         long seconds = allowance(spec.path("startupProbe")) + allowance(spec.path("readinessProbe"));

@@ -20,7 +20,7 @@ public final class ExplainText {
         if (!pod.hasEnded()) {
             lines.addAll(SpecText.of(pod));
         }
-        lines.addAll(recommended(pod));
+        lines.addAll(recommended(pod, ""));
         return lines.stream()
                         .map(SafeText::of)
                         .collect(Collectors.joining("\n"))
@@ -35,8 +35,12 @@ public final class ExplainText {
                 + (restarts == 0 ? "" : ", " + HumanUnits.count(restarts, "restart"));
     }
 
-    /** Each container's block starts with an empty line. */
-    public static List<String> recommended(PodReport pod) {
+    /**
+     * Each container's block starts with an empty line.
+     *
+     * @param only the name of a container; "" for all
+     */
+    public static List<String> recommended(PodReport pod, String only) {
         if (pod.recommended().isEmpty()
                 && !pod.hasEnded()
                 && !pod.terminations().isEmpty()) {
@@ -44,9 +48,11 @@ public final class ExplainText {
         }
         List<String> lines = new ArrayList<>();
         for (PodReport.Recommended container : pod.recommended()) {
-            lines.add("");
-            lines.add("Container " + container.container());
-            lines.addAll(AdviceText.block(container));
+            if (only.isEmpty() || only.equals(container.container())) {
+                lines.add("");
+                lines.add("Container " + container.container());
+                lines.addAll(AdviceText.block(container));
+            }
         }
         return lines;
     }

@@ -68,7 +68,7 @@ class PluginBenchmark {
             }
             String pod = JsonMapper.shared().readTree(explanation).path("pod").asString();
             cluster.addPod("cart", pod, "node-007", "");
-            assertTrue(run(cluster, "explain", pod).contains("is throttled"));
+            assertTrue(run(cluster, "explain", pod).contains("throttled in"));
             assertEquals(List.of("agent-node-007"), List.copyOf(cluster.asked));
         } finally {
             agents.forEach(HttpServer::close);

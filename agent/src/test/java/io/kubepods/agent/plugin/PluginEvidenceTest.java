@@ -1,21 +1,23 @@
 package io.kubepods.agent.plugin;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
-import tools.jackson.dataformat.yaml.YAMLMapper;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Which objects the commands look up, and what they say without them. */
 class PluginEvidenceTest {
     private static final String LONG_AGO = "'2026-01-01T00:00:00Z'";
-    private static final String NODE = "{time: " + LONG_AGO + ", memory: {}, containers: [{namespace: shop, pod: web-0, container: app, running: true}]}";
+    private static final String NODE = "{time: " + LONG_AGO
+            + ", memory: {}, containers: [{namespace: shop, pod: web-0, container: app, running: true}]}";
 
     private SimulatedCluster cluster;
 
@@ -51,7 +53,12 @@ class PluginEvidenceTest {
                 {kind: Deployment, metadata: {namespace: shop, name: web},
                  status: {conditions: [{type: ReplicaFailure, status: 'True', reason: FailedCreate, message: exceeded quota}]}}""");
         cluster.run("explain web").exits(0).has("^Deployment web cannot create pods\n.*exceeded quota");
-        assertEquals("pods_not_created", cluster.run("explain deploy/web -o json").json().at("/problems/0/id").asString());
+        assertEquals(
+                "pods_not_created",
+                cluster.run("explain deploy/web -o json")
+                        .json()
+                        .at("/problems/0/id")
+                        .asString());
         cluster.forbidden = ".*/deployments";
         cluster.run("explain deploy/web").exits(1).has("Not checked: Deployments \\(you may not list deployments");
     }
@@ -75,7 +82,10 @@ class PluginEvidenceTest {
         cluster.run("explain web-0").exits(1).has("app: not ready .*\n.*503").has("Found no agent");
         cluster.addAgent("oak", Map.of("/api/v1/oom", "incidents: []"));
         cluster.forbidden = ".*/(events|replicasets|nodes)";
-        cluster.run("explain web-0").exits(0).has("app: not ready").has("(?s)Not checked: .*list events.*replicasets.*nodes");
+        cluster.run("explain web-0")
+                .exits(0)
+                .has("app: not ready")
+                .has("(?s)Not checked: .*list events.*replicasets.*nodes");
     }
 
     @Test
@@ -92,15 +102,37 @@ class PluginEvidenceTest {
         addUnreadyPod();
         cluster.addAgent("oak", Map.of("/api/v1/node", NODE));
         cluster.addPod("web", "web-1", "", "containers: [{name: app}]")
-                .set("status", YAMLMapper.shared().readTree("{phase: Pending, conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable}]}"));
-        cluster.run("top").exits(0).has("^2 containers .* 2 in trouble.*\n.*\nshop/web-1/app .* no node fits\nshop/web-0/app .* not ready for .*\n$");
+                .set(
+                        "status",
+                        YAMLMapper.shared()
+                                .readTree(
+                                        "{phase: Pending, conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable}]}"));
+        cluster.run("top")
+                .exits(0)
+                .has(
+                        "^2 containers .* 2 in trouble.*\n.*\nshop/web-1/app .* no node fits\nshop/web-0/app .* not ready for .*\n$");
         cluster.run("top -A").exits(0).has("shop/web-1/app .* no node fits");
+    }
+
+    @Test
+    void topOfANamespaceKnowsWhatOnlyEventsSay() throws IOException {
+        cluster.addAgent("oak", Map.of("/api/v1/node", NODE));
+        cluster.addPod("web", "web-2", "oak", "containers: [{name: app}]")
+                .set("status", YAMLMapper.shared().readTree("""
+                phase: Pending
+                conditions: [{type: Ready, status: 'False', lastTransitionTime: '%s'}]
+                containerStatuses: [{name: app, state: {waiting: {reason: ContainerCreating}}}]
+                """.formatted(
+                                Instant.now().minusSeconds(61))));
+        addEvent("Pod", "web-2", "type: Warning, reason: FailedMount");
+        cluster.run("top").has("web-2/app .* not started .*FailedMount");
     }
 
     @Test
     void incidentsUseEventsToo() throws IOException {
         Instant now = Instant.now();
-        cluster.addAgent("oak", Map.of("/api/v1/oom", "incidents: []", "/api/v1/terminations", """
+        cluster.addAgent(
+                "oak", Map.of("/api/v1/oom", "incidents: []", "/api/v1/terminations", """
                 terminations: [{time: '%s', namespace: shop, pod: web-0, podUid: u, cause: error, sentence: It failed.,
                   containers: [{container: app, containerId: a, startedAt: %s, ended: true, exit: {code: 1, reason: Error}}]}]
                 """.formatted(now, LONG_AGO)));

@@ -1,11 +1,13 @@
 package io.kubepods.diagnosis.checks;
 
+import static io.kubepods.diagnosis.HumanUnits.duration;
+
 import io.kubepods.diagnosis.Check;
-import java.time.Duration;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.kubelet.Unready;
-import static io.kubepods.diagnosis.HumanUnits.duration;
+import java.time.Duration;
+
 public final class NotReady implements Check {
     public static final String ID = "not_ready";
     public static final int SEVERITY = 60;
@@ -27,8 +29,9 @@ public final class NotReady implements Check {
             return Result.FINE;
         }
         String why = facts.container() == null ? ": a readiness gate is closed" : "";
-        return Result.of(Problem.titled("not ready for " + duration(Duration.between(unready.since(), facts.time())) + why)
-                .severity(SEVERITY)
-                .fix("kubectl kubepods explain and the pod's Events say why."));
+        return Result.of(
+                Problem.titled("not ready for " + duration(Duration.between(unready.since(), facts.time())) + why)
+                        .severity(SEVERITY)
+                        .fix("kubectl kubepods explain and the pod's Events say why."));
     }
 }

@@ -1,24 +1,25 @@
 package io.kubepods.diagnosis.checks;
 
-import java.time.Duration;
-import io.kubepods.kubelet.Unready;
 import static io.kubepods.diagnosis.HumanUnits.duration;
+
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.kubelet.Pod;
+import io.kubepods.kubelet.Unready;
+import java.time.Duration;
 import java.util.Objects;
 
 public final class NotRunning implements Check {
     private static final String FIX = "The pod's Events say what it waits for.";
 
-@Override
+    @Override
     public Kind kind() {
         return new Kind(
                 "not_running",
                 Scope.CONTAINER,
                 "A container waits because of an error, or for more than two minutes. The plugin reports this as `not_started`. A note if"
- + " a main container only has no cgroup, has not succeeded, and the agent knows of no abnormal end.",
+                        + " a main container only has no cgroup, has not succeeded, and the agent knows of no abnormal end.",
                 FIX);
     }
 
@@ -27,7 +28,9 @@ public final class NotRunning implements Check {
         Unready unready = facts.overdue();
         if (unready != null && unready.waiting() != null && !unready.waitsAfterEnd() && !facts.isRunning()) {
             String waited = duration(Duration.between(unready.since(), facts.time()));
-            return Result.of(Problem.titled("not started for " + waited + ": " + unready.waiting()).severity(70).fix(FIX));
+            return Result.of(Problem.titled("not started for " + waited + ": " + unready.waiting())
+                    .severity(70)
+                    .fix(FIX));
         }
         Pod pod = facts.pod();
         String name = Objects.requireNonNull(facts.container());

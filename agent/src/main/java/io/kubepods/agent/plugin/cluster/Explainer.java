@@ -32,6 +32,11 @@ import tools.jackson.databind.node.MissingNode;
 
 /** Collects what the API server and the agents know about a target. */
 final class Explainer {
+    /** Each takes a request. A CronJob can have many Jobs. */
+    private static final int MAX_OWNERS = 10;
+
+    private static final int MAX_OOMS = 3;
+
     /** @param node "" if the pod has none */
     private record Place(String pod, String node) {}
 
@@ -193,8 +198,11 @@ final class Explainer {
                 .map(Existing::pod)
                 .filter(pod -> !pod.status().equals("Succeeded"))
                 .toList();
-        List<Controller> owners = surroundings.controllers(
-                live.stream().map(ClusterPod::controller).toList());
+        List<Controller> owners = surroundings.controllers(live.stream()
+                .map(ClusterPod::controller)
+                .distinct()
+                .limit(MAX_OWNERS)
+                .toList());
         Map<String, JsonNode> nodes = surroundings.nodes(ClusterPod.nodes(existing.values().stream()
                 .filter(each ->
                         !isReady(each.json) || answer(new Place(each.pod.pod(), each.pod.node())).report == null)
@@ -213,7 +221,7 @@ final class Explainer {
                             owners,
                             answer.report,
                             answer.ooms.stream()
-                                    .limit(3)
+                                    .limit(MAX_OOMS)
                                     .flatMap(oom -> oom.problems().stream())
                                     .toList(),
                             now)

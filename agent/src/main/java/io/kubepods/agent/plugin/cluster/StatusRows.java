@@ -1,12 +1,14 @@
 package io.kubepods.agent.plugin.cluster;
 
-import io.kubepods.diagnosis.checks.NotReady;
+import java.util.stream.Collectors;
+import io.kubepods.agent.plugin.evidence.Events;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
 import io.kubepods.agent.plugin.evidence.PodEvidence;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
+import io.kubepods.diagnosis.checks.NotReady;
 import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.report.ContainerReport;
 import java.time.Instant;
@@ -25,14 +27,37 @@ final class StatusRows {
     /** The ids of agents for the same facts. */
     private static final Set<String> OF_STATUS = Set.of(NotReady.ID, "not_running");
 
+    private static final int MAX_STARTING = 200;
+
     private record Troubled(ClusterPod pod, String qosClass, List<Problem> problems) {}
 
     private final Map<String, Troubled> byPod = new LinkedHashMap<>();
     private final Set<String> shown = new HashSet<>();
 
+    /** Pods on a node that have not started, and whose status has no problem. */
+    private final Map<ClusterPod, JsonNode> starting = new LinkedHashMap<>();
+
+    /** Only Events say that a volume or the sandbox keeps a pod from starting. Takes one request if a pod is starting. */
+    void addEvents(Surroundings namespace, Instant now) throws InterruptedException {
+        if (!starting.isEmpty()) {
+            Set<String> names = starting.keySet().stream().map(ClusterPod::pod).collect(Collectors.toSet());
+            Events events = namespace.events("involvedObject.kind=Pod", event -> names.contains(event.name()));
+            starting.forEach((pod, json) -> add(pod, json, events, now));
+        }
+    }
+
     void add(ClusterPod pod, JsonNode json, Instant now) {
+        add(pod, json, Events.UNREADABLE, now);
+        boolean isOnNode =
+                !pod.node().isEmpty() && text(json.path("status"), "phase").equals("Pending");
+        if (isOnNode && !has(pod.podPath()) && starting.size() < MAX_STARTING) {
+            starting.put(pod, json);
+        }
+    }
+
+    private void add(ClusterPod pod, JsonNode json, Events events, Instant now) {
         // An agent knows more about ends.
-        List<Problem> problems = PodEvidence.ofStatus(json, now).stream()
+        List<Problem> problems = PodEvidence.ofStatus(json, events, now).stream()
                 .filter(each -> each.time() == null)
                 .toList();
         if (!problems.isEmpty()) {

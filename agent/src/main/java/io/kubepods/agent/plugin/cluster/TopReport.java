@@ -1,5 +1,6 @@
 package io.kubepods.agent.plugin.cluster;
 
+import io.kubepods.kubelet.Memory;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kubepods.agent.client.AgentAnswer;
 import io.kubepods.agent.view.AgentVersion.Ability;
@@ -97,6 +98,9 @@ public record TopReport(
             if (!onlyPending) {
                 throw e;
             }
+        }
+        if (!selection.namespace().isEmpty()) {
+            statuses.addEvents(new Surroundings(cluster, selection.namespace()), now);
         }
         return pods;
     }

@@ -101,7 +101,10 @@ record End(Problem problem, Termination facts) {
                         each.throttledRatio(),
                         each.contentionRatio(),
                         null,
-                        List.of()))
+                        List.of(),
+                        each.stoppedFor(),
+                        each.gracePeriodSeconds(),
+                        each.earlierOomKills()))
                 .toList();
         Optional<TerminationCause> cause = entry.cause().in(TerminationCause.class);
         return new Termination(

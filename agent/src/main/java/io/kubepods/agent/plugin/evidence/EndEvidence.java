@@ -23,6 +23,7 @@ final class EndEvidence {
     private static final Set<TerminationCause> EXITS =
             Set.of(TerminationCause.KILLED, TerminationCause.ERROR, TerminationCause.EXITED, TerminationCause.UNKNOWN);
 
+    private static final String HOOK_FAILED = "killed because its postStart hook failed";
     private static final Pattern PLANNED = Pattern.compile("definition changed|resize requires restart");
 
     private final @Nullable ApiPod pod;
@@ -50,7 +51,9 @@ final class EndEvidence {
         Problem.Builder problem;
         if (instance == null) {
             problem = ofPod(end, events);
-        } else if (EXITS.contains(end.facts().cause())) {
+        } else if (instance.stoppedFor() != null) {
+            problem = ofStopped(end, instance, events);
+        } else if (EXITS.contains(end.facts().cause()) && instance.gracePeriodSeconds() == null) {
             problem = ofExit(
                     end,
                     instance,
@@ -86,19 +89,25 @@ final class EndEvidence {
                                     : "preempted by the pod " + event.related() + ", which has a higher priority");
         }
         if (disruption != null && disruption.reason().equals("DeadlineExceeded")) {
-            return problem.id(PluginKind.DEADLINE_EXCEEDED.id())
-                    .title("stopped at its deadline")
-                    .fix("Raise its activeDeadlineSeconds, or find out why it took longer.")
-                    .fixedBy(Problem.OWNER);
+            return problem.id(PluginKind.DEADLINE_EXCEEDED.id());
         }
         return problem;
+    }
+
+    private Problem.Builder ofStopped(End end, EndedContainer instance, Events events) {
+        Problem.Builder problem = end.problem().toBuilder();
+        if (EndedContainer.POST_START_HOOK.equals(instance.stoppedFor())) {
+            Events hooks = events.ofContainer(instance.container()).withReason("FailedPostStartHook");
+            return problem.id(PluginKind.HOOK_FAILED.id()).title(HOOK_FAILED).evidence(hooks.sentence(now));
+        }
+        return problem.evidence(events.withReason("SandboxChanged").sentence(now));
     }
 
     private Problem.Builder ofExit(End end, EndedContainer instance, JsonNode spec, Events events) {
         Problem problem = end.problem();
         Instant endedAt = end.facts().time();
         Instant startedAt = instance.startedAt();
-        if (startedAt == null || problem.id().equals("start_failed")) {
+        if (startedAt == null || (instance.exit() != null && instance.exit().isStartError())) {
             return problem.toBuilder();
         }
         Events own = events.ofContainer(instance.container());
@@ -116,7 +125,7 @@ final class EndEvidence {
                     end,
                     instance,
                     PluginKind.HOOK_FAILED
-                            .problem(0, "killed because its postStart hook failed")
+                            .problem(0, HOOK_FAILED)
                             .evidence(hooks.sentence(now))
                             .fix("Fix the hook. Kubernetes keeps its output out of Events; the kubelet's log has it."));
         }
@@ -179,8 +188,7 @@ final class EndEvidence {
     private static void addStatus(Problem.Builder problem, ApiPod pod, EndedContainer instance) {
         JsonNode terminated = pod.terminated(instance.containerId());
         ContainerExit exit = instance.exit();
-        boolean isOfRuntime =
-                text(terminated, "reason").matches("StartError|ContainerCannotRun") || (exit != null && exit.isLost());
+        boolean isOfRuntime = exit != null && (exit.isStartError() || exit.isLost());
         problem.evidence(
                 Api.quote(isOfRuntime ? "Kubernetes says" : "Its termination message", text(terminated, "message")));
         JsonNode status = pod.statusOf(instance.container());

@@ -1,12 +1,12 @@
 package io.kubepods.agent.plugin.evidence;
 
-import io.kubepods.diagnosis.checks.NotReady;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
 import io.kubepods.agent.view.ReportedProblems;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.NotReady;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
@@ -53,9 +53,9 @@ public record PodEvidence(
     /** These checks need only the spec. */
     private static final Set<String> OF_SPEC = Set.of("memory_unit", "resize_infeasible");
 
-    /** Returns the problems of a pod that does not run or is not ready, from its status alone. */
-    public static List<Problem> ofStatus(JsonNode pod, Instant now) {
-        return new PodEvidence(pod, Events.UNREADABLE, MissingNode.getInstance(), List.of(), null, List.of(), now)
+    /** Returns the problems that need no agent and no other object. */
+    public static List<Problem> ofStatus(JsonNode pod, Events events, Instant now) {
+        return new PodEvidence(pod, events, MissingNode.getInstance(), List.of(), null, List.of(), now)
                 .diagnosis()
                 .problems();
     }
@@ -124,12 +124,19 @@ public record PodEvidence(
         ends.stream()
                 .sorted(Comparator.comparing(Problem::time, Comparator.nullsFirst(Comparator.<Instant>naturalOrder()))
                         .reversed())
-                .forEach(end -> byKind.merge(
-                        Arrays.asList(end.id(), end.container(), end.title().replaceFirst("^probably ", "")),
-                        end,
-                        (last, earlier) -> last.toBuilder()
-                                .count(last.count() + earlier.count())
-                                .build()));
+                .forEach(end -> {
+                    // The count of a probe is that of its Event, which includes the earlier ends.
+                    boolean isProbe = end.id().equals(ProbeKill.ID);
+                    byKind.merge(
+                            Arrays.asList(end.id(), end.container(), isProbe ? "" : end.title()),
+                            end,
+                            (last, earlier) -> last.toBuilder()
+                                    .count(
+                                            isProbe
+                                                    ? Math.max(last.count(), earlier.count())
+                                                    : last.count() + earlier.count())
+                                    .build());
+                });
         return byKind.values();
     }
 
@@ -142,6 +149,10 @@ public record PodEvidence(
                     && api.parsed().lifecycle().disruption() == null
                     && !api.isDeleted()) {
                 found.add(Shutdown.completed(api));
+            } else if (text(api.status(), "phase").equals("Failed")
+                    && !api.isDeleted()
+                    && found.stream().allMatch(Problem::isNote)) {
+                found.add(Shutdown.failed(api));
             }
             return;
         }

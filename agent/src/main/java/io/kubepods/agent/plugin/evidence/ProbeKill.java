@@ -25,6 +25,8 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
     /** "Container c failed liveness probe, will be restarted", or "Init container …" for a sidecar (kuberuntime_manager.go). */
     private static final Pattern KILLING = Pattern.compile("ontainer \\S+ failed (liveness|startup) probe");
 
+    private static final Duration TIME_TO_STOP = Duration.ofMinutes(2);
+
     private Events kills() {
         return events.ofContainer(container)
                 .withReason("Killing")
@@ -41,17 +43,22 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
     Optional<Event> precedent() {
         return kills().where(event -> event.first().isBefore(endedAt))
                 .where(event -> (event.last().isAfter(endedAt) && event.count() > 2) || events.mayBeRateLimited())
-                .where(event -> Duration.between(startedAt, endedAt)
-                                .compareTo(probe(event).earliestFailure())
-                        >= 0)
+                .where(event -> canHaveEnded(probe(event)))
                 .newest();
     }
 
     boolean isPossible() {
-        Duration age = Duration.between(startedAt, endedAt);
         return Stream.of("liveness", "startup")
                 .map(type -> Probe.of(type, spec, events))
-                .anyMatch(probe -> probe.exists() && age.compareTo(probe.earliestFailure()) >= 0);
+                .anyMatch(probe -> probe.exists() && canHaveEnded(probe));
+    }
+
+    /** Both times of the age are rounded down, so it may be a second too low. */
+    private boolean canHaveEnded(Probe probe) {
+        Duration age = Duration.between(startedAt, endedAt).plusSeconds(1);
+        boolean isOver =
+                probe.type().equals("startup") && age.minus(TIME_TO_STOP).compareTo(probe.latestFirstFailure()) > 0;
+        return !probe.exists() || (age.compareTo(probe.earliestFailure()) >= 0 && !isOver);
     }
 
     /** Returns why Events cannot refute a kill; null if they can. */

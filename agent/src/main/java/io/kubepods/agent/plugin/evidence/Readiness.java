@@ -1,10 +1,10 @@
 package io.kubepods.agent.plugin.evidence;
 
-import io.kubepods.diagnosis.checks.NotReady;
 import static io.kubepods.agent.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.NotReady;
 import io.kubepods.kubelet.Unready;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Says why a pod whose containers run is not ready. */
 final class Readiness {
-    
+
     private static final Duration FIRST_PROBES = Duration.ofSeconds(30);
 
     private Readiness() {}
@@ -107,6 +107,8 @@ final class Readiness {
     }
 
     private static Problem.Builder notReady(ApiPod pod, Instant since, String why) {
-        return Problem.titled("not ready for " + pod.since(since) + why).id(NotReady.ID).severity(NotReady.SEVERITY);
+        return Problem.titled("not ready for " + pod.since(since) + why)
+                .id(NotReady.ID)
+                .severity(NotReady.SEVERITY);
     }
 }

@@ -30,6 +30,21 @@ final class Shutdown {
                 .build();
     }
 
+    /** For a pod whose status has no end that would explain it. */
+    static Problem failed(ApiPod pod) {
+        Problem.Builder problem = Problem.titled("failed, but the pod's status does not say how")
+                .id("ended")
+                .severity(30)
+                .evidence(Api.says(text(pod.status(), "message")));
+        pod.statuses().stream()
+                .map(each -> each.at("/state/terminated/message").asString(""))
+                .distinct()
+                .forEach(message -> problem.evidence(Api.says(message)));
+        return problem.evidence(pod.events().where(Event::isWarning).sentence(pod.now()))
+                .fix("Look at the Events of its node.")
+                .build();
+    }
+
     static Problem deletion(ApiPod pod) {
         JsonNode metadata = pod.json().path("metadata");
         Instant deadline = Api.time(metadata, "deletionTimestamp", pod.now());

@@ -1,9 +1,9 @@
 package io.kubepods.agent.plugin.evidence;
 
-import io.kubepods.diagnosis.checks.NotReady;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.NotReady;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

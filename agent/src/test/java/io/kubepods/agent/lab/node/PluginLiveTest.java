@@ -29,8 +29,8 @@ class PluginLiveTest {
     void everyCommandWorks(String agents) throws IOException {
         assertHas(agents + "/deleted", "Pod lab/gone on node \\S+: Deleted.*OOM.*32Mi.*exit 0");
         assertHas(agents + "/deployment", "2 of 2 pods .*OOM.*exit 0");
-        assertHas(agents + "/top", "lab/cart-\\S+/main [^\n]* OOM .*observing/agents-.*exit 0");
-        assertHas(agents + "/incidents", "^3 incidents .* oom:container_limit +1 +lab/gone .*exit 0");
+        assertHas(agents + "/top", "lab/cart-\\S+/main [^\n]*OOM.*observing/agents-.*exit 0");
+        assertHas(agents + "/incidents", "^3 incidents .*Pod lab/gone [^\n]*\n[^\n]*(OOM-killed|32Mi).*exit 0");
         assertHas(
                 agents + "/advise",
                 "HorizontalPodAutoscaler cart.*32Mi → 120Mi[^\n]*LimitRange.*history is from the Service lab/prometheus-operated:9090.*exit 0");

@@ -46,6 +46,16 @@ class PodEvidenceTest {
     }
 
     @Test
+    void aContainerThatTheKubeletHasJustRestartedIsStarting() {
+        unready(5, "readinessProbe: {}").notReadySince(4).expect("", "starting");
+    }
+
+    @Test
+    void aFailedPodIsNeverFine() {
+        new Scene().set("/status", "phase: Failed").expect("ended");
+    }
+
+    @Test
     void aReadinessProbeThatTimesOutGetsTheFixOfTheSlowness() {
         Scene scene = unready(90, "readinessProbe: {}")
                 .agent(THROTTLED)
