@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Written by the watcher's thread, read by any.
  */
-public class PodStore implements PodSource {
+class PodStore implements PodSource {
     static final Duration GRACE = Duration.ofMinutes(5);
 
     /** The API keeps the pods of finished Jobs until they are deleted, by default up to 12,500 (--terminated-pod-gc-threshold). */
@@ -103,7 +103,7 @@ public class PodStore implements PodSource {
         }
     }
 
-    public PodStore(LongSupplier nanos) {
+    PodStore(LongSupplier nanos) {
         this.nanos = nanos;
     }
 
@@ -162,13 +162,13 @@ public class PodStore implements PodSource {
         }
     }
 
-    public synchronized void put(Pod pod) {
+    synchronized void put(Pod pod) {
         add(claim(pod, null));
         limitEnded();
     }
 
     /** Marks a pod as deleted. The argument is its last state. */
-    public synchronized void remove(Pod pod) {
+    synchronized void remove(Pod pod) {
         add(deleted(pod));
         limitEnded();
     }
@@ -233,7 +233,7 @@ public class PodStore implements PodSource {
     }
 
     /** Removes pods that were deleted long enough ago. */
-    public synchronized void expire() {
+    synchronized void expire() {
         long now = nanos.getAsLong();
         while (!deleted.isEmpty() && deleted.get(0).isExpired(now)) {
             drop(deleted.get(0));

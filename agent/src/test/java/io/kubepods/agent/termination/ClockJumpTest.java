@@ -5,8 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.InMemory;
-import io.kubepods.agent.pods.TenantNode;
-import io.kubepods.agent.pods.TenantNode.TenantPod;
+import io.kubepods.agent.termination.TenantNode.TenantPod;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
 import java.io.IOException;

@@ -114,4 +114,17 @@ class DisruptionsTest extends EndsNode {
         show(DELETED, "restartPolicy: " + policy, target("EvictionByEvictionAPI") + status);
         assertEquals(causes, causes());
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "EvictionByEvictionAPI, drained, 0",
+        "PreemptionByScheduler, preempted, 1",
+        "DeletionByTaintManager, stopped, 1"
+    })
+    void aDisruptionExplainsTheExitCode(String reason, String cause, int inTrouble) {
+        end(DELETED, "restartPolicy: Always", target(reason) + exit(1, 137, "Error"));
+        assertEquals(cause, causes());
+        assertEquals(1, counted());
+        assertHas(inTrouble + " in trouble", top());
+    }
 }

@@ -10,8 +10,10 @@ import io.kubepods.InMemory;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.StateFile;
 import io.kubepods.agent.pods.ApiPods;
+import io.kubepods.agent.view.TopText;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.Pod;
+import io.kubepods.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.termination.EndedContainer;
 import io.kubepods.termination.Termination;
@@ -194,6 +196,14 @@ abstract class EndsNode {
 
     EndedContainer lastContainer() {
         return last().containers().get(0);
+    }
+
+    String line() {
+        return IncidentReporter.line(last());
+    }
+
+    String top() {
+        return TopText.of(sampler.nodeReport(), TopText.UNLIMITED, 100);
     }
 
     String causes() {

@@ -10,8 +10,7 @@ import io.kubepods.agent.http.HttpServer;
 import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.http.ServerSecurity;
 import io.kubepods.agent.plugin.SimulatedCluster;
-import io.kubepods.agent.pods.TenantNode;
-import io.kubepods.agent.pods.TenantNode.TenantPod;
+import io.kubepods.agent.termination.TenantNode.TenantPod;
 import io.kubepods.agent.view.Routes;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.Terminations;
@@ -115,7 +114,7 @@ class FloodTest {
         ask(cluster -> {
             cluster.run("explain running -n ci")
                     .exits(2)
-                    .has("An abnormal end up to .* may be missing")
+                    .has("ends up to .*the agent had too many")
                     .has("INCOMPLETE");
             cluster.run("explain gone -n ci").exits(2).has("INCOMPLETE");
             cluster.run("explain healthy -n ci").exits(0);

@@ -3,6 +3,8 @@ package io.kubepods.agent.termination;
 import static io.kubepods.PlainNode.podPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.agent.view.PodSearch;
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationLog;
 import java.io.IOException;
@@ -86,6 +88,17 @@ class GracePeriodTest extends EndsNode {
     void aCrashCountsIfTheStatusShowsItOnlyAfterTheDeletion() {
         end(deleted(30), ALWAYS, exit(1, 2, "Error").replace("NOW", "NOW-8"));
         assertEquals("error", causes());
+    }
+
+    @Test
+    void explainShowsItButTheDeletedPodIsNotInTrouble() {
+        delete(30, 30, ALWAYS, exit(1, 137, "Error"));
+        assertEquals(
+                List.of("grace_period_exceeded"),
+                PodSearch.explain(sampler, "shop/p1").problems().stream()
+                        .map(Problem::id)
+                        .toList());
+        assertHas("0 in trouble", top());
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.kubepods.agent.pods;
+package io.kubepods.agent.termination;
 
 import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.id;
@@ -7,6 +7,7 @@ import static io.kubepods.PlainNode.uid;
 
 import io.kubepods.PlainNode;
 import io.kubepods.agent.StateFile;
+import io.kubepods.agent.pods.ApiPods;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.sampler.NodeSampler;
@@ -22,16 +23,14 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** A node with pods of several namespaces, whose agent can be restarted and whose wall clock can be set. */
-public final class TenantNode implements AutoCloseable {
-    public final Path stateFile;
-    public NodeSampler sampler;
+final class TenantNode implements AutoCloseable {
+    final Path stateFile;
+    NodeSampler sampler;
 
     private final PlainNode files;
-    private final PodStore pods = new PodStore(this::nanos);
+    private final ApiPods pods = new ApiPods(this::nanos);
     /** The plugin looks back an hour from the real time. */
     private Instant start = Instant.now().minusSeconds(1_800).truncatedTo(ChronoUnit.SECONDS);
 
@@ -39,7 +38,7 @@ public final class TenantNode implements AutoCloseable {
     private int ids;
 
     /** A pod with the container main. */
-    public final class TenantPod {
+    final class TenantPod {
         private final String namespace;
         private final String name;
         private final int number = ++ids;
@@ -62,32 +61,32 @@ public final class TenantNode implements AutoCloseable {
         }
 
         /** Kills one process. The container survives. */
-        public TenantPod oom() {
+        TenantPod oom() {
             files.count(containerPath(number, container), PlainNode.Event.OOM, 1);
             files.count(containerPath(number, container), PlainNode.Event.OOM_KILL, 1);
             return this;
         }
 
         /** Ends the container and starts the next instance. */
-        public void crash(int code) {
+        void crash(int code) {
             files.remove(containerPath(number, container));
             lastState = terminated(code);
             run();
         }
 
         /** Ends the container and the pod. */
-        public TenantPod finish(int code) {
+        TenantPod finish(int code) {
             files.remove(podPath(number));
             show(code == 0 ? "phase: Succeeded," : "phase: Failed,", terminated(code));
             return this;
         }
 
-        public void evict() {
+        void evict() {
             files.remove(podPath(number));
             show("phase: Failed, reason: Evicted, message: 'The node was low on resource: memory.',", terminated(137));
         }
 
-        public void delete() {
+        void delete() {
             pods.remove(read());
         }
 
@@ -106,11 +105,11 @@ public final class TenantNode implements AutoCloseable {
             String yaml =
                     "{metadata: {namespace: %s, name: %s, uid: %s}, spec: {containers: [{name: main}]}, status: {%s}}"
                             .formatted(namespace, name, uid(number), status);
-            return PodReader.read(YAMLMapper.shared().readTree(yaml), Set.of()).orElseThrow();
+            return ApiPods.read(yaml);
         }
     }
 
-    public TenantNode(Path directory) throws IOException {
+    TenantNode(Path directory) throws IOException {
         files = PlainNode.withKubepods(directory);
         stateFile = directory.resolve("state.json");
         Files.writeString(
@@ -124,7 +123,7 @@ public final class TenantNode implements AutoCloseable {
 
     private NodeSampler newSampler() {
         PosixFiles posix = new PosixFiles();
-        NodeSampler created = new NodeSampler(posix, posix, files.cgroupfs, files.procfs, pods, this::nanos);
+        NodeSampler created = new NodeSampler(posix, posix, files.cgroupfs, files.procfs, pods.source(), this::nanos);
         created.useWallClock(() -> now().toEpochMilli());
         return created;
     }
@@ -133,21 +132,21 @@ public final class TenantNode implements AutoCloseable {
         return second * 1_000_000_000L;
     }
 
-    public Instant now() {
+    Instant now() {
         return start.plusSeconds(second);
     }
 
-    public void setClock(Duration by) {
+    void setClock(Duration by) {
         start = start.plus(by);
     }
 
-    public TenantPod run(String namespace, String name) {
+    TenantPod run(String namespace, String name) {
         TenantPod pod = new TenantPod(namespace, name);
         pod.run();
         return pod;
     }
 
-    public void ticks(int count) {
+    void ticks(int count) {
         for (int i = 0; i < count; i++) {
             second++;
             pods.expire();
@@ -155,7 +154,7 @@ public final class TenantNode implements AutoCloseable {
         }
     }
 
-    public void stopAgent() throws IOException {
+    void stopAgent() throws IOException {
         sampler.markStateUnsaved();
         StateFile.State state = new StateFile.State(Objects.requireNonNull(sampler.takeState("boot")), log().save());
         StateFile.open(stateFile, files.procfs).write(state, 0);
@@ -163,7 +162,7 @@ public final class TenantNode implements AutoCloseable {
         second += 5;
     }
 
-    public void startAgent() throws IOException {
+    void startAgent() throws IOException {
         sampler = newSampler();
         StateFile.State saved = StateFile.open(stateFile, files.procfs).read().orElseThrow();
         sampler.restore(saved.ooms());
@@ -171,23 +170,23 @@ public final class TenantNode implements AutoCloseable {
         ticks(15);
     }
 
-    public void restartAgent() throws IOException {
+    void restartAgent() throws IOException {
         stopAgent();
         startAgent();
     }
 
-    public TerminationLog log() {
+    TerminationLog log() {
         return sampler.terminations(Terminations::log);
     }
 
     /** The newest first. */
-    public List<Termination> ends(String namespace) {
+    List<Termination> ends(String namespace) {
         return log().all().stream()
                 .filter(end -> end.namespace().equals(namespace))
                 .toList();
     }
 
-    public long counted(String namespace) {
+    long counted(String namespace) {
         return log().counts().containers().stream()
                 .filter(count -> count.key().namespace().equals(namespace))
                 .mapToLong(TerminationCount::count)

@@ -1,0 +1,56 @@
+package io.kubepods.agent.termination;
+
+import static io.kubepods.PlainNode.podPath;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.termination.TerminationLog;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Thousands of pods that come and go. */
+class JobChurnTest extends EndsNode {
+    /** Every second Job fails, and all stay in the API. */
+    @Test
+    @Tag("stress")
+    void tenThousandJobsLeaveMemoryAndStateBounded() throws IOException {
+        end("", "", EVICTED);
+        long heapAfterFirst = 0;
+        for (int first = 100; first < 10_100; first += 50) {
+            IntStream.range(first, first + 50).forEach(this::run);
+            ticks(2);
+            for (int job = first; job < first + 50; job++) {
+                node.remove(podPath(job));
+                pods.put(pod(
+                        job,
+                        "",
+                        "",
+                        "phase: " + (job % 2 == 0 ? "Succeeded, " : "Failed, ") + exit(job, job % 2, "Error")));
+            }
+            second += 10;
+            ticks(1);
+            heapAfterFirst = first == 5_100 ? liveHeap() : heapAfterFirst;
+        }
+        long growth = liveHeap() - heapAfterFirst;
+        ticks(15);
+        restartAgent();
+        System.out.printf(
+                "The last 5,000 Jobs added %d bytes of heap. The state file has %d.%n", growth, Files.size(stateFile));
+        assertTrue(growth < 500_000, growth + " bytes");
+        assertTrue(Files.size(stateFile) < 500_000);
+        assertEquals(TerminationLog.MAX_RECORDS, log().all().size());
+        assertEquals(TerminationLog.MAX_COUNTS - 1, counted());
+        assertEquals(1, log().counts().evictions().size());
+        assertHas("evicted", causes());
+    }
+
+    private static long liveHeap() {
+        for (int i = 0; i < 4; i++) { // only every fourth collection leaves no gaps (MarkSweepAlwaysCompactCount)
+            System.gc();
+        }
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
+}

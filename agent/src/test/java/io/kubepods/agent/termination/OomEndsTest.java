@@ -1,0 +1,90 @@
+package io.kubepods.agent.termination;
+
+import static io.kubepods.PlainNode.containerPath;
+import static io.kubepods.PlainNode.id;
+import static io.kubepods.PlainNode.podPath;
+import static io.kubepods.PlainNode.uid;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kubepods.PlainNode;
+import io.kubepods.agent.view.PodSearch;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Ends after an OOM kill that the agent has seen. */
+class OomEndsTest extends EndsNode {
+    @Test
+    void anOomKillInTheSandboxEndsTheContainer() {
+        node.add(uid(1), id(9));
+        node.writeEvents(containerPath(1, 9));
+        ticks(5);
+        node.count(podPath(1), PlainNode.Event.OOM, 1);
+        node.count(containerPath(1, 9), PlainNode.Event.OOM_KILL, 1);
+        end("", "", exit(1, 137, "Error"));
+        assertEquals("oom", causes());
+        assertEquals(1, counted());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        " 2, 137, OOMKilled, oom,        working set jumped from 80Mi to 1Gi",
+        " 2, 137, Error,     oom,        The pod's status does not show the OOM kill",
+        " 2, 143, OOMKilled, killed oom, 'Its status says OOMKilled, but it had survived an OOM kill'",
+        "70, 137, OOMKilled, killed oom, it had survived an OOM kill 1 min before",
+    })
+    void theKernelDecidesWhatWasAnOomKill(int secondsLater, int code, String reason, String causes, String words) {
+        node.count(containerPath(1, 1), PlainNode.Event.OOM, 1);
+        node.count(containerPath(1, 1), PlainNode.Event.OOM_KILL, 1);
+        ticks(secondsLater);
+        end("", "", exit(1, code, reason));
+        assertEquals(causes, causes());
+        assertHas(words, line());
+        assertEquals(1, counted());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"450, This pod and the others caused the shortage together", "200, This pod caused the shortage"})
+    void aVictimIsBlamedAloneOnlyIfItGrewMuchMore(int other, String suspicion) {
+        run(2);
+        ticks(320);
+        use(500, podPath(1));
+        ticks(60);
+        use(other, podPath(2));
+        node.count(PlainNode.KUBEPODS, PlainNode.Event.OOM, 1);
+        node.count(containerPath(1, 1), PlainNode.Event.OOM_KILL, 1);
+        ticks(15);
+        assertHas("Suspicion: " + suspicion, line());
+    }
+
+    @Test
+    void anOomOfAllPodsNamesOneThatGrewWithinASecond() {
+        run(2);
+        ticks(320);
+        use(900, podPath(2));
+        node.count(PlainNode.KUBEPODS, PlainNode.Event.OOM, 1);
+        node.count(containerPath(1, 1), PlainNode.Event.OOM_KILL, 1);
+        ticks(15);
+        assertHas("before, shop/p2 grew by 820Mi to 900Mi, 850Mi above its request of 50Mi. Suspicion: Others", line());
+    }
+
+    @Test
+    void memoryIsReadEverySecondOnlyNearTheLimit() {
+        ticks(60);
+        assertEquals(3, valuesOfLastHalfMinute());
+        use(1_000, containerPath(1, 1));
+        ticks(100);
+        assertEquals(30, valuesOfLastHalfMinute());
+    }
+
+    private long valuesOfLastHalfMinute() {
+        return IntStream.of(PodSearch.explain(sampler, "p1")
+                        .history()
+                        .get(0)
+                        .workingSetBytes()
+                        .secondsAgo())
+                .filter(age -> age < 30)
+                .count();
+    }
+}
