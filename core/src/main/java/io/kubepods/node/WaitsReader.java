@@ -103,9 +103,12 @@ final class WaitsReader {
         Track track = new Track(isNew, lastTick);
         if (isNew) { // what its pod and its slice have counted so far is not its own
             Slice slice = sliceOf(container);
+            if (pod != null && pod.sample().limitHits() > 0) {
+                reader.read(pod, LOCAL_EVENTS, lastTick);
+            }
             track.waits.start(Counter.POD_LIMIT, localEvents(pod, MemoryEvents.MAX));
             track.waits.start(Counter.HIGH, localEvents(pod, MemoryEvents.HIGH));
-            track.waits.start(Counter.SLICE_LIMIT, slice == null ? Value.ABSENT : slice.hits);
+            track.waits.start(Counter.SLICE_LIMIT, slice == null ? Value.ABSENT : readHits(slice.cgroup, lastTick));
         }
         container.waits = track;
     }
@@ -139,17 +142,17 @@ final class WaitsReader {
             } else if (slices.get(i).cgroup != cgroup) {
                 slices.set(i, new Slice(cgroup));
             }
-            reader.read(cgroup, LOCAL_EVENTS, now);
-        }
-        for (int i = 0; i < slices.size(); i++) {
             Slice slice = slices.get(i);
-            slice.memoryWait = readSome(slice.cgroup, MEMORY_PRESSURE);
-            slice.ioWait = readSome(slice.cgroup, IO_PRESSURE);
-            slice.hits = localEvents(slice.cgroup, MemoryEvents.MAX);
-            if (slice.cgroup.role() == CgroupName.Role.QOS) {
-                slice.hits += localEvents(slice.cgroup.parent(), MemoryEvents.MAX);
-            }
+            slice.memoryWait = readSome(cgroup, MEMORY_PRESSURE);
+            slice.ioWait = readSome(cgroup, IO_PRESSURE);
+            slice.hits = readHits(cgroup, now);
         }
+    }
+
+    private long readHits(Cgroup slice, long time) {
+        reader.read(slice, LOCAL_EVENTS, time);
+        Cgroup above = slice.role() == CgroupName.Role.QOS ? slice.parent() : null;
+        return localEvents(slice, MemoryEvents.MAX) + (above == null ? 0 : readHits(above, time));
     }
 
     private long readSome(Cgroup cgroup, CgroupFile[] pressure) {
@@ -183,7 +186,7 @@ final class WaitsReader {
                     own.pressure(CgroupFile.MEMORY_PRESSURE).fullMicros());
         }
         waits.set(Counter.SLICE_LIMIT, slice == null ? Value.ABSENT : slice.hits);
-        if (readHits(container, waits) > 0 || waited >= MIN_MEMORY_WAIT_MICROS) {
+        if (recordHits(container, waits) > 0 || waited >= MIN_MEMORY_WAIT_MICROS) {
             readMemory(container, track);
         } else {
             waits.set(Counter.RECLAIMED, Value.ABSENT);
@@ -223,7 +226,7 @@ final class WaitsReader {
     }
 
     /** Returns how often the container or its pod has reached a limit in this interval. */
-    private long readHits(ContainerState container, Waits waits) {
+    private long recordHits(ContainerState container, Waits waits) {
         Cgroup pod = container.pod().cgroup();
         CgroupSample sample = container.cgroup().sample();
         if (pod != null && pod.sample().limitHits() > 0) {

@@ -165,8 +165,10 @@ class WaitsTest {
 
     @Test
     void aNewContainerCountsFromItsBirthButNotItsPodsPast() {
-        seconds(20, () -> hit(podPath(1), 100));
-        seconds(10, () -> {});
+        seconds(20, () -> {
+            hit(podPath(1), 100);
+            hit(KUBEPODS, 100);
+        });
         String born = containerPath(1, 3);
         create(born);
         hit(born, 7);

@@ -9,9 +9,6 @@ import io.kubepods.node.Reclaim;
 import java.util.Set;
 
 public final class MemoryHigh implements Check {
-    /** Freeing cache takes less. So much is the sleep with which the kernel punishes a cgroup that stays above memory.high. */
-    private static final double PUNISHED = 0.5;
-
     @Override
     public Kind kind() {
         return new Kind(
@@ -33,7 +30,7 @@ public final class MemoryHigh implements Check {
         boolean isStuckAbove =
                 amounts.usage() != null && amounts.high() != null && amounts.usage() > 1.01 * amounts.high();
         boolean isWaitUnknown = facts.measured().memory().waiting() == null;
-        if (!shortage.isHarmful() && shortage.waiting() < PUNISHED && !(isWaitUnknown && isStuckAbove)) {
+        if (!shortage.isHarmful() && !shortage.isStuck() && !(isWaitUnknown && isStuckAbove)) {
             return shortage.reclaim().rates() == null ? Reclaiming.NO_RATE : Result.FINE;
         }
         String symptom = isWaitUnknown && !shortage.rereads() ? "is slowed down" : shortage.symptom();

@@ -25,6 +25,8 @@ record MemoryShortage(Measurements measured, Reclaim reclaim) {
     /** The alert KubepodsReclaiming has the same value. */
     private static final double MUCH_WAITING = 0.05;
 
+    private static final double MOSTLY_WAITING = 0.5;
+    private static final long STREAMED_BYTES = 1 << 30;
     private static final double MUCH_IO_WAIT = 0.1;
     private static final double LITTLE = 0.1;
     /** A container that reads new files also loses and rereads a few pages of its program. */
@@ -69,7 +71,7 @@ record MemoryShortage(Measurements measured, Reclaim reclaim) {
         return usage != null && limit != null && LimitUse.isNear(LimitUse.share(usage, limit));
     }
 
-    private boolean isOften(long hits) {
+    boolean isOften(long hits) {
         Reclaim.Rates rates = reclaim.rates();
         return rates != null && hits >= OFTEN_PER_SECOND * rates.seconds();
     }
@@ -86,6 +88,16 @@ record MemoryShortage(Measurements measured, Reclaim reclaim) {
     /** True if it waits and has no page cache to give up, or if it needs again what the kernel has taken. */
     boolean isHarmful() {
         return rereads() || (waits() && (hasLittleCache() || swappedInBytes() >= MIN_REREAD_BYTES));
+    }
+
+    /** True if it mostly waits, and not because it passes a lot of new files through its cache. */
+    boolean isStuck() {
+        return waiting() >= MOSTLY_WAITING && reclaimedBytes() < STREAMED_BYTES;
+    }
+
+    /** True if its wait may be the work of freeing its own cache for new files. */
+    boolean mayStream() {
+        return !isHarmful() && !isStuck() && reclaimedBytes() >= Math.min(STREAMED_BYTES, cacheBytes());
     }
 
     boolean rereads() {
@@ -120,13 +132,13 @@ record MemoryShortage(Measurements measured, Reclaim reclaim) {
         return rates == null ? 0 : rates.swappedInBytes();
     }
 
-    long cacheBytes() {
+    private long cacheBytes() {
         return requireNonNullElse(reclaim.amounts().cache(), 0L);
     }
 
     /** "rereads its files" or "waits 60 % of the time for memory". */
     String symptom() {
-        return rereads() && waiting() < 0.5
+        return rereads() && waiting() < MOSTLY_WAITING
                 ? "rereads its files"
                 : "waits " + percent(waiting()) + " of the time for memory";
     }
@@ -147,17 +159,19 @@ record MemoryShortage(Measurements measured, Reclaim reclaim) {
             sentences.add(
                     "In " + Math.round(rates.seconds()) + " s it read " + bytes(swappedInBytes()) + " back from swap.");
         }
-        if (rereads() && waits() && waiting() < 0.5) {
+        if (rereads() && waits() && waiting() < MOSTLY_WAITING) {
             sentences.add("It waited " + percent(waiting()) + " of the time for memory.");
         }
         return String.join(" ", sentences);
     }
 
-    /** "It uses 47.9Mi, of which 46.1Mi are page cache."; "" if unknown. */
+    /** "It uses 47.9Mi, of which 46.1Mi is page cache."; "" if unknown. */
     String use() {
         Reclaim.Amounts amounts = reclaim.amounts();
-        return amounts.usage() == null || amounts.cache() == null
-                ? ""
-                : "It uses " + bytes(amounts.usage()) + ", of which " + bytes(amounts.cache()) + " is page cache.";
+        if (amounts.usage() == null || amounts.cache() == null) {
+            return "";
+        }
+        String cache = amounts.cache() == 0 ? "none" : bytes(amounts.cache());
+        return "It uses " + bytes(amounts.usage()) + ", of which " + cache + " is page cache.";
     }
 }

@@ -15,11 +15,7 @@ import java.util.Set;
 
 public final class NodeMemoryShort implements Check {
     private static final double MUCH_WAITING = 0.1;
-    /** Freeing one's own cache takes less. */
-    private static final double MOSTLY_WAITING = 0.5;
-
     private static final double LITTLE_AVAILABLE = 0.1;
-    private static final long MUCH_RECLAIMED_BYTES = 1 << 30;
     private static final long MIN_HOLDER_BYTES = 32 << 20;
     private static final int MAX_HOLDERS = 3;
 
@@ -56,10 +52,7 @@ public final class NodeMemoryShort implements Check {
 
     /** On a node whose cache is full, a container that streams through files frees its own cache. That is no shortage. */
     private static boolean suffers(MemoryShortage shortage) {
-        boolean mayStream = !shortage.isHarmful()
-                && shortage.waiting() < MOSTLY_WAITING
-                && shortage.reclaimedBytes() >= Math.min(MUCH_RECLAIMED_BYTES, shortage.cacheBytes());
-        return shortage.rereads() || (shortage.waiting() >= MUCH_WAITING && !mayStream);
+        return shortage.rereads() || (shortage.waiting() >= MUCH_WAITING && !shortage.mayStream());
     }
 
     private static Result unknown(String why) {
@@ -74,9 +67,9 @@ public final class NodeMemoryShort implements Check {
 
     private static Result ofNode(Facts facts, MemoryShortage shortage) {
         Reclaim reclaim = shortage.reclaim();
-        boolean isAtLimitOfPods = reclaim.hits().slices() > 0;
+        boolean isAtLimitOfPods = shortage.isOften(reclaim.hits().slices());
         boolean isProven = isAtLimitOfPods || shortage.reclaimedBytes() > 0 || isFull(facts.node());
-        if (!isProven && shortage.waiting() < MOSTLY_WAITING) {
+        if (!isProven && !shortage.isStuck()) {
             return unknown("nothing shows that the node is full");
         }
         return Result.of(Problem.titled(
