@@ -1,12 +1,12 @@
 package io.kubepods.agent.plugin;
 
-import io.kubepods.diagnosis.Problem;
 import io.kubepods.agent.plugin.cluster.Agents.Coverage;
 import io.kubepods.agent.plugin.cluster.Incidents;
 import io.kubepods.agent.plugin.cluster.Incidents.Incident;
 import io.kubepods.agent.plugin.cluster.TopReport;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.TopText;
+import io.kubepods.diagnosis.Problem;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

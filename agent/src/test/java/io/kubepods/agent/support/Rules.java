@@ -19,6 +19,24 @@ public final class Rules {
         return Files.readString(FILE).replaceAll("(?m)^  interval: .*\n", "").replace("[1h:10m]", "[1m:1s]");
     }
 
+    /** The alert's condition with the expressions of the recorded series in their place, for times at which no rules ran. */
+    public static String expanded(String alert) throws IOException {
+        List<JsonNode> rules = all();
+        String expression = rules.stream()
+                .filter(rule -> rule.path("alert").asString("").equals(alert))
+                .findFirst()
+                .orElseThrow()
+                .get("expr")
+                .asString();
+        for (JsonNode rule : rules) {
+            if (rule.has("record")) {
+                expression = expression.replace(
+                        rule.get("record").asString(), "(" + rule.get("expr").asString() + ")");
+            }
+        }
+        return expression;
+    }
+
     public static List<JsonNode> all() throws IOException {
         List<JsonNode> rules = new ArrayList<>();
         for (JsonNode group : new YAMLMapper().readTree(Files.readString(FILE)).path("groups")) {

@@ -1,9 +1,8 @@
 package io.kubepods.agent.plugin.cluster;
 
-import java.util.stream.Collectors;
-import io.kubepods.agent.plugin.evidence.Events;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
+import io.kubepods.agent.plugin.evidence.Events;
 import io.kubepods.agent.plugin.evidence.PodEvidence;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 

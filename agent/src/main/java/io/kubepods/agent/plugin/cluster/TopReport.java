@@ -1,6 +1,5 @@
 package io.kubepods.agent.plugin.cluster;
 
-import io.kubepods.kubelet.Memory;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kubepods.agent.client.AgentAnswer;
 import io.kubepods.agent.view.AgentVersion.Ability;

@@ -48,20 +48,8 @@ class PrometheusProfilesLiveTest {
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         start = Instant.now().getEpochSecond() - SECONDS;
-        Path scrapes = directory.resolve("scrapes");
-        new TroubledNodes(directory, Instant.ofEpochSecond(start)).writeScrapes(scrapes);
-        Process promtool = new ProcessBuilder(
-                        "promtool",
-                        "tsdb",
-                        "create-blocks-from",
-                        "openmetrics",
-                        scrapes.toString(),
-                        directory + "/data")
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(promtool.getInputStream().readAllBytes(), UTF_8);
-        assertEquals(0, promtool.waitFor(), output);
-        Files.delete(scrapes);
+        new TroubledNodes(directory, Instant.ofEpochSecond(start))
+                .record(List.of("full", "lean", "alerts"), SECONDS, (agent, second) -> {});
         Path copy = Files.createDirectory(directory.resolve("copy"));
         assertEquals(
                 0,
@@ -198,22 +186,9 @@ class PrometheusProfilesLiveTest {
         return points;
     }
 
-    /** Returns 1 while the alert's condition holds. Recorded series have no history, so their expressions replace them. */
+    /** Returns 1 while the alert's condition holds. */
     private static String alert(String name, String profile) throws Exception {
-        List<JsonNode> rules = Rules.all();
-        String expression = rules.stream()
-                .filter(rule -> rule.path("alert").asString("").equals(name))
-                .findFirst()
-                .orElseThrow()
-                .get("expr")
-                .asString();
-        for (JsonNode rule : rules) {
-            if (rule.has("record")) {
-                expression = expression.replace(
-                        rule.get("record").asString(), "(" + rule.get("expr").asString() + ")");
-            }
-        }
-        return "group without () (" + of(profile, expression) + ")";
+        return "group without () (" + of(profile, Rules.expanded(name)) + ")";
     }
 
     private static String of(String profile, String expression) {

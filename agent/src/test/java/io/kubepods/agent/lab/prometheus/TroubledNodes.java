@@ -3,6 +3,7 @@ package io.kubepods.agent.lab.prometheus;
 import static io.kubepods.PlainNode.KUBEPODS;
 import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.podPath;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.PlainNode;
 import io.kubepods.PlainNode.Event;
@@ -14,6 +15,7 @@ import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.Profile;
 import io.kubepods.agent.support.Fixtures;
+import io.kubepods.sampler.NodeSampler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.Writer;
@@ -54,6 +56,10 @@ final class TroubledNodes {
     private final Instant start;
     private final PlainNode plain;
     private int second;
+
+    interface Observer {
+        void scraped(NodeSampler agent, int second);
+    }
 
     private final class Agent {
         final String instance;
@@ -153,18 +159,36 @@ final class TroubledNodes {
         return node;
     }
 
-    void writeScrapes(Path file) throws IOException {
+    /** Imports the scrapes into the directory {@code data}, where a Prometheus finds them. */
+    void record(List<String> profiles, int seconds, Observer observer) throws IOException, InterruptedException {
+        Path scrapes = directory.resolve("scrapes");
+        writeScrapes(scrapes, profiles, seconds, observer);
+        Process promtool = new ProcessBuilder(
+                        "promtool",
+                        "tsdb",
+                        "create-blocks-from",
+                        "openmetrics",
+                        scrapes.toString(),
+                        directory + "/data")
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, promtool.waitFor(), output);
+        Files.delete(scrapes);
+    }
+
+    private void writeScrapes(Path file, List<String> profiles, int seconds, Observer observer) throws IOException {
         List<Agent> agents = new ArrayList<>();
         try (DemoNode demo = DemoNode.create(directory.resolve("demo"), start);
                 Writer out = Files.newBufferedWriter(file)) {
-            for (String profile : List.of("full", "lean", "alerts")) {
+            for (String profile : profiles) {
                 agents.add(new Agent("demo", profile));
                 agents.add(new Agent("plain", profile));
             }
-            for (; second <= SECONDS; second++) {
+            for (; second <= seconds; second++) {
                 makeTrouble();
                 for (Agent agent : agents) {
-                    run(agent, out);
+                    run(agent, out, observer);
                 }
                 if (second % STEP == 0) {
                     demo.step(Duration.ofSeconds(STEP));
@@ -176,7 +200,7 @@ final class TroubledNodes {
         }
     }
 
-    private void run(Agent agent, Writer out) throws IOException {
+    private void run(Agent agent, Writer out, Observer observer) throws IOException {
         boolean isPlain = agent.instance.equals("plain");
         if (isPlain && second == RESTART) {
             agent.stop();
@@ -187,6 +211,7 @@ final class TroubledNodes {
         }
         if (second % SCRAPE_SECONDS == 0 && !(isPlain && second > GAP_START && second < GAP_END)) {
             agent.scrape(out);
+            observer.scraped(agent.node.sampler(), second);
         }
     }
 
