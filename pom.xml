@@ -454,5 +454,14 @@
         <packaged.tests.at.once>5</packaged.tests.at.once><!-- most of their time they wait for scrapes -->
       </properties>
     </profile>
+    <!-- ./mvnw -Preleases verify: with the jars of the released commits. -->
+    <profile>
+      <id>releases</id>
+      <properties>
+        <unit.tests.skip>true</unit.tests.skip>
+        <packaged.tests>**/ReleasesLiveTest.java</packaged.tests>
+        <packaged.tests.required>true</packaged.tests.required>
+      </properties>
+    </profile>
   </profiles>
 </project>

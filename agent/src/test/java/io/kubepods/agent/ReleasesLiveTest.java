@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.kube.Wait;
@@ -17,6 +18,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.lang.reflect.Method;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -31,6 +34,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -84,14 +88,13 @@ class ReleasesLiveTest {
 
     @Test
     void theReleasedPluginReadsThisAgent() throws Exception {
-        URL[] classes = {jar(WITH_PLUGIN).toUri().toURL()};
-        ClassLoader own = Thread.currentThread().getContextClassLoader();
+
         try (RunningJar agent = RunningJar.startWith("-XX:TieredStopAtLevel=1", "--demo");
                 SimulatedCluster cluster = new SimulatedCluster(directory);
-                URLClassLoader released = new URLClassLoader(classes, ClassLoader.getPlatformClassLoader())) {
+                URLClassLoader released = releasedPlugin()) {
             List<String> commands = new ArrayList<>(List.of("top -A", "incidents -A", "advise -A"));
             add(agent, cluster).forEach(pod -> commands.add("explain " + pod));
-            Thread.currentThread().setContextClassLoader(released);
+
             for (String command : commands) {
                 for (String format : FORMATS) {
                     run(released, cluster, command + " -o " + format).exits(0);
@@ -100,12 +103,15 @@ class ReleasesLiveTest {
 
             run(released, cluster, "top -A").has("shop/cart-.*throttled");
             run(released, cluster, "incidents -A").has("oom:container_limit .*shop/checkout-");
-            run(released, cluster, "explain deploy/cart").has("Container cart .*200m");
+            run(released, cluster, "explain deploy/cart").has("throttled.*200m");
             run(released, cluster, "explain deploy/checkout").has("OOM");
             assertTrue(pageOfReleasedPlugin(cluster, "deploy/cart").contains("shop/cart-"));
-        } finally {
-            Thread.currentThread().setContextClassLoader(own);
         }
+    }
+
+    /** In this JVM, because a process for each command would take minutes. */
+    private static URLClassLoader releasedPlugin() throws IOException {
+        return new URLClassLoader(new URL[] {jar(WITH_PLUGIN).toUri().toURL()}, ClassLoader.getPlatformClassLoader());
     }
 
     private static Result run(ClassLoader plugin, SimulatedCluster cluster, String commandLine)
@@ -115,8 +121,14 @@ class ReleasesLiveTest {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(bytes, true, UTF_8);
         List<String> arguments = List.of((commandLine + " --request-timeout=10m").split(" ", -1));
-        int code = (int) run.invoke(null, arguments, cluster.environment, out, out, false);
-        return new Result(code, bytes.toString(UTF_8), "");
+        ClassLoader own = Thread.currentThread().getContextClassLoader();
+        Thread.currentThread().setContextClassLoader(plugin);
+        try {
+            int code = (int) run.invoke(null, arguments, cluster.environment, out, out, false);
+            return new Result(code, bytes.toString(UTF_8), "");
+        } finally {
+            Thread.currentThread().setContextClassLoader(own);
+        }
     }
 
     private static String pageOfReleasedPlugin(SimulatedCluster cluster, String pod) throws IOException {
@@ -148,7 +160,7 @@ class ReleasesLiveTest {
             }
 
             cluster.run("top -A").has("shop/cart-.*throttled");
-            cluster.run("incidents -A").has("oom:");
+            cluster.run("incidents -A").has("OOM");
             cluster.run("explain deploy/cart")
                     .has("Not checked")
                     .has(commit.equals("7c3463d") ? "older\\s+agent" : "throttled");
@@ -162,8 +174,7 @@ class ReleasesLiveTest {
         }
     }
 
-    @Test
-    void aRollbackKeepsTheStateFile() throws Exception {
+    private PlainNode nodeWithOnePod() throws IOException {
         PlainNode node = PlainNode.withKubepods(directory.resolve("node"));
         Files.writeString(
                 Files.createDirectories(node.procfs.resolve("sys/kernel/random"))
@@ -172,9 +183,50 @@ class ReleasesLiveTest {
         node.add(PlainNode.uid(1), PlainNode.id(1));
         node.oomKills(PlainNode.uid(1), PlainNode.id(1), 0);
         node.writePods(Stream.of("""
-                {"kind": "Pod", "metadata": {"namespace": "shop", "name": "web-0", "uid": "%s"}, "spec": {"containers": [{"name": "c"}]},
+                {"kind": "Pod", "metadata": {"namespace": "shop", "name": "web-0", "uid": "%s"}, "spec": {"containers": [{"name": "c", "resources": {"requests": {"memory": "1Gi"}}}]},
                  "status": {"containerStatuses": [{"name": "c", "containerID": "containerd://%s"}]}}
                 """.formatted(PlainNode.uid(1), PlainNode.id(1))), Instant.EPOCH);
+        return node;
+    }
+
+    /** The store says that 100M were enough for a week. */
+    @ParameterizedTest
+    @CsvSource({"100, 1Gi → 100M", "1020, 1Gi +no advice.*explain"})
+    void neitherPluginLowersWhatHasAProblem(long usedMib, String expected) throws Exception {
+        PlainNode node = nodeWithOnePod();
+        String container = PlainNode.containerPath(PlainNode.uid(1), PlainNode.id(1));
+        node.write(container, "memory.max", (1L << 30) + "\n");
+        node.write(container, "memory.current", (usedMib << 20) + "\n");
+        node.write(container, "memory.stat", "anon " + (usedMib << 20) + "\nfile 0\ninactive_file 0\nactive_file 0\n");
+        byte[] week = """
+                {"status": "success", "data": {"result": [{"value": [0, "1e8"],
+                  "metric": {"namespace": "shop", "workload_kind": "Deployment", "workload": "web", "container": "c"}}]}}""".getBytes(UTF_8);
+        HttpServer store = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        store.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(200, week.length);
+            exchange.getResponseBody().write(week);
+            exchange.close();
+        });
+        store.start();
+        try (RunningJar agent = RunningJar.startWith("-XX:TieredStopAtLevel=1", node.flags());
+                SimulatedCluster cluster = new SimulatedCluster(directory);
+                URLClassLoader released = releasedPlugin()) {
+            Wait.until("the pod's name", () -> agent.get("/metrics").contains("pod=\"web-0\""));
+            cluster.addAgent("oak", agent.port(), "HTTP");
+            cluster.addPod("web", "web-0", "oak", "containers: [{name: c, resources: {requests: {memory: 1Gi}}}]");
+            String advise = "advise -o wide --prometheus http://127.0.0.1:"
+                    + store.getAddress().getPort();
+
+            run(released, cluster, advise).has("requests.memory +" + expected);
+            cluster.run(advise).has("requests.memory +" + expected);
+        } finally {
+            store.stop(0);
+        }
+    }
+
+    @Test
+    void aRollbackKeepsTheStateFile() throws Exception {
+        PlainNode node = nodeWithOnePod();
         Path state = directory.resolve("state.json");
         writeStateOfDemo(StateFile.open(state, node.procfs));
         String[] flags = Stream.concat(Stream.of(node.flags()), Stream.of("--state.file=" + state))

@@ -3,12 +3,16 @@ package io.kubepods.agent.view;
 import io.kubepods.audit.Audit;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.json.Code;
+import io.kubepods.oom.OomCause;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
+import io.kubepods.termination.TerminationCause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Takes the problems from reports. Released agents have only sentences, which become problems without an id. */
 public final class ReportedProblems {
@@ -42,18 +46,23 @@ public final class ReportedProblems {
     }
 
     public static Problem of(TerminationReport.Entry end) {
-        return end.problems().isEmpty()
-                ? quoted(end.sentence())
-                        .suspicion(end.suspicion())
-                        .time(end.time())
-                        .build()
-                : end.problems().get(0);
+        Problem.Builder problem = end.problems().isEmpty()
+                ? quoted(end.sentence()).suspicion(end.suspicion()).time(end.time())
+                : end.problems().get(0).toBuilder();
+        return problem.evidence(unknown(end.cause(), TerminationCause.class))
+                .evidence(unknown(end.oomCause(), OomCause.class))
+                .build();
     }
 
     public static Problem of(IncidentReport.Incident oom) {
-        return oom.problems().isEmpty()
-                ? quoted(oom.sentence()).time(oom.time()).build()
-                : oom.problems().get(0);
+        Problem.Builder problem =
+                oom.problems().isEmpty() ? quoted(oom.sentence()).time(oom.time()) : oom.problems().get(0).toBuilder();
+        return problem.evidence(unknown(oom.cause(), OomCause.class)).build();
+    }
+
+    /** Returns a sentence if only a newer agent knows the cause, and otherwise "". */
+    private static <E extends Enum<E>> String unknown(@Nullable Code<E> cause, Class<E> type) {
+        return cause == null || cause.in(type).isPresent() ? "" : "The agent reports the cause " + cause + ".";
     }
 
     private static Stream<String> drift(PodReport pod) {

@@ -210,6 +210,28 @@ class AdviseTest {
         withStore(NEEDS_100M).has("requests.memory +" + expected);
     }
 
+    /** The words are free. Only the code decides. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        reasonCode: not_observed          | 1Gi → 100M
+        reasonCode: killed                | 1Gi +some words
+        reasonCode: has_problem           | 1Gi +some words
+        reasonCode: of_a_newer_agent      | 1Gi +some words
+        reasonCode: working_set, need: 1M | 1Gi → 100M
+        reasonCode: refaults, need: 1M    | 1Gi +some words
+        change: unknown, need: 1M         | 1Gi +some words
+        """)
+    void theCodeOfAReasonCanForbidALowerValue(String fields, String expected) throws IOException {
+        String spec = "containers: [" + container("c", "- 1Gi - -") + "]";
+        cluster.addDeployment("web", spec);
+        cluster.addPod("web", "web-0", "a", spec);
+        cluster.addAgent("a", Map.of("/api/v1/advice", """
+                containers: [{namespace: shop, pod: web-0, container: c, observedMinutes: 40,
+                  settings: [{setting: requests.memory, reason: some words, %s}]}]""".formatted(fields)));
+
+        withStore(NEEDS_100M).has("requests.memory +" + expected);
+    }
+
     @Test
     void containersStayWithinThePodsOwnResources() throws IOException {
         String spec = "resources: {requests: {cpu: 2, memory: 4Gi}}, containers: [" + container("c", "1 1Gi - -") + "]";

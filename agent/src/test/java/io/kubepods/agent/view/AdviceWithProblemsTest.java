@@ -1,0 +1,153 @@
+package io.kubepods.agent.view;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.PlainNode;
+import io.kubepods.advice.Basis;
+import io.kubepods.advice.Basis.Kind;
+import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.kernel.PosixFiles;
+import io.kubepods.report.AdviceReport;
+import io.kubepods.sampler.NodeSampler;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two containers use 100Mi of 1Gi. The pod of one is almost full, because of files in a memory volume. */
+class AdviceWithProblemsTest {
+    private static final long MIB = 1 << 20;
+    private static final List<String> PODS = List.of("full", "healthy");
+
+    private final AtomicLong now = new AtomicLong();
+    private final NodeSampler sampler;
+
+    AdviceWithProblemsTest(@TempDir Path directory) throws IOException {
+        PlainNode node = PlainNode.withKubepods(directory);
+        node.writePods(Stream.of(0, 1).map(AdviceWithProblemsTest::pod), Instant.EPOCH);
+        for (int i = 0; i < PODS.size(); i++) {
+            node.add(PlainNode.uid(i), PlainNode.id(i));
+            use(node, PlainNode.containerPath(PlainNode.uid(i), PlainNode.id(i)), 0);
+            use(node, PlainNode.podPath(i), i == 0 ? 900 * MIB : 0);
+        }
+        PosixFiles files = new PosixFiles();
+        PodsFile pods = new PodsFile(directory.resolve("pods.json"), "", Set.of());
+        sampler = new NodeSampler(files, files, node.cgroupfs, node.procfs, pods, now::get);
+    }
+
+    private static String pod(int number) {
+        return """
+                {"kind": "Pod", "metadata": {"namespace": "shop", "name": "%s", "uid": "%s"},
+                 "spec": {"containers": [{"name": "c", "resources": {"requests": {"cpu": "1", "memory": "512Mi"}, "limits": {"memory": "1Gi"}}}]},
+                 "status": {"containerStatuses": [{"name": "c", "containerID": "containerd://%s"}]}}
+                """.formatted(PODS.get(number), PlainNode.uid(number), PlainNode.id(number));
+    }
+
+    private static void use(PlainNode node, String cgroup, long files) {
+        long anon = 100 * MIB;
+        node.write(cgroup, "memory.max", 1_024 * MIB + "\n");
+        node.write(cgroup, "memory.current", anon + files + "\n");
+        node.write(cgroup, "memory.peak", anon + files + "\n");
+        node.write(
+                cgroup,
+                "memory.stat",
+                "anon " + anon + "\nfile " + files + "\nshmem " + files + "\ninactive_file 0\nactive_file 0\n");
+    }
+
+    @AfterEach
+    void close() {
+        sampler.close();
+    }
+
+    private void run(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            sampler.samplePeriods();
+            sampler.tick();
+            now.addAndGet(1_000_000_000L);
+        }
+    }
+
+    private List<AdviceReport.Setting> memory(String pod) {
+        return sampler.adviceReport().containers().stream()
+                .filter(each -> each.pod().equals(pod))
+                .flatMap(AdviceReport.Container::allSettings)
+                .filter(each -> each.setting().endsWith("memory"))
+                .toList();
+    }
+
+    private List<String> lines(String pod) {
+        return ExplainText.of(PodSearch.explain(sampler, pod), 200)
+                .lines()
+                .filter(line -> line.matches(" +memory: .*#.*"))
+                .toList();
+    }
+
+    private void assertWithheld() {
+        assertEquals(2, memory("full").size());
+        for (AdviceReport.Setting setting : memory("full")) {
+            assertTrue(setting.isBecauseOf(Kind.HAS_PROBLEM), setting::toString);
+            assertNull(setting.need());
+            assertNull(setting.change());
+            assertEquals(setting.now(), setting.recommended());
+        }
+    }
+
+    @Test
+    void aResourceWithAProblemIsNeitherEnoughNorTooHigh() {
+        run(700);
+
+        assertWithheld();
+        assertEquals(2, lines("full").size());
+        lines("full").forEach(line -> assertTrue(line.matches(".*no advice.*explain.*"), line));
+        assertTrue(lines("healthy").toString().matches(".*may be too high.*enough.*"), lines("healthy")::toString);
+    }
+
+    /** A plugin would otherwise lower it by the needs of earlier days. */
+    @Test
+    void aNewContainerWithAProblemIsInTheReport() {
+        run(70);
+
+        assertWithheld();
+        assertEquals(List.of(), memory("healthy"));
+        assertEquals(2, sampler.adviceReport().unobserved());
+    }
+
+    /** The plugin of commit 493012cb lowers a withheld value unless its reason begins with these words. */
+    @Test
+    void theReasonsThatTheReleasedPluginParsesStay() {
+        Set<Kind> withholding = EnumSet.range(Kind.HAS_PROBLEM, Kind.KILLED);
+        for (Kind kind : Kind.values()) {
+            assertEquals(
+                    withholding.contains(kind),
+                    AdviceSentences.of(new Basis(kind)).startsWith("no advice"),
+                    kind::toString);
+        }
+        assertEquals(
+                "no advice, because it was not observed long enough", AdviceSentences.of(new Basis(Kind.NOT_OBSERVED)));
+        assertEquals(
+                "no advice, because the agent did not see its start",
+                AdviceSentences.of(new Basis(Kind.START_NOT_SEEN)));
+    }
+
+    @Test
+    void theAgentSendsItsVersion() throws Exception {
+        run(1);
+        Map<String, String> headers =
+                Rendered.get(sampler, "/api/v1/advice", Map.of()).headers();
+
+        assertEquals("1.0", headers.get("Kubepods-Version"));
+        assertEquals("gaps,needs,problems,terminations", headers.get("Kubepods-Abilities"));
+        assertFalse(headers.containsKey(Routes.INCOMPLETE));
+    }
+}
