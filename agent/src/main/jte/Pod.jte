@@ -4,8 +4,8 @@
   !{var diagnosis = page.diagnosis();}
   @if(!isRunning)
     <p>${page.exists() ? "This pod is not running." : page.error()}</p>
-  @elseif(diagnosis.problems().isEmpty())
-    <p>No problem found.</p>
+  @else
+    <p>${ProblemText.capitalized(ExplainText.status(page.pod()))}.${diagnosis.problems().isEmpty() ? " No problem found." : ""}</p>
   @endif
   @for(var problem : diagnosis.problems())
     @template.Problem(problem, page.node().time())

@@ -221,7 +221,7 @@ public final class Node implements LocalNode {
     }
 
     private void report(OomIncident incident) {
-        String line = IncidentReporter.line(Termination.of(incident));
+        String line = IncidentReporter.line(incident);
         log.info("{}", line);
         if (events != null) {
             events.offer(new PodEvents.PodEvent(

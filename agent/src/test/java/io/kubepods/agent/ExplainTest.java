@@ -94,11 +94,17 @@ class ExplainTest {
     @Test
     void orderApi() {
         assertEquals("""
-                shop/order-api  uid 3f755886-27c0-4060-a42d-a8f54273eea4  Burstable
+                Pod shop/order-api: running
+
+                No problem found.
+
+                Not checked: CPU throttling (not watched long enough); waits for CPU, memory and I/O (the kernel has no pressure files);
+                             the pod's Events (kubectl kubepods explain reads them).
+
                 Burstable, because container api has a CPU request of 100m, but a limit of 200m.
                 When memory is short: evicted as number 1 of 4.
 
-                Pod
+                Pod 3f755886-27c0-4060-a42d-a8f54273eea4
                   FILE              ASKED                  EXPECTED                  KERNEL SAYS   VERDICT
                   cpu.max           limits.cpu 200m        20000 100000              20000 100000  as asked
                   cpu.weight        requests.cpu 100m      4                         4             as asked
@@ -130,12 +136,12 @@ class ExplainTest {
         String whole = byTheFiles("observability/collector", NODE.resolve("pods.json"));
         assertTrue(
                 whole.contains(
-                        "  Guaranteed\nGuaranteed, because every container has CPU and memory limits, and requests that equal them.\n"),
+                        "\nGuaranteed, because every container has CPU and memory limits, and requests that equal them.\n"),
                 whole);
         assertTrue(whole.contains("oom_score_adj -997: the pod is Guaranteed."), whole);
         String dropped = byTheFiles("collector-without-cpu", NODE.resolve("pods.json"));
-        assertTrue(dropped.contains("  Burstable\nBurstable, because container proxy has no CPU limit.\n"), dropped);
-        assertTrue(dropped.contains("Finding sidecar_demotes_pod: "), dropped);
+        assertTrue(dropped.contains("\nBurstable, because container proxy has no CPU limit.\n"), dropped);
+        assertTrue(dropped.contains("Note: Container proxy: without this container"), dropped);
         assertTrue(dropped.contains("oom_score_adj 875: 1000 - 1000 * 1073741824 / 8589934592 = 875"), dropped);
     }
 
@@ -177,11 +183,11 @@ class ExplainTest {
                         "--pods.file=" + pods),
                 () -> errors.toString(UTF_8));
         String text = out.toString(UTF_8);
-        assertTrue(
-                text.contains(
-                        "\nFiles of earlier containers in memory volumes take 64Mi of the pod's memory limit of 128Mi:"
-                                + " delete them, or raise spec.resources.limits.memory.\n"),
-                text);
+        assertTrue(text.contains("""
+ Old files take 64Mi of the pod's memory limit of 128Mi
+   Evidence   Earlier containers wrote them to memory volumes, which a restart does not empty.
+   Fix        Delete them, or raise spec.resources.limits.memory.
+ """), text);
     }
 
     @Test
@@ -210,7 +216,7 @@ class ExplainTest {
         assertEquals(whole, byTheFiles("shop/order", NODE.resolve("pods.json")));
         assertEquals(whole, byTheFiles("order", NODE.resolve("pods.json")));
         assertTrue(
-                byTheFiles("observability/collector", NODE.resolve("pods.json")).contains("collector  uid"),
+                byTheFiles("observability/collector", NODE.resolve("pods.json")).contains("collector: running"),
                 "the whole name is meant before another's beginning");
         Path pods = directory.resolve("pods.json");
         Files.writeString(
@@ -248,7 +254,10 @@ class ExplainTest {
             String address = "--web.listen-address=127.0.0.1:" + agent.address().getPort();
             assertEquals(0, run("explain", "shop/order-api", address), () -> errors.toString(UTF_8));
             String asked = out.toString(UTF_8);
-            assertEquals(byTheFiles("shop/order-api", NODE.resolve("pods.json")), asked);
+            String notChecked = "(?s)Not checked: .*?\n\n"; // the agent may have watched long enough
+            assertEquals(
+                    byTheFiles("shop/order-api", NODE.resolve("pods.json")).replaceFirst(notChecked, ""),
+                    asked.replaceFirst(notChecked, ""));
             assertEquals(0, run("explain", "shop/order-api/api", "-o", "json", address));
             JsonNode json = new ObjectMapper().readTree(out.toString(UTF_8));
             assertEquals(

@@ -154,7 +154,7 @@ class KubeTest {
             assertTrue(
                     event.contains("POST /api/v1/namespaces/shop/events")
                             && event.contains("\"uid\":\"" + uid(1) + "\"")
-                            && event.contains("OOM kill in shop/api-1/api: the container reached its memory limit"),
+                            && event.contains("OOM kill in shop/api-1/api: OOM-killed at its memory limit"),
                     event);
             assertEquals(0, value(metrics(agent), "kubepods_agent_events_failed_total"));
         }

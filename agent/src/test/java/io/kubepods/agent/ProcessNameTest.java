@@ -68,9 +68,9 @@ class ProcessNameTest {
             node.oomKills(uid(1), id(1), 1);
             Wait.until("an event", () -> server.created().size() == 1);
 
-            assertHas("process 7 (a???z,", server.created().get(0));
-            Wait.until("the page", () -> get(agent, "/pod?name=shop/api").contains("process 7"));
-            assertHas("process 7 (a???z,", get(agent, "/pod?name=shop/api"));
+            assertHas("killed a???z (pid 7)", server.created().get(0));
+            Wait.until("the page", () -> get(agent, "/pod?name=shop/api").contains("pid 7"));
+            assertHas("killed a???z (pid 7)", get(agent, "/pod?name=shop/api"));
             assertHas("\"a\\u001B\\r" + (char) 0x202e + "z\"", get(agent, "/api/v1/oom"));
         }
     }

@@ -13,7 +13,10 @@ public final class HumanUnits {
 
     /** Three digits: 43.6Mi. */
     public static String bytes(@Nullable Long bytes) {
-        return bytes == null || bytes < 0 ? "" : QuantityText.measured(bytes);
+        if (bytes == null || bytes < 0) {
+            return "";
+        }
+        return bytes < 1_024 ? bytes.toString() : QuantityText.measured(bytes);
     }
 
     /** A request or limit of memory, as the spec has it: 1100Mi. */

@@ -27,14 +27,23 @@ public final class ProblemLine {
      * @param pod namespace/name; "" if it is not known
      */
     public static String of(String pod, Problem problem) {
-        String suspicion = suspicion(problem);
-        return withoutSuspicion(pod, problem) + (suspicion == null ? "" : " Suspicion: " + suspicion);
+        return subject(pod, problem) + ": " + of(problem);
     }
 
-    /** The facts, and the fix if they prove the cause. */
+    /** Without the pod and the container. */
+    public static String of(Problem problem) {
+        String suspicion = suspicion(problem);
+        return facts(problem) + (suspicion == null ? "" : " Suspicion: " + suspicion);
+    }
+
     public static String withoutSuspicion(String pod, Problem problem) {
+        return subject(pod, problem) + ": " + facts(problem);
+    }
+
+    /** Includes the fix if the facts prove the cause. */
+    private static String facts(Problem problem) {
         StringJoiner line = new StringJoiner(" ");
-        line.add(subject(pod, problem) + ": " + problem.title() + ".");
+        line.add(problem.title() + ".");
         problem.evidence().forEach(line::add);
         problem.before().forEach(each -> line.add("Before: " + each.title() + "."));
         if (problem.suspicion() == null && !problem.fix().isEmpty()) {

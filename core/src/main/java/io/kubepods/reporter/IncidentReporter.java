@@ -34,6 +34,13 @@ public final class IncidentReporter {
         return ProblemLine.of(path(end.namespace(), end.pod()), Ends.problem(end));
     }
 
+    /** Always starts with "OOM kill in", so that people can search logs for it. */
+    public static String line(OomIncident oom) {
+        String container = oom.container().isEmpty() ? " (container unknown)" : "/" + oom.container();
+        String subject = oom.pod().isEmpty() ? "a deleted pod" : path(oom.namespace(), oom.pod()) + container;
+        return "OOM kill in " + subject + ": " + ProblemLine.of(Ends.problem(Termination.of(oom)));
+    }
+
     private static String path(String namespace, String pod) {
         return namespace.isEmpty() ? pod : namespace + "/" + pod;
     }
@@ -65,7 +72,7 @@ public final class IncidentReporter {
     private static IncidentReport.Incident incident(OomIncident oom) {
         OomKill kill = oom.victim();
         OomMemory memory = kill == null ? null : kill.memory();
-        Problem problem = Ends.problem(Termination.of(oom));
+
         return new IncidentReport.Incident(
                 oom.time(),
                 Known.text(oom.namespace()),
@@ -79,8 +86,8 @@ public final class IncidentReporter {
                 Known.amount(oom.unattributedBytes()),
                 kill == null ? null : victim(kill),
                 memory == null ? null : memory(memory),
-                ProblemLine.of(path(oom.namespace(), oom.pod()), problem),
-                List.of(problem));
+                line(oom),
+                List.of(Ends.problem(Termination.of(oom))));
     }
 
     private static IncidentReport.Victim victim(OomKill kill) {

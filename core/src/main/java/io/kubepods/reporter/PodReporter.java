@@ -98,8 +98,7 @@ public final class PodReporter {
                 pod.spec().refused(),
                 ooms.stream()
                         .limit(MAX_OOMS)
-                        .map(oom -> new PodReport.Oom(
-                                oom.time(), Code.of(oom.cause()), IncidentReporter.line(Termination.of(oom))))
+                        .map(oom -> new PodReport.Oom(oom.time(), Code.of(oom.cause()), IncidentReporter.line(oom)))
                         .toList(),
                 files(pod.audit()),
                 asked.stream().map(each -> container(each, model)).toList(),

@@ -56,7 +56,7 @@ public final class FactsText {
     }
 
     public static String line(Problem problem) {
-        return problem.severity() + " " + ProblemLine.of("p", problem).replaceFirst("^[^:]*: ", "");
+        return problem.severity() + " " + ProblemLine.of(problem);
     }
 
     /** Checks that the verdict has the parts between the "…" of the expected text, in this order. */

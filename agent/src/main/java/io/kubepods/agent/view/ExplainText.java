@@ -16,7 +16,7 @@ public final class ExplainText {
     public static String of(PodReport pod, int columns) {
         Instant now = Objects.requireNonNullElseGet(pod.time(), Instant::now);
         List<String> lines = new ArrayList<>(List.of("Pod " + pod.podPath() + ": " + status(pod), ""));
-        lines.addAll(new ProblemText(columns, now, pod.history()).of(ReportedProblems.of(pod)));
+        lines.addAll(new ProblemText(columns, now, pod.history()).of(ReportedProblems.withoutEvents(pod)));
         if (!pod.hasEnded()) {
             lines.addAll(SpecText.of(pod));
         }

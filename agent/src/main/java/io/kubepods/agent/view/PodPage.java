@@ -39,7 +39,7 @@ record PodPage(NodeReport node, String name, @Nullable PodReport pod, String err
     /** Without a report, the rows have the problems. */
     Diagnosis diagnosis() {
         if (pod != null) {
-            return ReportedProblems.of(pod);
+            return ReportedProblems.withoutEvents(pod);
         }
         return new Diagnosis(
                 rows().stream()

@@ -45,6 +45,16 @@ public final class ReportedProblems {
         return new Diagnosis(problems, notes, notChecked);
     }
 
+    /** For the page and the local command, which have only the agent's facts. */
+    static Diagnosis withoutEvents(PodReport pod) {
+        Diagnosis all = of(pod);
+        Stream<String> events = Stream.of("the pod's Events (kubectl kubepods explain reads them)");
+        return new Diagnosis(
+                all.problems(),
+                all.notes(),
+                Stream.concat(all.notChecked().stream(), events).toList());
+    }
+
     public static Problem of(TerminationReport.Entry end) {
         Problem.Builder problem = end.problems().isEmpty()
                 ? quoted(end.sentence()).suspicion(end.suspicion()).time(end.time())

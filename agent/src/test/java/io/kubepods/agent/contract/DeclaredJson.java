@@ -8,6 +8,8 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +41,9 @@ final class DeclaredJson {
 
     private int choices = 1;
 
+    /** The records that are being filled. */
+    private final List<Type> open = new ArrayList<>();
+
     private DeclaredJson() {}
 
     /** @param name begins each entry */
@@ -56,7 +61,8 @@ final class DeclaredJson {
         if (VALUES.containsKey(raw)) {
             return VALUES.get(raw);
         } else if (raw == List.class) {
-            return List.of(sample(arguments[0]));
+            // A problem contains problems. One level of them shows all fields.
+            return Collections.frequency(open, arguments[0]) > 1 ? List.of() : List.of(sample(arguments[0]));
         } else if (raw == Set.class) {
             return Set.of(sample(arguments[0]));
         } else if (raw == Map.class) {
@@ -72,9 +78,11 @@ final class DeclaredJson {
         }
         RecordComponent[] components = raw.getRecordComponents();
         Object[] values = new Object[components.length];
+        open.add(raw);
         for (int i = 0; i < values.length; i++) {
             values[i] = sample(components[i].getGenericType());
         }
+        open.remove(raw);
         Constructor<?> constructor = raw.getDeclaredConstructor(
                 Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
         constructor.setAccessible(true);

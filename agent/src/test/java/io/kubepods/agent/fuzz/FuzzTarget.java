@@ -30,7 +30,6 @@ import io.kubepods.oom.OomState;
 import io.kubepods.report.PodReport;
 import io.kubepods.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.termination.Termination;
 import io.kubepods.termination.Terminations;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -143,7 +142,7 @@ enum FuzzTarget {
                     sampler.tick();
                 }
                 for (OomIncident incident : sampler.ooms()) {
-                    isOneLine(IncidentReporter.line(Termination.of(incident)));
+                    isOneLine(IncidentReporter.line(incident));
                 }
                 ReportJson.indented(sampler.oomHistory(IncidentReporter::ooms));
             }

@@ -40,7 +40,7 @@ class NodeJsonTest {
             assertEquals(
                     "{\"namespace\":\"shop\",\"pod\":\"cart-0\",\"container\":\"cart\",\"qosClass\":\"Burstable\",\"running\":true,"
                             + "\"trouble\":0,"
-                            + "\"reasons\":[],\"cpu\":{\"throttledSpans\":[null]},\"memory\":{},\"podLimits\":{},\"drift\":[],\"podDrift\":[],\"findings\":[],\"evictionRank\":1}",
+                            + "\"reasons\":[],\"problems\":[],\"cpu\":{\"throttledSpans\":[null]},\"memory\":{},\"podLimits\":{},\"drift\":[],\"podDrift\":[],\"findings\":[],\"evictionRank\":1}",
                     json.path("containers").path(0).toString().replaceAll("(null,)+", ""));
         }
     }

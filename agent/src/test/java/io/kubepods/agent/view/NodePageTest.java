@@ -10,6 +10,7 @@ import io.kubepods.agent.http.Response;
 import io.kubepods.audit.Finding;
 import io.kubepods.cgroup.Value;
 import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.json.Code;
 import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomIncident;
@@ -194,15 +195,22 @@ class NodePageTest {
         NodeReport node = node(List.of(
                 row("shop", "cart", "cart", 0.9, 200, Finding.FRACTIONAL_CPU_LIMIT),
                 row("data", "db", "full", 0, 950)));
-        assertTrue(podPage(node, Map.of("namespace", "shop", "pod", "cart"))
-                .contains("<main id=\"live\"><p>No limit holds this pod back now."));
-        List<String> limits = List.of("Container cart is throttled: raise its limits.cpu.");
-        String page = podPage(node, Map.of("namespace", "shop", "pod", "cart", "limits", limits));
+        assertTrue(podPage(node, Map.of("namespace", "shop", "pod", "cart")).contains(" No problem found.</p>"));
+        Problem throttled = Problem.titled("throttled")
+                .severity(9)
+                .container("cart", null)
+                .fix("Raise it.")
+                .build();
+        Problem note = Problem.titled("an odd limit").build();
+        String page = podPage(
+                node,
+                Map.of("namespace", "shop", "pod", "cart", "problems", List.of(throttled), "notes", List.of(note)));
         assertTrue(
-                page.contains("<main id=\"live\"><p class=\"trouble\">Container cart is throttled: raise its"
-                        + " limits.cpu.</p>"),
+                page.contains(
+                        "running.</p><section class=\"verdict\"><h2>Container cart: throttled</h2><dl><dt>Fix</dt><dd>Raise it.</dd>"),
                 page);
-        assertTrue(page.contains("<b>cart: fractional CPU limit</b>"), page);
+        assertTrue(page.contains("<h2>Notes</h2><ul><li>An odd limit.</li>"), page);
+
         assertFalse(page.contains("full"), "containers of other pods");
         assertTrue(page.indexOf("</table>") < page.indexOf("<pre>"), page);
     }
@@ -231,13 +239,13 @@ class NodePageTest {
     void saysHowMuchIsLeft() throws IOException {
         String page = page(THREE);
         assertTrue(page.contains("<dd>3, 2 in trouble</dd>"), page);
-        assertTrue(page.contains("<dt>Until eviction</dt><dd>412 Mi</dd>"), page);
-        assertTrue(page.contains("5 s ago</a> OOM kill in shop/cart/"), page);
+        assertTrue(page.contains("<dt>Until eviction</dt><dd>412Mi</dd>"), page);
+        assertTrue(page.contains("shop/cart</a> container &lt;script"), page);
         assertTrue(
                 page.contains("aria-label=\"at most 25 % of ten seconds&#39; periods throttled\"")
                         || page.contains("aria-label=\"throttled in at most 25 % of periods in any ten seconds\""),
                 page);
-        assertTrue(page.contains("anon 200 B, shmem 0 B, kernel 10 B, cache 10 B"), page);
+        assertTrue(page.contains("anon 200, shmem 0, kernel 10, cache 10"), page);
     }
 
     /** 250 pods with three containers each, all with problems. */

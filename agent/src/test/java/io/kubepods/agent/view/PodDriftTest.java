@@ -52,7 +52,7 @@ class PodDriftTest {
         assertEquals("[]", resized.path("drift").toString());
         assertEquals("[\"memory.max\"]", resized.path("podDrift").toString());
 
-        String words = "drift of the pod: memory.max";
+        String words = "the pod's memory.max differs from the spec";
         String top = TopText.of(node, TopText.UNLIMITED, Integer.MAX_VALUE);
         assertTrue(top.lines().anyMatch(line -> line.startsWith("shop/resized/") && line.contains(words)), top);
         NodeQuery query = NodeQuery.of(new Request("/", Map.of(), ""));

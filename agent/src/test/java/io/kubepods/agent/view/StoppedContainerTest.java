@@ -84,7 +84,9 @@ class StoppedContainerTest {
     @Test
     void comesFirst() {
         assertEquals(
-                List.of("cache false 1 [\"not running\",\"OOM 0 s ago at the container's limit\"]", "log true 0 []"),
+                List.of(
+                        "cache false 1 [\"not running\",\"OOM-killed at its memory limit (0 s ago)\"]",
+                        "log true 0 []"),
                 top());
     }
 
@@ -108,8 +110,7 @@ class StoppedContainerTest {
     void isOnThePageOfItsPodWithTheRestarts() throws Exception {
         String page = page();
         assertTrue(
-                page.contains("<p class=\"trouble\">Container cache is not running and was restarted 3 times.</p>"
-                        + "<p class=\"trouble\">Container log was restarted once.</p>"),
+                page.contains("<p>Running, 4 restarts.</p><section class=\"verdict\"><h2>Container cache: OOM-killed"),
                 page);
         assertTrue(page.contains("<b>cache</b></th><td><span>not running</span>"), page);
     }
@@ -133,7 +134,7 @@ class StoppedContainerTest {
                 Rendered.json(cache).path("restarts").toString());
         assertTrue(
                 ExplainText.of(cache, ProblemText.MAX_COLUMNS)
-                        .contains("\nContainer cache is not running and was restarted 3 times.\n"),
+                        .contains("Pod shop/cache-0: not running, 3 restarts\n\nContainer cache: OOM-killed"),
                 ExplainText.of(cache, ProblemText.MAX_COLUMNS));
     }
 }

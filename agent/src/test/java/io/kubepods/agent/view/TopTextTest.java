@@ -33,24 +33,24 @@ class TopTextTest {
         List<String> lines =
                 TopText.of(NODE, TopText.UNLIMITED, Integer.MAX_VALUE).lines().toList();
 
-        assertEquals("3 containers, 1 in trouble · memory available 4.00 Gi of 8.00 Gi · 10:00:00 UTC", lines.get(0));
+        assertEquals("3 containers, 1 in trouble · memory available 4Gi of 8Gi · 10:00:00 UTC", lines.get(0));
         assertEquals(
                 List.of("CONTAINER", "THROT", "WORST", "CPU/LIMIT", "MEMORY/LIMIT", "OOMS", "TROUBLE"),
                 List.of(lines.get(1).split(" +")));
         assertEquals(
-                "shop/cart-7c9d8b6f5d-4xk2p/cart 94 % 100 % 200m/200m 43.6 Mi/128 Mi 2 throttled in 94 % of periods; drift:"
+                "shop/cart-7c9d8b6f5d-4xk2p/cart 94 % 100 % 200m/200m 43.6Mi/128Mi 2 throttled in 94 % of periods; drift:"
                         + " cpu.max",
                 lines.get(2).replaceAll(" +", " "));
         assertTrue(lines.get(3).startsWith("0000/?[2Jx "), lines.get(3));
-        assertTrue(lines.get(4).contains(" ?/1.50 "), lines.get(4));
+        assertTrue(lines.get(4).contains(" ?/1500m "), lines.get(4));
         assertTrue(lines.get(4).contains(" 98 % "), "by the pod's limit");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "104857600, 0, 'of 1.46 Gi, eviction is due · '",
-        "104857600, 1048576, 'of 1.46 Gi, 1.00 Mi until eviction · '",
-        "0, 1048576, 'of 1.46 Gi · '",
+        "104857600, 0, 'of 1.46Gi, eviction is due · '",
+        "104857600, 1048576, 'of 1.46Gi, 1Mi until eviction · '",
+        "0, 1048576, 'of 1.46Gi · '",
     })
     void saysHowNearEvictionIs(long threshold, long until, String text) {
         NodeReport node = ReportJson.read("""
@@ -77,12 +77,12 @@ class TopTextTest {
     @Test
     void reasonsAreNotCutOff() {
         String narrow = """
-            3 containers, 1 in trouble · memory available 4.00 Gi of 8.00 Gi · 10:00:00 UTC
+            3 containers, 1 in trouble · memory available 4Gi of 8Gi · 10:00:00 UTC
             CONTAINER                       THROT WORST    CPU/LIMIT      MEMORY/LIMIT  OOMS
-            shop/cart-7c9d8b6f5d-4xk2p/cart  94 % 100 %    200m/200m    43.6 Mi/128 Mi     2
+            shop/cart-7c9d8b6f5d-4xk2p/cart  94 % 100 %    200m/200m      43.6Mi/128Mi     2
               throttled in 94 % of periods; drift: cpu.max
-            0000/?[2Jx                                                         1.00 Mi     0
-            a/b/c                            98 %             ?/1.50                       0
+            0000/?[2Jx                                                             1Mi     0
+            a/b/c                            98 %            ?/1500m                       0
             """;
         assertEquals(narrow, TopText.of(NODE, 80, 24));
     }

@@ -90,7 +90,7 @@ class BrowserLiveTest {
             browser.open("http://127.0.0.1:" + demo.port() + (page.equals("node") ? "/" : "/pod?name=checkout"));
             browser.until(
                     page.equals("node")
-                            ? "document.body.innerText.includes('OOM kill in')"
+                            ? "document.body.innerText.includes('OOM-killed at')"
                             : "document.querySelector('.verdict ~ .charts .mark') != null");
             browser.screenshot(picture(page + "-light.png"));
             browser.show(1_200, 760, true);
