@@ -101,10 +101,13 @@ public final class Verdicts {
             Lifecycle.Deletion deletion, Pod pod, String name, @Nullable ContainerExit exit, Instant time) {
         PodSpec spec = pod.info().spec();
         Instant late = deletion.deadline().minusSeconds(Math.min(CLOCK_SKEW_SECONDS, deletion.graceSeconds() / 2));
-        boolean wasKilled = exit == null || exit.finishedAt() == null
-                ? time.isAfter(deletion.deadline().minusSeconds(1))
-                        && time.isBefore(deletion.deadline().plus(KILL_TO_REMOVAL))
-                : exit.code() == ContainerExit.SIGKILL && !time.isBefore(late);
+        Instant deadline = deletion.deadline();
+        boolean wasKilled;
+        if (exit == null || exit.finishedAt() == null) {
+            wasKilled = time.isAfter(deadline.minusSeconds(1)) && time.isBefore(deadline.plus(KILL_TO_REMOVAL));
+        } else {
+            wasKilled = exit.code() == ContainerExit.SIGKILL && !time.isBefore(late);
+        }
         if (!wasKilled || spec.allContainers().noneMatch(each -> each.name().equals(name))) {
             return false;
         }

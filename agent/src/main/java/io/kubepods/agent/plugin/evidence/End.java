@@ -133,7 +133,7 @@ record End(Problem problem, Termination facts) {
                         .noneMatch(each ->
                                 each.disruption() != null && parsed.uid().equals(each.podUid()))) {
             Instant time = Objects.requireNonNullElse(
-                    disruption.time(), parsed.lastExit().orElse(pod.created()));
+                    disruption.time(), parsed.endedAt().orElse(pod.created()));
             found.add(termination(time, parsed.uid(), Verdicts.of(disruption), List.of(), disruption));
         }
         Set<String> known = recorded.stream()

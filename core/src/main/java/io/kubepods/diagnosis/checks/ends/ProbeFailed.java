@@ -77,8 +77,7 @@ public final class ProbeFailed implements Check {
                 + (delay == null || delay == 0 ? "." : " after a delay of " + delay + " s.");
     }
 
-    /** @param slow from {@link #slowness} */
-    public static String fix(Lifecycle.Probe probe, @Nullable Problem slow) {
+    private static String fix(Lifecycle.Probe probe, @Nullable Problem slow) {
         if (probe.isStartup()) {
             String raise = "If it needs more time to start, raise the startup probe's failureThreshold.";
             return slow == null ? raise : raise + " " + slow.fix();
