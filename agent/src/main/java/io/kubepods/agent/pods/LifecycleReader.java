@@ -74,14 +74,13 @@ final class LifecycleReader {
         JsonNode status =
                 named(pod.path("status"), text(container, "name"), "containerStatuses", "initContainerStatuses");
         JsonNode state = status.path("state");
+        boolean isStartedKnown = state.has("running") && status.path("started").isBoolean();
         return new Lifecycle.Container(
                 policy(pod.path("spec"), container),
                 Objects.hash(text(container, "image"), restarting),
                 !restarting.isEmpty(),
                 RestartRules.canRestartAll(container),
-                state.has("running") && status.path("started").isBoolean()
-                        ? status.path("started").asBoolean()
-                        : null,
+                isStartedKnown ? status.path("started").asBoolean() : null,
                 text(state.path("waiting"), "reason").equals("PostStartHookError"),
                 text(status.path("lastState").path("terminated"), "reason").equals(ContainerExit.RESET));
     }
