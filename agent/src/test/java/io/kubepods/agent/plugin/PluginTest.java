@@ -187,9 +187,13 @@ class PluginTest {
 
                 Throttled in 40 % of periods.
 
+                Not checked: what only a newer agent checks (upgrade the agent).
+
                 1 of 4 pods (Running): web-0
 
                 No problem found.
+
+                Not checked: what only a newer agent checks (upgrade the agent).
 
                 1 of 4 pods (Running): web-3
 

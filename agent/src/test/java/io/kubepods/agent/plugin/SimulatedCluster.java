@@ -99,6 +99,13 @@ public final class SimulatedCluster implements AutoCloseable {
     /** Paths that match get the status 403. */
     volatile String forbidden = "";
 
+    /** The user has the chart's role, so a test fails if the plugin needs more. */
+    private final List<String> listable = Pattern.compile("resources: \\[(.*)], verbs: \\[list]")
+            .matcher(Files.readString(Path.of("../deploy/chart/templates/plugin.yaml")))
+            .results()
+            .flatMap(rule -> Stream.of(rule.group(1).split(", ", -1)))
+            .toList();
+
     private final Queue<JsonNode> objects = new ConcurrentLinkedQueue<>();
     private final List<HttpServer> servers = new ArrayList<>();
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -247,7 +254,11 @@ public final class SimulatedCluster implements AutoCloseable {
             } else if (!path.matches() || uri.path().matches(forbidden)) {
                 answer(context, 403, "{\"kind\": \"Status\", \"code\": 403}");
             } else if (path.group("part") == null) {
-                answer(context, 200, list(path.group("resource"), path.group("namespace"), query));
+                String resource = path.group("resource");
+                answer(
+                        context,
+                        listable.contains(resource) ? 200 : 403,
+                        list(resource, path.group("namespace"), query));
             } else if (uri.path().endsWith("/observing/serviceaccounts/agent-plugin/token")) {
                 answer(context, 201, "{\"status\": {\"token\": \"reader\"}}");
             } else if (path.group("part").equals("portforward")) {
