@@ -25,7 +25,7 @@ class ProbeFailedTest {
                 "cause=KILLED, exit.code=137, cpu.own.share=1, " + PROBE
                         + " | probe_failed …Before: throttled in 100 %…Suspicion: It was too slow…Raise its limits.cpu…",
                 "cause=KILLED, exit.code=137, ioWait=0.7, " + PROBE
-                        + " | probe_failed …Before: waited 70 % of the time for I/O…Suspicion: It was too slow…Look at the disks…",
+                        + " | probe_failed …Before: waited 70 % of the time for I/O…Suspicion: It was too slow…disks…",
                 "cause=ERROR, exit.code=1, cpu.contention=0.5, " + PROBE + " | probe_failed …Raise its requests.cpu…",
                 "cause=KILLED, exit.code=143, cpu.own.share=0.06, " + PROBE
                         + " | probe_failed …Suspicion: The probe failed…",
