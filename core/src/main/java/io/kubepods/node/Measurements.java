@@ -78,8 +78,9 @@ public record Measurements(
             @Nullable Long cacheBytes,
             @Nullable Long kernelBytes,
             @Nullable Double waiting,
-            @Nullable Reclaim reclaim) {
-        public static final Memory UNKNOWN = new Memory(null, null, null, null, null, null, null, null, null);
+            @Nullable Reclaim reclaim,
+            Reclaim.@Nullable Lately lately) {
+        public static final Memory UNKNOWN = new Memory(null, null, null, null, null, null, null, null, null, null);
     }
 
     public static Measurements unknown(String container) {
@@ -105,7 +106,8 @@ public record Measurements(
                 file < 0 ? null : Math.max(0, file - Math.max(0, shmem)),
                 Known.amount(sample.memoryStat(MemoryStat.KERNEL)),
                 waiting(container, Waits.Counter.MEMORY_WAIT, CgroupFile.MEMORY_PRESSURE),
-                Reclaim.of(container));
+                Reclaim.of(container),
+                Reclaim.lately(container));
         Cpu cpu = cpu(container, container.throttle().ratio(), container.podThrottleRatio());
         return new Measurements(
                 container.name(), cpu, memory, waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE));
@@ -129,7 +131,8 @@ public record Measurements(
                         null,
                         null,
                         waiting(container, Waits.Counter.MEMORY_WAIT, CgroupFile.MEMORY_PRESSURE),
-                        Reclaim.of(container)),
+                        Reclaim.of(container),
+                        null),
                 waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE));
     }
 
@@ -165,7 +168,7 @@ public record Measurements(
     private static @Nullable Double waiting(ContainerState container, Waits.Counter counter, CgroupFile file) {
         WaitsReader.Track track = container.waits;
         if (track != null && track.hasHistory()) {
-            return Known.number(track.waits.share(counter));
+            return Known.number(track.waits.minute().share(counter));
         }
         Pressure pressure = container.cgroup().sample().pressure(file);
         return pressure.fullMicros() == Value.ABSENT ? null : pressure.fullLastMinute();

@@ -44,13 +44,34 @@ public record Reclaim(Amounts amounts, Hits hits, @Nullable Rates rates) {
      */
     public record Rates(double seconds, long reclaimedBytes, long refaultedBytes, long swappedInBytes) {}
 
+    /**
+     * The same for about five minutes.
+     *
+     * @param waiting the share of that time in which all its tasks waited for memory
+     */
+    public record Lately(double waiting, Reclaim reclaim) {}
+
     /** Returns null if the container was not short of memory. */
     static @Nullable Reclaim of(ContainerState container) {
         WaitsReader.Track track = container.waits;
         if (track == null || !track.hasHistory()) {
             return ofLastSample(container);
         }
-        Waits waits = track.waits;
+        return of(track, track.waits.minute());
+    }
+
+    /** Returns null if the container has not waited for memory. */
+    static @Nullable Lately lately(ContainerState container) {
+        WaitsReader.Track track = container.waits;
+        if (track == null) {
+            return null;
+        }
+        double waiting = track.waits.fiveMinutes().share(Counter.MEMORY_WAIT);
+        Reclaim reclaim = waiting > 0 ? of(track, track.waits.fiveMinutes()) : null;
+        return reclaim == null ? null : new Lately(waiting, reclaim);
+    }
+
+    private static @Nullable Reclaim of(WaitsReader.Track track, Waits.Window waits) {
         Hits hits = new Hits(
                 waits.sum(Counter.OWN_LIMIT),
                 waits.sum(Counter.POD_LIMIT),

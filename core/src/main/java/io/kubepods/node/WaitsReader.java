@@ -87,7 +87,7 @@ final class WaitsReader {
         }
 
         boolean hasHistory() {
-            return waits.seconds() > 0;
+            return waits.minute().seconds() > 0;
         }
     }
 

@@ -3,7 +3,7 @@ package io.kubepods.usage;
 import io.kubepods.cgroup.Value;
 import java.util.Arrays;
 
-/** What held one container back in about the last minute: how much each of a few counters rose in its last six intervals. */
+/** What held one container back in the last minutes: how much each of a few counters rose. */
 public final class Waits {
     public enum Counter {
         /** Microseconds in which all its tasks waited. */
@@ -23,23 +23,91 @@ public final class Waits {
         SWAPPED_IN
     }
 
-    private static final int COUNTERS = Counter.values().length;
-    private static final int INTERVALS = 6;
-    private static final float[] NO_RISES = new float[INTERVALS * COUNTERS];
-    /** Long ticks make long intervals. Older ones are left out then. */
-    private static final double MINUTE_SECONDS = 55;
     /** A container that has just started and has waited less is not held back yet, however large the share is. */
     private static final double MIN_YOUNG_WAIT_SECONDS = 6;
 
-    private final long[] last = new long[COUNTERS];
-    /** Most containers never wait. */
-    private float[] rises = NO_RISES;
-
-    private final float[] seconds = new float[INTERVALS];
+    private final long[] last = new long[Counter.values().length];
+    private final Window minute = new Window(60, 0);
+    private final Window fiveMinutes = new Window(300, 55);
     private final boolean isSeenFromBirth;
     private boolean hasBegun;
     private long lastTime;
-    private int newest;
+
+    /** The rises in a ring of six slots. */
+    public final class Window {
+        private static final int COUNTERS = Counter.values().length;
+        private static final int SLOTS = 6;
+        private static final float[] NO_RISES = new float[SLOTS * COUNTERS];
+        /** Ticks are never exactly on time. */
+        private static final int TOLERANCE_SECONDS = 5;
+
+        private final int lengthSeconds;
+        private final int minSlotSeconds;
+        private final float[] seconds = new float[SLOTS];
+        /** Most containers never wait. */
+        private float[] rises = NO_RISES;
+
+        private int newest;
+
+        private Window(int lengthSeconds, int minSlotSeconds) {
+            this.lengthSeconds = lengthSeconds;
+            this.minSlotSeconds = minSlotSeconds;
+        }
+
+        private void next(float elapsedSeconds) {
+            if (seconds[newest] >= minSlotSeconds) {
+                newest = (newest + 1) % SLOTS;
+                seconds[newest] = 0;
+                if (rises != NO_RISES) {
+                    Arrays.fill(rises, newest * COUNTERS, (newest + 1) * COUNTERS, 0);
+                }
+            }
+            seconds[newest] += elapsedSeconds;
+        }
+
+        private void add(Counter counter, long rise) {
+            rises = rises == NO_RISES ? NO_RISES.clone() : rises;
+            rises[newest * COUNTERS + counter.ordinal()] += (float) rise;
+        }
+
+        /** The time that the sums cover; 0 before the end of the first interval. */
+        public double seconds() {
+            double covered = 0;
+            for (int age = 0; age < SLOTS && !isFull(covered); age++) {
+                covered += seconds[slot(age)];
+            }
+            return covered;
+        }
+
+        public long sum(Counter counter) {
+            double covered = 0;
+            double sum = 0;
+            for (int age = 0; age < SLOTS && !isFull(covered); age++) {
+                covered += seconds[slot(age)];
+                sum += rises[slot(age) * COUNTERS + counter.ordinal()];
+            }
+            return Math.round(sum);
+        }
+
+        /** The share of the time in which all tasks waited, from 0 to 1; NaN if unknown. */
+        public double share(Counter wait) {
+            double covered = seconds();
+            if (covered == 0 || last[wait.ordinal()] == Value.ABSENT) {
+                return Double.NaN;
+            }
+            double waited = sum(wait) / 1e6;
+            boolean isShortWaitAtStart = isSeenFromBirth && !isFull(covered) && waited < MIN_YOUNG_WAIT_SECONDS;
+            return Math.min(1, waited / (isShortWaitAtStart ? lengthSeconds : covered));
+        }
+
+        private boolean isFull(double coveredSeconds) {
+            return coveredSeconds >= lengthSeconds - TOLERANCE_SECONDS;
+        }
+
+        private int slot(int age) {
+            return Math.floorMod(newest - age, SLOTS);
+        }
+    }
 
     /** @param now for a container that is seen from its birth, the time at which all its counters were 0 */
     public Waits(boolean isSeenFromBirth, long now) {
@@ -49,6 +117,15 @@ public final class Waits {
         Arrays.fill(last, isSeenFromBirth ? 0 : Value.ABSENT);
     }
 
+    public Window minute() {
+        return minute;
+    }
+
+    /** The time that an alert looks at. */
+    public Window fiveMinutes() {
+        return fiveMinutes;
+    }
+
     /** Sets the value that the counter had at the container's birth. */
     public void start(Counter counter, long value) {
         last[counter.ordinal()] = value;
@@ -56,11 +133,9 @@ public final class Waits {
 
     /** Begins to record the interval that ends now. */
     public void next(long now) {
-        newest = (newest + 1) % INTERVALS;
-        seconds[newest] = hasBegun ? (now - lastTime) / 1e9f : 0;
-        if (rises != NO_RISES) {
-            Arrays.fill(rises, newest * COUNTERS, (newest + 1) * COUNTERS, 0);
-        }
+        float elapsed = hasBegun ? (now - lastTime) / 1e9f : 0;
+        minute.next(elapsed);
+        fiveMinutes.next(elapsed);
         hasBegun = true;
         lastTime = now;
     }
@@ -75,48 +150,9 @@ public final class Waits {
         long rise = before == Value.ABSENT || value < before ? 0 : value - before;
         last[counter.ordinal()] = value;
         if (rise > 0) {
-            rises = rises == NO_RISES ? NO_RISES.clone() : rises;
-            rises[newest * COUNTERS + counter.ordinal()] = (float) rise;
+            minute.add(counter, rise);
+            fiveMinutes.add(counter, rise);
         }
         return rise;
-    }
-
-    /** False if the kernel does not have the counter, or if it was not read. */
-    public boolean isKnown(Counter counter) {
-        return last[counter.ordinal()] != Value.ABSENT;
-    }
-
-    /** The time that the sums cover; 0 before the end of the first interval. */
-    public double seconds() {
-        double sum = 0;
-        for (int age = 0; age < INTERVALS && sum < MINUTE_SECONDS; age++) {
-            sum += seconds[interval(age)];
-        }
-        return sum;
-    }
-
-    public long sum(Counter counter) {
-        double covered = 0;
-        double sum = 0;
-        for (int age = 0; age < INTERVALS && covered < MINUTE_SECONDS; age++) {
-            covered += seconds[interval(age)];
-            sum += rises[interval(age) * COUNTERS + counter.ordinal()];
-        }
-        return Math.round(sum);
-    }
-
-    /** The share of the time in which all tasks waited, from 0 to 1; NaN if unknown. */
-    public double share(Counter wait) {
-        double covered = seconds();
-        if (covered == 0 || !isKnown(wait)) {
-            return Double.NaN;
-        }
-        double waited = sum(wait) / 1e6;
-        boolean isShortWaitAtStart = isSeenFromBirth && covered < MINUTE_SECONDS && waited < MIN_YOUNG_WAIT_SECONDS;
-        return Math.min(1, waited / (isShortWaitAtStart ? 60 : covered));
-    }
-
-    private int interval(int age) {
-        return Math.floorMod(newest - age, INTERVALS);
     }
 }

@@ -156,6 +156,19 @@ class WaitsTest {
     }
 
     @Test
+    void aStallThatPausesIsReportedAsLongAsItsAlertFires() {
+        seconds(60, () -> {
+            hit(DB, 100);
+            reread(DB, 1_000);
+            waitFor(DB, "memory.pressure", 400_000);
+        });
+        seconds(180, () -> {});
+        assertEquals(List.of("db reclaiming: rereads its files at its memory limit of 48Mi"), node.problems());
+        seconds(180, () -> {});
+        assertEquals(List.of(), node.problems());
+    }
+
+    @Test
     void oldRefaultsAreNotTakenForNewOnes() {
         reread(DB, 1_000_000);
         seconds(20, () -> {});

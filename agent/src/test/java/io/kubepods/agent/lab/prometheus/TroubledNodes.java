@@ -56,6 +56,7 @@ final class TroubledNodes {
     private final Instant start;
     private final PlainNode plain;
     private int second;
+    private long stalledMicros;
 
     interface Observer {
         void scraped(NodeSampler agent, int second);
@@ -223,11 +224,12 @@ final class TroubledNodes {
                 "cpu.stat",
                 PlainNode.cpuStat(second * 50_000L, second * 10L, throttled, throttled * 80_000));
         if (second % STEP == 0) {
-            long stalledMicros = Math.max(0, second - RECLAIM) * 100_000L;
+            boolean isStalled = second > RECLAIM && (second - RECLAIM) / 60 % 4 == 0; // one minute in four
+            stalledMicros += isStalled ? STEP * 400_000L : 0;
             String line = " avg10=0.00 avg60=0.00 avg300=0.00 total=" + stalledMicros + "\n";
             PlainNode.upwards(container("full"))
                     .forEach(at -> plain.write(at, "memory.pressure", "some" + line + "full" + line));
-            plain.count(container("full"), Event.MAX, second > RECLAIM ? 100 : 0);
+            plain.count(container("full"), Event.MAX, isStalled ? 1_000 : 0);
         }
         switch (second) {
             case FIRST_OOM -> kill(container("once"), container("once"));

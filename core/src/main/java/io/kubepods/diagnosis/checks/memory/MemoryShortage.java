@@ -11,8 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what makes the kernel take memory from a container, and whether that harms it. Page cache fills any limit, so hits alone say nothing. */
-record MemoryShortage(Measurements measured, Reclaim reclaim) {
+/**
+ * Decides what makes the kernel take memory from a container, and whether that harms it. Page cache fills any limit, so hits alone say nothing.
+ *
+ * @param waiting the share of the time in which all its tasks waited for memory; 0 if unknown
+ */
+record MemoryShortage(Measurements measured, Reclaim reclaim, double waiting) {
     enum Cause {
         /** memory.max of the container or of its pod. */
         LIMIT,
@@ -40,14 +44,26 @@ record MemoryShortage(Measurements measured, Reclaim reclaim) {
 
     /** Returns null if the container has neither reached a limit nor waited for memory, or if its limit was raised since. */
     static @Nullable MemoryShortage of(Measurements measured) {
-        Reclaim reclaim = measured.memory().reclaim();
+        return of(
+                measured,
+                measured.memory().reclaim(),
+                requireNonNullElse(measured.memory().waiting(), 0.0));
+    }
+
+    /** The same for five minutes. */
+    static @Nullable MemoryShortage lately(Measurements measured) {
+        Reclaim.Lately lately = measured.memory().lately();
+        return lately == null ? null : of(measured, lately.reclaim(), lately.waiting());
+    }
+
+    private static @Nullable MemoryShortage of(Measurements measured, @Nullable Reclaim reclaim, double waiting) {
         if (reclaim == null) {
             return null;
         }
         Long then = reclaim.amounts().limit();
         Long now = measured.memory().limitBytes();
         boolean wasRaised = then != null && now != null && now > then;
-        return wasRaised ? null : new MemoryShortage(measured, reclaim);
+        return wasRaised ? null : new MemoryShortage(measured, reclaim, waiting);
     }
 
     Cause cause() {
@@ -74,11 +90,6 @@ record MemoryShortage(Measurements measured, Reclaim reclaim) {
     boolean isOften(long hits) {
         Reclaim.Rates rates = reclaim.rates();
         return rates != null && hits >= OFTEN_PER_SECOND * rates.seconds();
-    }
-
-    /** The share of the time in which all its tasks waited for memory; 0 if unknown. */
-    double waiting() {
-        return requireNonNullElse(measured.memory().waiting(), 0.0);
     }
 
     boolean waits() {

@@ -10,6 +10,7 @@ import io.kubepods.kubelet.PodMemoryLimit;
 import io.kubepods.node.Measurements;
 import io.kubepods.node.Reclaim;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 public final class Reclaiming implements Check {
     static final Result NO_RATE = Result.unknown("rereading of files at a memory limit", "not watched long enough");
@@ -26,7 +27,7 @@ public final class Reclaiming implements Check {
         return new Kind(
                 "reclaiming",
                 Scope.RUNNING_CONTAINER,
-                "At its own or its pod's memory limit, the container reads the same files again and again, or waits 5 % of the time for memory"
+                "At its own or its pod's memory limit, the container reads the same files again and again, or waits 5 % of the last minute or five minutes for memory"
                         + " with hardly any page cache left. If it only passes new files through its cache, that wait is a note.",
                 "Raise `limits.memory`, or the pod's limit if that is the one it reaches. `advise` has a value.",
                 Set.of("io_wait", "cpu_contention", "listen_overflows"));
@@ -34,7 +35,19 @@ public final class Reclaiming implements Check {
 
     @Override
     public Result run(Facts facts) {
-        MemoryShortage shortage = MemoryShortage.of(facts.measured());
+        Result now = run(facts, MemoryShortage.of(facts.measured()));
+        MemoryShortage lately = MemoryShortage.lately(facts.measured());
+        if (!now.equals(Result.FINE) || lately == null || !lately.waits()) {
+            return now;
+        }
+        Problem paused = run(facts, lately).problem();
+        return paused == null
+                ? now
+                : Result.of(paused.toBuilder()
+                        .evidence("These figures are of the last five minutes. The last minute was calmer."));
+    }
+
+    private static Result run(Facts facts, @Nullable MemoryShortage shortage) {
         if (shortage == null || shortage.cause() != MemoryShortage.Cause.LIMIT) {
             return Result.FINE;
         }
