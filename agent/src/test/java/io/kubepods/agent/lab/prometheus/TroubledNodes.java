@@ -224,7 +224,8 @@ final class TroubledNodes {
                 "cpu.stat",
                 PlainNode.cpuStat(second * 50_000L, second * 10L, throttled, throttled * 80_000));
         if (second % STEP == 0) {
-            boolean isStalled = second > RECLAIM && (second - RECLAIM) / 60 % 4 == 0; // one minute in four
+            // One minute in four. The first stall makes the series exist, because the small profiles leave out zeros.
+            boolean isStalled = second == 0 || (second > RECLAIM && (second - RECLAIM) / 60 % 4 == 0);
             stalledMicros += isStalled ? STEP * 400_000L : 0;
             String line = " avg10=0.00 avg60=0.00 avg300=0.00 total=" + stalledMicros + "\n";
             PlainNode.upwards(container("full"))
