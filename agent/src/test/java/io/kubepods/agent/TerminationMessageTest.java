@@ -33,8 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A container's termination message can hold secrets. Only the plugin may show it, with its user's rights. */
 class TerminationMessageTest {
     private static final String SECRET = "hunter2";
-    private static final String POD =
-            """
+    private final String pod = """
             metadata: {namespace: shop, name: api, uid: %1$s}
             spec: {restartPolicy: Always, containers: [{name: api}, {name: log}]}
             status:
@@ -70,7 +69,7 @@ class TerminationMessageTest {
         try (CapturedLog log = new CapturedLog(Node.class);
                 TestApiServer server = new TestApiServer(Files.createDirectory(directory.resolve("serviceaccount")));
                 Agent agent = Agent.start(config(node, stateFile, server))) {
-            server.put(new KubernetesSerialization().unmarshal(POD, Pod.class));
+            server.put(new KubernetesSerialization().unmarshal(pod, Pod.class));
             Wait.until(
                     "both ends",
                     () -> log.lines().stream()

@@ -74,7 +74,7 @@ public final class OomLogReader {
     private final byte[] buffer = new byte[KernelLog.LONGEST_RECORD];
     private final KmsgRecord record = new KmsgRecord();
     private long records;
-    private long tooLong;
+
     private long expected = NONE;
     private long lost;
     private long timestampUsec;
@@ -117,7 +117,7 @@ public final class OomLogReader {
      *   <li>EAGAIN: the end of the log.
      *   <li>EPIPE: records were overwritten before they were read. The next read continues with the oldest one. Its sequence number tells
      *       how many were lost.
-     *   <li>EINVAL: the record is longer than the kernel's own buffer. It is skipped and counted.
+     *   <li>EINVAL: the record is longer than the kernel's own buffer. It is skipped, and counts as lost.
      *   <li>Any other errno is counted as a read error. The next call tries again.
      * </ul>
      *
@@ -134,9 +134,7 @@ public final class OomLogReader {
                 } else {
                     malformed.count(FILE, "malformed", FILE, now);
                 }
-            } else if (length == -Errno.EINVAL) {
-                tooLong++;
-            } else if (length != -Errno.EPIPE) {
+            } else if (length != -Errno.EPIPE && length != -Errno.EINVAL) {
                 if (length != -Errno.EAGAIN) {
                     readErrors.count(FILE, Errno.name(-length), FILE, now);
                 }
@@ -150,11 +148,6 @@ public final class OomLogReader {
     /** Returns the number of records read, whether written by the kernel or not. */
     long records() {
         return records;
-    }
-
-    /** Returns the number of records that were longer than the buffer. They are included in {@link #lost}. */
-    long tooLong() {
-        return tooLong;
     }
 
     /** Returns the number of records that were overwritten or skipped, by the gaps in the sequence numbers. */

@@ -75,14 +75,12 @@ class OomLogReaderTest {
         reads("6,370,1,-;x", Errno.EPIPE, kill(2_230, 7));
         assertEquals(1_859, reader.lost());
         assertEquals(1, kills.size());
-        assertEquals(0, reader.tooLong());
         noErrors();
     }
 
     @Test
     void skipsAndCountsATooLongRecord() {
         reads("6,1,1,-;x", Errno.EINVAL, kill(3, 7));
-        assertEquals(1, reader.tooLong());
         assertEquals(1, reader.lost());
         assertEquals(1, kills.size());
         noErrors();
