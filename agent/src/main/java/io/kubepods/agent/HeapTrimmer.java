@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
  * (TenuredGeneration::promotion_attempt_is_safe, JDK 25), so the garbage of hours would stay resident. Does nothing with other collectors.
  */
 final class HeapTrimmer {
-    private static final long MIN_GROWTH_BYTES = 3 << 20;
+    private static final long MIN_GROWTH_BYTES = 2 << 20;
 
-    /** A larger heap takes longer to collect, so it may grow by an eighth. */
-    private static final int PARTS = 8;
+    /** A larger heap takes longer to collect, so it may grow by a twelfth. */
+    private static final int PARTS = 12;
 
     private final @Nullable MemoryPoolMXBean old = ManagementFactory.getMemoryPoolMXBeans().stream()
             .filter(pool -> pool.getName().equals("Tenured Gen"))

@@ -124,6 +124,15 @@ public final class CgroupReader {
         }
     }
 
+    /** Reads memory.events.local if memory.events has risen since. Call only while memory.events is up to date, as it is in a tick. */
+    public void readLocalEvents(Cgroup cgroup, long now) {
+        InterfaceFile all = cgroup.sample().value(CgroupFile.MEMORY_EVENTS);
+        InterfaceFile local = cgroup.sample().value(CgroupFile.MEMORY_EVENTS_LOCAL);
+        if (!isValid(local) || all.knownAt == InterfaceFile.NEVER || all.changedAt > local.knownAt) {
+            read(cgroup, CgroupFile.MEMORY_EVENTS_LOCAL, now);
+        }
+    }
+
     /** Reads the given files even if they are known to be unchanged. */
     public void readAnew(Cgroup cgroup, CgroupFile[] which, long now) {
         for (CgroupFile file : which) {

@@ -15,25 +15,26 @@ public final class CgroupSample {
     private static final CgroupFile[] FILES = CgroupFile.values();
 
     private final @Nullable InterfaceFile[] values = new @Nullable InterfaceFile[FILES.length];
-    private final @Nullable KernelFile[] files = new @Nullable KernelFile[FILES.length];
 
     /** The file object, which keeps the descriptor open between reads. */
     KernelFile file(KernelDirectory directory, CgroupFile which) {
-        KernelFile file = files[which.ordinal()];
-        if (file == null) {
-            file = new KernelFile(directory, which.kernelName, which.use);
-            files[which.ordinal()] = file;
+        InterfaceFile value = value(which);
+        if (value.file == null) {
+            value.file = new KernelFile(directory, which.kernelName, which.use);
         }
-        return file;
+        return value.file;
     }
 
     /** Created on first use, because most cgroups outside the kubepods trees are never read. */
     InterfaceFile value(CgroupFile which) {
         InterfaceFile value = values[which.ordinal()];
-        if (value == null) {
-            value = which.newParser();
-            values[which.ordinal()] = value;
-        }
+        return value != null ? value : create(which);
+    }
+
+    /** A method of its own, so that {@link #value} is short enough to be inlined. */
+    private InterfaceFile create(CgroupFile which) {
+        InterfaceFile value = which.newParser();
+        values[which.ordinal()] = value;
         return value;
     }
 
@@ -76,9 +77,9 @@ public final class CgroupSample {
     }
 
     void close(PosixFiles posix) {
-        for (KernelFile file : files) {
-            if (file != null) {
-                posix.close(file);
+        for (InterfaceFile value : values) {
+            if (value != null && value.file != null) {
+                posix.close(value.file);
             }
         }
     }

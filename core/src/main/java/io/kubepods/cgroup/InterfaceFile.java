@@ -1,12 +1,18 @@
 package io.kubepods.cgroup;
 
+import io.kubepods.kernel.KernelFile;
 import io.kubepods.kernel.ValueReader;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** The values that were last read from one interface file. It belongs to the cgroup's sample, and {@link CgroupReader} fills it. */
 public abstract sealed class InterfaceFile implements ValueReader.Values
         permits FlatKeyed, SingleValue, CpuMax, Pressure, IoStat {
     static final long NEVER = 0;
+    /** Keeps the descriptor open between reads. Null until the first read, and for files that never stay open. */
+    @Nullable
+    KernelFile file;
+
     /** The number of the last read that gave or confirmed these values; {@link #NEVER} if the file must be read again. */
     long knownAt = NEVER;
     /** The number of the last read that changed {@link #count()}. */

@@ -12,9 +12,10 @@ public final class Recheck {
 
     private final byte step;
     private boolean hasStarted;
+    private boolean isShortened;
     private long checkedAt;
 
-    /** @param id of the cgroup or process. It shortens the interval by up to a quarter, so that not all are due at once */
+    /** @param id of the cgroup or process. It shortens the first interval by up to a quarter, so that not all are due at once */
     public Recheck(long id) {
         step = (byte) Math.floorMod(Long.hashCode(id * 0x9E37_79B9_7F4A_7C15L), STEPS); // ids rise in equal steps
     }
@@ -25,15 +26,20 @@ public final class Recheck {
      * @param now {@link System#nanoTime()}
      */
     public boolean isDue(long longestAge, long now) {
-        if (hasStarted && now - checkedAt < longestAge - longestAge / 4 / STEPS * step) {
+        long age = now - checkedAt;
+        long quarter = longestAge / 4;
+        if (hasStarted && age < (isShortened ? longestAge - quarter / STEPS * step : longestAge)) {
             return false;
         }
-        done(now);
+        isShortened = !hasStarted || age > longestAge + quarter; // after a long pause, all were due at once
+        hasStarted = true;
+        checkedAt = now;
         return true;
     }
 
     /** Begins a new interval. */
     public void done(long now) {
+        isShortened = true;
         hasStarted = true;
         checkedAt = now;
     }

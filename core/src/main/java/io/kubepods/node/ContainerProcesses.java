@@ -67,6 +67,9 @@ final class ContainerProcesses {
     }
 
     private @Nullable InitProcess search(ContainerState container, @Nullable InitProcess known, long now) {
+        if (known != null && processes.isAlone(known, container.processes(), now)) {
+            return known;
+        }
         if (container.inner == null || container.init != null) {
             tree.refreshContainer(container.cgroup(), now);
         }

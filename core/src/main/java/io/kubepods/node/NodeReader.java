@@ -72,7 +72,7 @@ public final class NodeReader {
     private final ThrottlingReader throttling;
     private final PeriodSampler periods;
     private final WaitsReader waits;
-    private final MemorySampler memoryNeeds;
+    private final MemoryReader memories;
     private final InitProcessReader processes;
     private final Networks networks;
     private final ContainerProcesses containerProcesses;
@@ -107,11 +107,11 @@ public final class NodeReader {
         reader = new CgroupReader(files, readErrors, malformed);
         tree.findDeadCgroupsWith(reader::isEmpty);
         readMountOptions();
-        memoryNeeds = new MemorySampler(reader);
-        throttling = new ThrottlingReader(reader, memoryNeeds::polled);
+        memories = new MemoryReader(reader);
+        throttling = new ThrottlingReader(reader);
         periods = new PeriodSampler(reader);
         events = new EventsReader(model, reader);
-        waits = new WaitsReader(model, reader);
+        waits = new WaitsReader(model, reader, memories);
         processes = new InitProcessReader(values, directories, procfs);
         containerProcesses = new ContainerProcesses(posix, tree, processes);
         system = new SystemCgroups(values, reader, processes);
@@ -119,7 +119,7 @@ public final class NodeReader {
         extras = new ExtraReader(model, memory, reader, system);
     }
 
-    /** Also leaves out memory.swap.peak, which only {@link MemorySampler} needs. */
+    /** Also leaves out memory.swap.peak, which only {@link MemoryNeeds} needs. */
     static CgroupFile[] allExcept(CgroupFile... others) {
         return Arrays.stream(CgroupFile.values())
                 .filter(file ->
@@ -150,14 +150,19 @@ public final class NodeReader {
         return reader;
     }
 
+    public MemoryReader memories() {
+        return memories;
+    }
+
     public InitProcessReader processes() {
         return processes;
     }
 
     /** Adds a new cgroup. Returns the container if the cgroup is one. */
-    public @Nullable ContainerState add(Cgroup cgroup) {
+    public @Nullable ContainerState add(Cgroup cgroup, long now) {
         system.add(cgroup);
         ContainerState container = model.add(cgroup);
+        memories.add(cgroup, container, now);
         if (container != null) {
             throttling.add(container);
             waits.add(container, tickTime);
@@ -179,6 +184,7 @@ public final class NodeReader {
             throttling.remove(container);
         }
         periods.forget(cgroup);
+        memories.remove(cgroup);
         cgroup.close(posix);
         system.remove(cgroup);
         model.remove(cgroup);
@@ -192,9 +198,9 @@ public final class NodeReader {
         tickTime = now;
         tree.watches().drainWritten(written);
         events.tick(now);
-        memoryNeeds.beginTick(now);
         throttling.tick(now);
         waits.tick(now);
+        memories.tick(now);
     }
 
     private void written(Cgroup cgroup) {
@@ -239,6 +245,7 @@ public final class NodeReader {
         for (int i = containers.size() - 1; i >= 0; i--) { // backwards, because reading one may remove it
             gone |= !readContainer(containers.get(i), now);
         }
+        memories.addScrape(now);
         return !gone;
     }
 
@@ -281,9 +288,6 @@ public final class NodeReader {
         Cgroup parent = container.cgroup().parent();
         if (parent != null && parent.role() == CgroupName.Role.OUTSIDE) {
             readLimitsAbove(container.cgroup(), now);
-        }
-        if (!container.isReadAsSandbox) {
-            memoryNeeds.add(container, container.cgroup().sample(), now);
         }
         if (!containerProcesses.read(container, memory.totalPages(), now)) {
             return there;

@@ -8,7 +8,6 @@ import io.kubepods.cgroup.CpuStat;
 import io.kubepods.cgroup.Value;
 import io.kubepods.history.CpuHistory;
 import io.kubepods.throttling.ThrottleWindow;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +37,6 @@ final class ThrottlingReader {
 
     private final CgroupSample own = new CgroupSample();
     private final CgroupReader reader;
-    private final Consumer<ContainerState> polled;
     /** Without a quota nothing is throttled, and only the CPU time is needed. */
     private final PollSchedule<PodState> pods = new PollSchedule<>(TICKS_PER_TURN, this::mayBeThrottled, this::tick);
 
@@ -48,10 +46,8 @@ final class ThrottlingReader {
     private long now;
     private long ticks;
 
-    /** @param polled called for each container whose cpu.stat was read */
-    ThrottlingReader(CgroupReader reader, Consumer<ContainerState> polled) {
+    ThrottlingReader(CgroupReader reader) {
         this.reader = reader;
-        this.polled = polled;
     }
 
     void add(ContainerState container) {
@@ -186,7 +182,6 @@ final class ThrottlingReader {
         if (container.contention.isDue(now)) {
             readContention(container);
         }
-        polled.accept(container);
     }
 
     private void readContention(ContainerState container) {

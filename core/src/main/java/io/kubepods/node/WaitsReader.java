@@ -38,10 +38,10 @@ final class WaitsReader {
     private static final CgroupFile[] IO_PRESSURE = {CgroupFile.IO_PRESSURE};
     private static final CgroupFile[] LOCAL_EVENTS = {CgroupFile.MEMORY_EVENTS_LOCAL};
     private static final CgroupFile[] LIMITS = {CgroupFile.MEMORY_MAX, CgroupFile.MEMORY_HIGH};
-    private static final CgroupFile[] MEMORY = {CgroupFile.MEMORY_CURRENT, CgroupFile.MEMORY_STAT};
 
     private final NodeModel model;
     private final CgroupReader reader;
+    private final MemoryReader memories;
     private final long pageSize = PosixFiles.pageSize();
     private final CgroupSample own = new CgroupSample();
     private final List<Slice> slices = new ArrayList<>();
@@ -91,9 +91,10 @@ final class WaitsReader {
         }
     }
 
-    WaitsReader(NodeModel model, CgroupReader reader) {
+    WaitsReader(NodeModel model, CgroupReader reader, MemoryReader memories) {
         this.model = model;
         this.reader = reader;
+        this.memories = memories;
     }
 
     /** @param lastTick the container was created after it, if it is seen from its birth */
@@ -230,11 +231,14 @@ final class WaitsReader {
         Cgroup pod = container.pod().cgroup();
         CgroupSample sample = container.cgroup().sample();
         if (pod != null && pod.sample().limitHits() > 0) {
-            reader.read(pod, LOCAL_EVENTS, now);
+            reader.readLocalEvents(pod, now);
         }
         long all = Math.max(0, sample.memoryEvents(MemoryEvents.MAX));
         if (all > 0) {
-            container.read(reader, LOCAL_EVENTS, now);
+            reader.readLocalEvents(container.cgroup(), now);
+            if (container.inner != null) {
+                reader.readLocalEvents(container.inner, now);
+            }
         }
         long ofItsOwn = Math.max(0, container.localEvents(MemoryEvents.MAX));
         long high = Math.max(0, sample.memoryEvents(MemoryEvents.HIGH)) + localEvents(pod, MemoryEvents.HIGH);
@@ -249,7 +253,7 @@ final class WaitsReader {
     }
 
     private void readMemory(ContainerState container, Track track) {
-        if (!reader.readInto(own, container.cgroup(), MEMORY, now)) {
+        if (!memories.readInto(own, container, now)) {
             return;
         }
         track.waits.set(Counter.RECLAIMED, bytes(MemoryStat.PGSTEAL));

@@ -163,6 +163,12 @@ public final class InitProcessReader {
         return new KernelDirectory(procfs.resolve(Integer.toString(pid)));
     }
 
+    /** True if the process is in the cgroup, and no other one. Then {@link #find} would find it again. */
+    public boolean isAlone(InitProcess process, Cgroup cgroup, long now) {
+        pids.clear();
+        return readPids(cgroup.directory(), now) && pids.size() == 1 && pids.get(0) == process.pid();
+    }
+
     /** True if one of the cgroup's own processes has this oom_score_adj. */
     public boolean hasProcessWith(long oomScoreAdj, Cgroup cgroup, long now) {
         pids.clear();

@@ -108,7 +108,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         tree = new CgroupTree(directories, cgroupfs, readErrors, room, this);
         reader = new NodeReader(posix, files, directories, procfs, tree, readErrors, malformed);
         model = reader.model();
-        terminations = new Terminations(model, reader.cgroups(), pods);
+        terminations = new Terminations(model, reader.memories(), pods);
         oomHistory = new OomHistory(clock, () -> wallMillis.getAsLong(), terminations::add);
         oomLedger = new OomLedger(oomHistory, new NestedCgroups(directories, reader.cgroups()), pods);
         reader.cgroups().onNewEvents(oomLedger::eventsChanged);
@@ -357,8 +357,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     @Override
     public void appeared(Cgroup cgroup) {
         hasNewCgroup = true;
-        ContainerState container = reader.add(cgroup);
-        terminations.added(cgroup, container, walkedAt);
+        ContainerState container = reader.add(cgroup, walkedAt);
         switch (cgroup.role()) {
             case KUBEPODS, QOS, POD, CONTAINER -> oomLedger.added(cgroup, container);
             default -> {}

@@ -16,7 +16,7 @@ import io.kubepods.kubelet.PodSource;
 import io.kubepods.kubelet.Quantities;
 import io.kubepods.node.ContainerState;
 import io.kubepods.node.Measurements;
-import io.kubepods.node.MemoryHistories;
+import io.kubepods.node.MemoryReader;
 import io.kubepods.node.NodeModel;
 import io.kubepods.node.PodState;
 import io.kubepods.oom.OomCause;
@@ -41,7 +41,7 @@ final class Evidence {
     private static final int DROPPED_AT_ONCE = 32;
 
     private final NodeModel model;
-    private final MemoryHistories memories;
+    private final MemoryReader memories;
     private final PodSource pods;
     private final WallClock clock;
     /** Both have the newest first. */
@@ -64,7 +64,7 @@ final class Evidence {
 
     private record SeenPod(String namespace, String uid, MemoryHistory memory, long seenAt) {}
 
-    Evidence(NodeModel model, MemoryHistories memories, PodSource pods, WallClock clock) {
+    Evidence(NodeModel model, MemoryReader memories, PodSource pods, WallClock clock) {
         this.model = model;
         this.memories = memories;
         this.pods = pods;

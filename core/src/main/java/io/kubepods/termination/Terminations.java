@@ -1,42 +1,32 @@
 package io.kubepods.termination;
 
 import io.kubepods.cgroup.Cgroup;
-import io.kubepods.cgroup.CgroupReader;
 import io.kubepods.history.Timeline;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.node.ContainerState;
-import io.kubepods.node.MemoryHistories;
+import io.kubepods.node.MemoryReader;
 import io.kubepods.node.NodeModel;
 import io.kubepods.oom.OomHistory;
 import io.kubepods.oom.OomIncident;
 import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Connects the parts of this package for the sampler. */
 public final class Terminations {
     private final WallClock clock = new WallClock();
     private final TerminationLog log = new TerminationLog(clock);
-    private final MemoryHistories memories;
     private final Evidence evidence;
     private final TerminationDetector detector;
 
-    public Terminations(NodeModel model, CgroupReader reader, PodSource pods) {
-        memories = new MemoryHistories(reader);
+    public Terminations(NodeModel model, MemoryReader memories, PodSource pods) {
         evidence = new Evidence(model, memories, pods, clock);
         detector = new TerminationDetector(pods, evidence, log, clock);
         model.findServicesWith(evidence::serviceWorkingSets);
     }
 
-    /** @param container null if the cgroup is none */
-    public void added(Cgroup cgroup, @Nullable ContainerState container, long now) {
-        memories.add(cgroup, container, now);
-    }
-
     /** Call before the model forgets the cgroup. */
     public void removed(Cgroup cgroup) {
         evidence.keep(cgroup);
-        memories.remove(cgroup);
     }
 
     public void add(OomIncident oom) {
@@ -45,7 +35,6 @@ public final class Terminations {
 
     /** Call after the OOM ledger's tick. */
     public void tick(OomHistory ooms, long now, long wallMillis) {
-        memories.tick(now);
         clock.set(now, wallMillis);
         detector.tick(ooms, now);
     }

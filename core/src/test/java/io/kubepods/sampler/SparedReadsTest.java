@@ -292,6 +292,35 @@ class SparedReadsTest {
         }
     }
 
+    /** Scrapes come every 15 s, and the history needs a value every 10 s. */
+    @Test
+    void scrapesServeTheMemoryHistory() {
+        SampledNode node = withoutLimit();
+        node.files.write(CONTAINER, "memory.current", "1000\n");
+        node.files.write(CONTAINER, "memory.stat", "active_file 0\ninactive_file 0\n");
+        node.shown();
+        node.reads.clear();
+        for (int second = 1; second <= 10 * 15; second++) {
+            node.tick();
+            if (second % 15 == 0) {
+                node.sampler.sample(model -> 0);
+            }
+        }
+        assertEquals(10, reads(node, "memory.stat"));
+        assertEquals(20, reads(node, "memory.current"));
+    }
+
+    @Test
+    void localEventsAreNotReadAgainWithoutNewEvents() {
+        assumeFalse(Boolean.getBoolean("kubepods.unwatched"));
+        OomNode oom = quiet();
+        oom.ownLimit(CONTAINER, 1);
+        oom.ticks(20);
+        oom.node.reads.clear();
+        oom.ticks(60);
+        assertEquals(0, reads(oom.node, "memory.events.local"));
+    }
+
     private static long reads(SampledNode node, String file) {
         return node.reads.stream()
                 .filter(("cgroup/" + CONTAINER + "/" + file)::equals)

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Used only by the thread that holds the sampler's lock.
  */
 public final class Table<T> {
+    /** All families take their values from this many subjects, and then from the next ones. So a subject stays in the CPU's cache. */
+    private static final int SUBJECTS_AT_ONCE = 16;
+
     private final List<Family<T>> families;
     private final List<FamilyValues.Template> templates;
     private final Function<T, Labels> labelsOf;
@@ -24,6 +27,9 @@ public final class Table<T> {
 
     /** A soft reference, because it holds containers that may be deleted before the next scrape, and there may be no next scrape. */
     private SoftReference<LabelledSubjects<T>> latest = new SoftReference<>(null);
+
+    /** A family with a row for each subject. */
+    private record Grid<T>(Family<T> family, FamilyValues values) {}
 
     /** For a few subjects, which all get new labels after a change. */
     public Table(List<Family<T>> families, Function<T, Labels> labelsOf) {
@@ -71,6 +77,7 @@ public final class Table<T> {
             labelled = new LabelledSubjects<>(subjects, labelled, labelsOf, keyOf);
             latest = new SoftReference<>(labelled);
         }
+        List<Grid<T>> grids = new ArrayList<>();
         for (int i = 0; i < families.size(); i++) {
             Family<T> family = families.get(i);
             FamilyValues.Template template = templates.get(i);
@@ -80,26 +87,40 @@ public final class Table<T> {
             if (family.sparse() != null) {
                 sparse(family.sparse(), template, labelled.byName, labelled.labels(family))
                         .addTo(scrape);
-                continue;
-            }
-            FamilyValues values = new FamilyValues(template, labelled.labels(family), null);
-            if (family.histogram() != null) {
-                addHistograms(family.histogram(), labelled.byName, scrape.format, values);
             } else {
-                boolean hasExemplars = scrape.format != Format.TEXT
+                grids.add(new Grid<>(family, new FamilyValues(template, labelled.labels(family), null)));
+            }
+        }
+        for (int from = 0; from < labelled.byName.size(); from += SUBJECTS_AT_ONCE) {
+            int to = Math.min(from + SUBJECTS_AT_ONCE, labelled.byName.size());
+            addRows(List.copyOf(labelled.byName.subList(from, to)), grids, exemplars, scrape.format);
+        }
+        grids.forEach(grid -> grid.values.addTo(scrape));
+    }
+
+    private void addRows(List<T> subjects, List<Grid<T>> grids, @Nullable Exemplars<T> exemplars, Format format) {
+        for (Grid<T> grid : grids) {
+            Family<T> family = grid.family;
+            if (family.histogram() != null) {
+                addHistograms(family.histogram(), subjects, format, grid.values);
+            } else {
+                boolean hasExemplars = exemplars != null
+                        && format != Format.TEXT
                         && family.type() == Family.Type.COUNTER
                         && !family.labels().isEmpty();
-                addPoints(family.points(), labelled.byName, hasExemplars ? exemplars : null, values);
+                addPoints(family.points(), subjects, hasExemplars ? exemplars : null, grid.values);
             }
-            values.addTo(scrape);
         }
     }
 
     private void addPoints(
             List<Family.Point<T>> points, List<T> subjects, @Nullable Exemplars<T> exemplars, FamilyValues to) {
-        for (T subject : subjects) {
-            for (int i = 0; i < points.size(); i++) {
-                Family.Point<T> point = points.get(i);
+        int rows = subjects.size();
+        int columns = points.size();
+        for (int row = 0; row < rows; row++) {
+            T subject = subjects.get(row);
+            for (int column = 0; column < columns; column++) {
+                Family.Point<T> point = points.get(column);
                 to.add(point.value().applyAsDouble(subject));
                 Exemplar exemplar = exemplars == null
                         ? null

@@ -33,11 +33,9 @@ import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.io.File;
 import java.lang.management.ManagementFactory;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -170,8 +168,9 @@ public final class AgentMetrics implements MetricSource, AutoCloseable {
     }
 
     private static double cpuSeconds() {
-        Optional<Duration> time = ProcessHandle.current().info().totalCpuDuration();
-        return time.orElse(Duration.ZERO).toNanos() / 1e9;
+        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+                ? system.getProcessCpuTime() / 1e9
+                : Double.NaN;
     }
 
     /** Runs a tick and measures its duration. */

@@ -9,12 +9,9 @@ import io.kubepods.cgroup.Value;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.usage.MemoryUse;
 
-/**
- * Measures the memory that containers need. Usually scrapes read the files. This class reads them too if a container is new, because many
- * need the most memory at their start, and if there are no scrapes.
- */
-final class MemorySampler {
-    private static final CgroupFile[] FILES = {
+/** Turns a container's memory files into the samples that recommendations are made of. {@link MemoryReader} decides when they are read. */
+final class MemoryNeeds {
+    static final CgroupFile[] FILES = {
         CgroupFile.MEMORY_CURRENT,
         CgroupFile.MEMORY_PEAK,
         CgroupFile.MEMORY_STAT,
@@ -24,36 +21,18 @@ final class MemorySampler {
 
     private static final CgroupFile[] SWAP_PEAK = {CgroupFile.MEMORY_SWAP_PEAK};
 
-    /** Containers read in a tick, because the kernel adds up many counters for memory.stat. */
-    private static final int PER_TICK = 4;
-
     private final CgroupReader reader;
     private final long pageSize = PosixFiles.pageSize();
     private final CgroupSample own = new CgroupSample();
     private final MemoryUse use = new MemoryUse();
-    private long tickTime;
-    /** Containers that may still be read in this tick. */
-    private int left;
 
-    MemorySampler(CgroupReader reader) {
+    MemoryNeeds(CgroupReader reader) {
         this.reader = reader;
     }
 
-    void beginTick(long now) {
-        tickTime = now;
-        left = PER_TICK;
-    }
-
-    /** Reads the container's memory if the last sample is old. */
-    void polled(ContainerState container) {
-        Cgroup cgroup = container.cgroup();
-        if (left > 0
-                && !container.isSandbox()
-                && container.advice().memory().needsSample(tickTime, cgroup.isSeenFromBirth())) {
-            reader.readInto(own, cgroup, FILES, tickTime);
-            add(container, own, tickTime);
-            left--;
-        }
+    /** True if the container's last sample is too old at this time. */
+    static boolean isDue(ContainerState container, long time) {
+        return container.advice().memory().needsSample(time, container.cgroup().isSeenFromBirth());
     }
 
     /** Adds the memory files that were read now. */
