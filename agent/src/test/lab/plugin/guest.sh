@@ -1,14 +1,10 @@
 #!/bin/bash
-# guest.sh SHARE JAVA_HOME: runs every command of the kubectl plugin as a user with only the chart's roles, first with private reports, then with TLS
-# and tokens too. For each command, SHARE/out gets a file with its output and exit code. SHARE/out/tenant has the status that a pod gets for each path
-# in SHARE/paths.
+# Runs every command of the kubectl plugin on the cluster of shared/guest.sh, as a user with only the chart's roles: first with private reports, then with
+# TLS and tokens too. For each command, $out gets a file with its output and exit code. $out/tenant has the status that a pod gets for each path in
+# $share/paths.
 set -eu
-share=$1 out=$1/out
-cd "$share/../../.." # the repository
-. agent/src/test/lab/cluster/api.sh
 
-upgrade() { helm upgrade --install agents "${chart:-deploy/chart}" --namespace observing --create-namespace --reuse-values "$@" >/dev/null; }
-has_agent() { api observing/pods | jq -e --arg scheme "$1" '.items[] | select(.spec.containers[0].livenessProbe.httpGet.scheme == $scheme) | .status.containerStatuses[0].ready' >/dev/null; }
+has_tls_agent() { api observing/pods | jq -e '.items[] | select(.spec.containers[0].livenessProbe.httpGet.scheme == "HTTPS") | .status.containerStatuses[0].ready' >/dev/null; }
 cart_is() { api 'lab/pods?labelSelector=app=cart' | jq -e "(.items | length) == 2 and all(.items[].status.containerStatuses[0]; $1)" >/dev/null; }
 has_history() { curl -sf 'localhost:9090/api/v1/query?query=workload:kubepods_pods:count' | jq -e '.data.result[0]' >/dev/null; }
 
@@ -42,17 +38,7 @@ ask_as_pod() {
   api lab/pods/tenant -X DELETE >/dev/null
 }
 
-await create '' '{apiVersion: v1, kind: Namespace, metadata: {name: lab}}' >/dev/null
-await create lab/serviceaccounts '{apiVersion: v1, kind: ServiceAccount, metadata: {name: oncall}}' >/dev/null
-# The release begins with the values of the oldest chart, so the next upgrade reuses those.
-mkdir /run/oldest
-cp -r deploy/chart/{Chart.yaml,templates} /run/oldest/
-install -D deploy/chart/values.yaml /run/oldest/files/values.yaml
-cp deploy/released-values/7c3463d.yaml /run/oldest/values.yaml
-chart=/run/oldest upgrade --set web.privateReports=true,nameOverride=node-agent,plugin.prometheus=lab/prometheus-operated:9090 \
-  --set-json 'plugin.subjects=[{"kind": "ServiceAccount", "name": "oncall", "namespace": "lab"}]'
-install_plugin "$2"
-await has_agent HTTP
+install_agent
 
 # Each container of cart is OOM-killed once, unless it has more memory. The pod prometheus stands for the one on the node.
 allocate='dd if=/dev/zero of=/dev/null bs=64M count=1'
@@ -103,7 +89,7 @@ items:
   metadata: {name: prometheus-operated, labels: {operated-prometheus: "true"}}
   spec: {clusterIP: None, selector: {app: prometheus}, ports: [{name: web, port: 9090}]}
 END
-agent=$(api observing/pods | jq -r '.items[0].status.podIP'):10990
+agent=$(agent_address)
 sed '/^  interval: /d' deploy/rules/kubepods-exporter.rules.yaml >/run/rules.yaml
 cat >/run/prometheus.yaml <<END
 global: {scrape_interval: 30s, scrape_timeout: 30s, evaluation_interval: 30s}
@@ -123,7 +109,7 @@ KUBECONFIG=$oncall kubectl __complete kubepods explain deploy/ >"$out/completion
 tls=agent/src/test/resources/tls
 upgrade --set web.tls=true,web.kubernetesAuth=true --set-file "web.config.crt=$tls/server.crt,web.config.key=$tls/server.key" \
   --set-string 'web.config.web-config\.yaml=tls_server_config: {cert_file: crt\, key_file: key}'
-await has_agent HTTPS
+await has_tls_agent
 ask_all protected
 oncall=$KUBECONFIG ask forbidden top -A --as system:kube-scheduler
 

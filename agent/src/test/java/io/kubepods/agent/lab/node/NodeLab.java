@@ -18,7 +18,7 @@ final class NodeLab {
     /** The script's input. */
     final Path share;
 
-    private final Path out;
+    final Path out;
 
     NodeLab(String name) throws IOException {
         share = Path.of("target", name + "-lab").toAbsolutePath();
@@ -43,13 +43,18 @@ final class NodeLab {
 
     /** Runs on a cluster with the image, and with the archive of the kubectl plugin in {@link #share}. */
     void runCluster() throws IOException, InterruptedException {
+        run("cluster", Map.of("IMAGES", packageProduct()));
+    }
+
+    /** Writes the archive of the kubectl plugin to {@link #share}, and returns the path of the image's. */
+    String packageProduct() throws IOException, InterruptedException {
         String image = System.getProperty("kubepods.image");
         if (image == null) {
             image = share.resolve("image.tar").toString();
             Lab.run(new ProcessBuilder("../deploy/check-image", "--archive", image), share.resolve("image.log"));
         }
         Lab.run(new ProcessBuilder("../deploy/package-plugin", share.toString()), share.resolve("plugin.log"));
-        run("cluster", Map.of("IMAGES", image));
+        return image;
     }
 
     /** Returns the agent's HTTP paths, and writes them to the file paths in {@link #share}. */

@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The kubectl plugin on a real cluster. {@code src/test/lab/plugin/guest.sh} has the steps. */
+@Order(SharedCluster.LAST) // it leaves the agent behind TLS and tokens
 class PluginLiveTest {
     private static NodeLab lab;
     private static List<String> paths;
@@ -21,7 +23,7 @@ class PluginLiveTest {
     static void run() throws IOException, InterruptedException {
         lab = new NodeLab("plugin");
         paths = lab.sharePaths();
-        lab.runCluster();
+        SharedCluster.run("plugin", lab);
     }
 
     @ParameterizedTest

@@ -1,0 +1,27 @@
+# shellcheck shell=bash
+# Functions for the commands in the steps of a trouble, beside those of api.sh. $namespace is the trouble's.
+
+kubectl() { command kubectl --namespace "$namespace" "$@"; }
+
+# Installs an admission webhook that sets the memory limit of the first container of new pods.
+set_limit_by_webhook() { # MEMORY
+  local pki=/etc/kubernetes/pki port=$((20000 + RANDOM % 10000))
+  local patch='[{"op": "replace", "path": "/spec/containers/0/resources/limits/memory", "value": "'$1'"}]'
+  cat >"/run/webhook-$port" <<END
+sed -u '/^\r\$/q' >/dev/null
+printf 'HTTP/1.0 200 OK\r\nContent-Type: application/json\r\n\r\n'
+jq -cn 'input | {apiVersion, kind, response: {uid: .request.uid, allowed: true, patchType: "JSONPatch", patch: "$(base64 -w0 <<<"$patch")"}}'
+END
+  socat "OPENSSL-LISTEN:$port,bind=127.0.0.1,fork,verify=0,cert=$pki/server.crt,key=$pki/server.key" "EXEC:sh /run/webhook-$port" >/dev/null 2>&1 &
+  create ../../../apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations "---
+    {apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {name: $namespace}, webhooks: [{name: exam.example.com,
+    clientConfig: {url: 'https://127.0.0.1:$port', caBundle: $(base64 -w0 $pki/ca.crt)}, admissionReviewVersions: [v1], sideEffects: None,
+    timeoutSeconds: 30, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: $namespace}},
+    rules: [{operations: [CREATE], apiGroups: [''], apiVersions: [v1], resources: [pods]}]}]}"
+  await is_mutated
+}
+
+is_mutated() {
+  create "$namespace/pods?dryRun=All" '{apiVersion: v1, kind: Pod, metadata: {name: x}, spec: {containers: [{name: x, image: x,
+    resources: {requests: {memory: 1}, limits: {memory: 1}}}]}}' | jq -e '.spec.containers[0].resources.limits.memory != "1"'
+}

@@ -1,0 +1,165 @@
+// The program of the exam's containers. It does what its arguments say, one after the other, and then sleeps.
+// SIGTERM ends it with 0.
+//
+//   sleep SECONDS        exit CODE             crash                 ends with SIGSEGV
+//   log TEXT             message TEXT          writes the termination message
+//   on-term CODE         ignore-term
+//   once                 after a restart, skips the remaining arguments
+//   child                a child process does the rest
+//   serve STATUS         answers HTTP on port 8080 in the background; a second use changes the status
+//   work MILLISECONDS    the CPU time of each answer
+//   hold MIB             leak MIB              allocates so much once, or each second
+//   fill MIB             allocates until the cgroup that is mounted at /kubepods has only so much available
+//   write MIB PATH       reread PATH           reads the file again and again
+//   spin THREADS         uses the CPU in the background
+//   burst MILLISECONDS SECONDS                 uses so much CPU time, is nearly idle, and repeats
+#include <fcntl.h>
+#include <netinet/in.h>
+#include <pthread.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#define MIB (1L << 20)
+
+static volatile long term_code, http_status, work_millis;
+static char block[64 * 1024];
+
+static void check(int ok, const char *what) {
+  if (!ok) {
+    perror(what);
+    exit(99);
+  }
+}
+
+static void on_term(int number) { _exit(term_code); }
+
+static void in_background(void *(*task)(void *)) {
+  pthread_t thread;
+  check(pthread_create(&thread, NULL, task, NULL) == 0, "thread");
+}
+
+static long cpu_millis(void) {
+  struct timespec used;
+  clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
+  return used.tv_sec * 1000 + used.tv_nsec / 1000000;
+}
+
+static void work(long millis) {
+  for (long end = cpu_millis() + millis; cpu_millis() < end;) {
+    for (volatile int i = 0; i < 500000; i++) {}
+  }
+}
+
+// The kernel counts only periods in which the cgroup runs.
+static void doze(int seconds) {
+  for (int i = 0; i < 10 * seconds; i++) usleep(100000);
+}
+
+static void *spin(void *unused) {
+  for (;;) {}
+}
+
+static void *serve(void *unused) {
+  struct sockaddr_in address = {.sin_family = AF_INET, .sin_port = htons(8080)};
+  int server = socket(AF_INET, SOCK_STREAM, 0), on = 1;
+  setsockopt(server, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
+  check(bind(server, (struct sockaddr *)&address, sizeof address) == 0 && listen(server, 128) == 0, "listen");
+  for (;;) {
+    char request[4096];
+    int client = accept(server, NULL, NULL);
+    if (read(client, request, sizeof request) > 0) {
+      work(work_millis);
+      dprintf(client, "HTTP/1.0 %ld -\r\nContent-Length: 0\r\n\r\n", http_status);
+    }
+    close(client);
+  }
+}
+
+static void hold(long mib) {
+  check(mmap(NULL, mib * MIB, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_POPULATE, -1, 0) != MAP_FAILED, "hold");
+}
+
+static long cgroup_value(const char *path, const char *key) {
+  char text[8192] = "";
+  int file = open(path, O_RDONLY);
+  check(read(file, text, sizeof text - 1) > 0, path);
+  close(file);
+  return atol(strstr(text, key) + strlen(key));
+}
+
+static long available_mib(void) {
+  long working_set = cgroup_value("/kubepods/memory.current", "") - cgroup_value("/kubepods/memory.stat", "inactive_file");
+  return (cgroup_value("/kubepods/memory.max", "") - working_set) / MIB;
+}
+
+// Syncs each MiB, because dirty pages cannot be reclaimed at a limit.
+static void write_file(long mib, const char *path) {
+  int file = creat(path, 0644);
+  for (long done = sizeof block; done <= mib * MIB; done += sizeof block) {
+    check(write(file, block, sizeof block) > 0, path);
+    if (done % MIB == 0) fdatasync(file);
+  }
+  close(file);
+}
+
+static void reread(const char *path) {
+  int file = open(path, O_RDONLY);
+  check(file >= 0, path);
+  for (;; usleep(500000)) {
+    lseek(file, 0, SEEK_SET);
+    while (read(file, block, sizeof block) > 0) {}
+  }
+}
+
+static void write_message(const char *text) {
+  int file = creat("/dev/termination-log", 0644);
+  dprintf(file, "%s", text);
+  close(file);
+}
+
+static void sleep_forever(void) {
+  for (;;) pause();
+}
+
+static void act(char *argument) {
+  char *rest = argument, *verb = strsep(&rest, " "), *after = "";
+  long number = rest ? strtol(rest, &after, 10) : 0;
+#define ON(name) else if (strcmp(verb, name) == 0)
+  if (!*verb) return;
+  ON("sleep") sleep(number);
+  ON("exit") exit(number);
+  ON("crash") *(volatile char *)0 = 0;
+  ON("log") dprintf(STDOUT_FILENO, "%s\n", rest);
+  ON("message") write_message(rest);
+  ON("on-term") term_code = number;
+  ON("ignore-term") signal(SIGTERM, SIG_IGN);
+  ON("once") { if (mkdir("/dev/shm/once", 0755) != 0) sleep_forever(); }
+  ON("child") { if (fork() != 0) sleep_forever(); }
+  ON("serve") {
+    int is_first = http_status == 0;
+    http_status = number;
+    if (is_first) in_background(serve);
+  }
+  ON("work") work_millis = number;
+  ON("hold") hold(number);
+  ON("leak") for (;; sleep(1)) hold(number);
+  ON("fill") while (available_mib() > number) hold(4);
+  ON("write") write_file(number, after + 1);
+  ON("reread") reread(rest);
+  ON("spin") while (number-- > 0) in_background(spin);
+  ON("burst") for (;; doze(atoi(after))) work(number);
+  else check(0, verb);
+}
+
+int main(int count, char **arguments) {
+  signal(SIGTERM, on_term);
+  signal(SIGPIPE, SIG_IGN);
+  for (int i = 1; i < count; i++) act(arguments[i]);
+  sleep_forever();
+}

@@ -1,0 +1,9 @@
+until: phase:Succeeded
+says: [completed]
+never: [unknown, no report]
+---
+kind: Pod
+spec:
+  restartPolicy: Never
+  initContainers: [{name: prepare, args: [exit 0]}]
+  containers: [{args: [exit 0]}]

@@ -1,0 +1,11 @@
+# Writes more than its limit of ephemeral storage, and answers SIGTERM with 0.
+until: phase:(Failed|Succeeded)
+problem: evicted
+facts: [2Mi]
+describe: [ephemeral]
+never: [should keep running]
+twin: {change: {2Mi: 200Mi}}
+---
+kind: Pod
+spec:
+  containers: [{args: [write 8 /file], resources: {limits: {ephemeral-storage: 2Mi}}}]

@@ -1,0 +1,8 @@
+until: FailedScheduling
+problem: unschedulable
+describe: [node affinity/selector]
+---
+kind: Pod
+spec:
+  nodeSelector: {disk: ssd}
+  containers: [{}]

@@ -1,0 +1,7 @@
+until: StartError
+problem: start_failed
+describe: [no such file or directory, /app/server]
+---
+kind: Pod
+spec:
+  containers: [{command: [/app/server]}]

@@ -1,0 +1,9 @@
+# A child process takes the memory, and the kernel kills the whole container.
+until: phase:Failed
+problem: oom_killed
+facts: [32Mi]
+---
+kind: Pod
+spec:
+  restartPolicy: Never
+  containers: [{args: [sleep 5, child, hold 64], resources: {limits: {memory: 32Mi}}}]

@@ -1,0 +1,8 @@
+until: ready:true
+problem: pod_throttled
+facts: [60m, pod]
+---
+kind: Pod
+spec:
+  resources: {requests: {cpu: 20m}, limits: {cpu: 60m}}
+  containers: [{args: [spin 1]}]

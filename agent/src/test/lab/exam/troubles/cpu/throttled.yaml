@@ -1,0 +1,8 @@
+until: ready:true
+problem: throttled
+facts: [50m, limit]
+twin: {change: {spin 1: sleep 1, 'cpu: 50m': 'cpu: 1'}}
+---
+kind: Pod
+spec:
+  containers: [{args: [spin 1], resources: {requests: {cpu: 20m}, limits: {cpu: 50m}}}]
