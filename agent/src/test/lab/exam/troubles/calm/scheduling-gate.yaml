@@ -1,6 +1,6 @@
 until: SchedulingGated
 problem: unschedulable|not_started
-describe: [example.com/budget]
+facts: [example.com/budget]
 ---
 kind: Pod
 spec:
