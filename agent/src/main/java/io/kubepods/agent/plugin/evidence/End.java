@@ -151,6 +151,28 @@ record End(Problem problem, Termination facts) {
         return found.stream().map(end -> new End(unrecorded(end, pod), end)).toList();
     }
 
+    /** Returns the last exits that look like the end of the work. A program may also answer the kubelet's SIGTERM with 0. */
+    static List<End> ofCompletions(ApiPod pod) {
+        List<End> ends = new ArrayList<>();
+        if (pod.isDeleted() || pod.parsed().lifecycle().disruption() != null) {
+            return ends;
+        }
+        pod.parsed().containers().forEach((id, instance) -> {
+            ContainerExit exit = instance.exit();
+            if (instance.current()
+                    && exit != null
+                    && exit.finishedAt() != null
+                    && ofInstance(pod, id, instance) == null) {
+                EndedContainer container = new EndedContainer(
+                        instance.name(), id, instance.startedAt(), true, exit, false, null, null, null, List.of());
+                Termination end = termination(
+                        exit.finishedAt(), pod.parsed().uid(), TerminationCause.EXITED, List.of(container), null);
+                ends.add(new End(unrecorded(end, pod), end));
+            }
+        });
+        return ends;
+    }
+
     /** The checks would say that no agent was running, which the plugin does not know. */
     private static Problem unrecorded(Termination end, ApiPod pod) {
         Problem plain = aged(end, pod, pod.now());

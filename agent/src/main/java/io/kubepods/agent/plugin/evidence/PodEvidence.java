@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -52,6 +53,8 @@ public record PodEvidence(
 
     /** These checks need only the spec. */
     private static final Set<String> OF_SPEC = Set.of("memory_unit", "resize_infeasible");
+
+    private static final Set<String> KILLS = Set.of(ProbeKill.ID, PluginKind.HOOK_FAILED.id());
 
     /** Returns the problems that need no agent and no other object. */
     public static List<Problem> ofStatus(JsonNode pod, Events events, Instant now) {
@@ -90,6 +93,7 @@ public record PodEvidence(
         EndEvidence evidence = new EndEvidence(api, events, now, notChecked);
         found.addAll(merged(ends.stream().map(evidence::join).toList()));
         if (api != null) {
+            addKilledCompletions(api, found);
             addStatus(api, found);
             notChecked.addAll(gaps(api, found));
         }
@@ -140,6 +144,19 @@ public record PodEvidence(
         return byKind.values();
     }
 
+    /** Only an Event can prove that the kubelet has killed a container that exited with 0 and is not restarted. */
+    private void addKilledCompletions(ApiPod api, List<Problem> found) {
+        EndEvidence evidence = new EndEvidence(api, events, now, new HashSet<>());
+        for (End end : End.ofCompletions(api)) {
+            Problem problem = evidence.join(end);
+            if (KILLS.contains(problem.id())
+                    && problem.suspicion() == null
+                    && found.stream().noneMatch(each -> Objects.equals(each.containerId(), problem.containerId()))) {
+                found.add(problem);
+            }
+        }
+    }
+
     private void addStatus(ApiPod api, List<Problem> found) {
         if (api.isDeleted()) {
             found.add(Shutdown.deletion(api));
@@ -147,7 +164,8 @@ public record PodEvidence(
         if (api.hasEnded()) {
             if (text(api.status(), "phase").equals("Succeeded")
                     && api.parsed().lifecycle().disruption() == null
-                    && !api.isDeleted()) {
+                    && !api.isDeleted()
+                    && found.stream().noneMatch(each -> KILLS.contains(each.id()))) {
                 found.add(Shutdown.completed(api));
             } else if (text(api.status(), "phase").equals("Failed")
                     && !api.isDeleted()

@@ -147,6 +147,26 @@ class EndEvidenceTest {
     }
 
     @Test
+    void aKilledContainerThatExitsWith0HasNotCompleted() {
+        succeeded().expect("", "Completed");
+        succeeded()
+                .event("FailedPostStartHook", "PostStartHook failed", 61, 61, 1)
+                .expect("hook_failed", "postStart", "!Completed");
+        succeeded()
+                .spec("livenessProbe: {tcpSocket: {port: 80}}")
+                .event("Killing", "Container app failed liveness probe, will be restarted", 61, 61, 1)
+                .expect("probe_failed", "liveness", "!Completed");
+    }
+
+    private static Scene succeeded() {
+        return new Scene()
+                .set("/spec", "restartPolicy: Never")
+                .set("/status", "phase: Succeeded")
+                .status(
+                        "state: {terminated: {containerID: 'containerd://new', exitCode: 0, startedAt: @100, finishedAt: @60}}");
+    }
+
+    @Test
     void aStartErrorHasTheRuntimesMessage() {
         new Scene()
                 .notReadySince(600)
