@@ -38,8 +38,8 @@ import tools.jackson.databind.JsonNode;
  * installs the agent.
  */
 public final class Examiner {
-    /** The agent needs up to a minute of samples for a problem that lasts. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    /** A problem that lasts is reported after a minute of samples, and a pod may take two to get ready. */
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private static final Duration RETRY = Duration.ofSeconds(15);
 
