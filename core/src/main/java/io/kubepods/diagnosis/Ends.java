@@ -1,6 +1,7 @@
 package io.kubepods.diagnosis;
 
 import io.kubepods.kubelet.ContainerExit;
+import io.kubepods.kubelet.Pod;
 import io.kubepods.node.Known;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.termination.EndedContainer;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the records of ends into problems. */
 public final class Ends {
@@ -36,6 +38,41 @@ public final class Ends {
         DOWN,
         RUNS_AGAIN,
         SUCCEEDED
+    }
+
+    /**
+     * @param pod the one that had this end; null if the API does not have it
+     * @param runs true if a container that the end concerns runs now
+     */
+    public static Since since(Termination end, @Nullable Pod pod, boolean runs) {
+        if (end.disruption() != null) {
+            return Since.DOWN;
+        }
+        if (pod != null && hasSucceeded(end, pod)) {
+            return Since.SUCCEEDED;
+        }
+        return runs || (pod != null && wasRestarted(end, pod)) ? Since.RUNS_AGAIN : Since.DOWN;
+    }
+
+    /** A sidecar cannot succeed by itself, because the kubelet stops it. */
+    private static boolean hasSucceeded(Termination end, Pod pod) {
+        if (end.containers().isEmpty()) {
+            return pod.hasCompleted();
+        }
+        String name = end.containers().get(0).container();
+        return (end.cause() != TerminationCause.EXITED && pod.hasSucceeded(name))
+                || (pod.hasCompleted() && pod.info().spec().container(name).sidecar() && !end.isSlowDeletion());
+    }
+
+    /** If the container is down now, that is for a later end. */
+    private static boolean wasRestarted(Termination end, Pod pod) {
+        return pod.containers().entrySet().stream()
+                .filter(each -> end.containers().stream()
+                        .noneMatch(ended -> ended.containerId().equals(each.getKey())))
+                .map(Map.Entry::getValue)
+                .filter(each -> each.current() && end.concerns(each.name()))
+                .flatMap(each -> Stream.ofNullable(each.startedAt()))
+                .anyMatch(end.time()::isBefore);
     }
 
     /** Returns the problem of one end, with those from just before it. */

@@ -59,6 +59,14 @@ public record Pod(
                 .anyMatch(exit -> exit != null && exit.code() == 0);
     }
 
+    /** True if the pod has done its work, as in a Job. */
+    public boolean hasCompleted() {
+        return info.hasEnded()
+                && lifecycle.disruption() == null
+                && info.spec().isKnown()
+                && info.spec().containers().stream().allMatch(each -> hasSucceeded(each.name()));
+    }
+
     /** When one of its containers last ended; empty if none has. */
     public Optional<Instant> lastExit() {
         return containers.values().stream()

@@ -8,7 +8,6 @@ import io.kubepods.node.NodeModel;
 import io.kubepods.node.PodState;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -63,18 +62,9 @@ final class NodeDiagnosis {
     }
 
     private Ends.Since since(Termination end) {
-        Pod pod = pods.apply(end.podUid());
-        boolean isOfContainer = end.disruption() == null && !end.containers().isEmpty();
-        if (pod != null
-                && isOfContainer
-                && end.cause() != TerminationCause.EXITED
-                && pod.hasSucceeded(end.containers().get(0).container())) {
-            return Ends.Since.SUCCEEDED;
-        }
         PodState state = model.findPod(end.podUid());
-        boolean runs = state != null
-                && end.disruption() == null
-                && model.shownContainersOf(state).stream().anyMatch(each -> end.concerns(each.name()));
-        return runs ? Ends.Since.RUNS_AGAIN : Ends.Since.DOWN;
+        boolean runs =
+                state != null && model.shownContainersOf(state).stream().anyMatch(each -> end.concerns(each.name()));
+        return Ends.since(end, pods.apply(end.podUid()), runs);
     }
 }

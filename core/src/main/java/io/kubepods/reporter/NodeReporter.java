@@ -209,6 +209,7 @@ public final class NodeReporter {
         return isRecent
                 && pod != null
                 && !pod.lifecycle().isDeleted()
+                && !pod.hasCompleted()
                 && (cause == TerminationCause.EXITED || !pod.hasSucceeded(name.container));
     }
 

@@ -164,7 +164,9 @@ final class Examiner {
         if (cause == null || known.wasReplaced(exit.id, exit.status, time)) {
             return;
         }
-        String stoppedFor = known.stoppedFor(exit.id, exit.status, time);
+        String stoppedFor = earlierKills == 0 && Verdicts.hasEndedWithSandbox(exit.pod, exit.container, time)
+                ? EndedContainer.SANDBOX
+                : known.stoppedFor(exit.id, exit.status, time);
         List<Lifecycle.Probe> probes = stoppedFor == null
                 ? Verdicts.suspects(exit.pod, exit.container, time, known.started(exit.id))
                 : List.of();

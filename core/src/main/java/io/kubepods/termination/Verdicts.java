@@ -22,6 +22,9 @@ public final class Verdicts {
 
     private static final Duration KILL_TO_REMOVAL = Duration.ofSeconds(10);
 
+    /** After a run of this length, the kubelet restarts a container without a back-off. */
+    private static final Duration LONG_RUN = Duration.ofMinutes(10);
+
     private Verdicts() {}
 
     public static TerminationCause of(Lifecycle.Disruption disruption) {
@@ -63,6 +66,12 @@ public final class Verdicts {
                 || (spec.container(name).sidecar() && isDone(pod, time))) {
             return null;
         }
+        // A static pod ends when its file is changed or removed, and its mirror is not marked as deleted then.
+        if (pod.info().isStatic()
+                && pod.info().hasEnded()
+                && pod.lifecycle().container(name).policy() == RestartPolicy.ALWAYS) {
+            return null;
+        }
         if (exit.isLost()) {
             return isInit(pod, name) ? null : TerminationCause.UNKNOWN;
         }
@@ -73,6 +82,25 @@ public final class Verdicts {
             case ContainerExit.SIGKILL, ContainerExit.SIGTERM -> TerminationCause.KILLED;
             default -> TerminationCause.ERROR;
         };
+    }
+
+    /**
+     * True if the last instance that has ended did so with the pod's sandbox, as at a restart of the node. Had it ended by itself, the next
+     * one would have started in the old sandbox.
+     */
+    public static boolean hasEndedWithSandbox(Pod pod, Pod.Container container, Instant time) {
+        Lifecycle lifecycle = pod.lifecycle();
+        Lifecycle.Sandbox sandbox = lifecycle.sandbox();
+        ContainerExit exit = container.exit();
+        Instant startedAt = container.startedAt();
+        if (sandbox == null || exit == null || startedAt == null || pod.info().hasEnded() || lifecycle.isDeleted()) {
+            return false;
+        }
+        return sandbox.since().isAfter(time)
+                && !exit.isLost()
+                && lifecycle.container(container.name()).restartsAfter(exit)
+                && Duration.between(startedAt, time).compareTo(LONG_RUN) >= 0
+                && (container.current() || current(pod, container.name()).allMatch(each -> each.exit() == null));
     }
 
     /**

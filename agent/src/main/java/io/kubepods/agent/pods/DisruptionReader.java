@@ -52,8 +52,10 @@ final class DisruptionReader {
                     ? new Disruption(reason(condition), message(condition), false, time, null, null, null)
                     : null;
         }
-        // An eviction for a storage limit sets no condition. Nothing else lets such a pod succeed.
-        return text(status, "phase").equals("Succeeded") && shouldRunForEver(pod.path("spec"))
+        // An eviction for a storage limit sets no condition. Nothing else lets such a pod succeed, unless it is static.
+        return text(status, "phase").equals("Succeeded")
+                        && shouldRunForEver(pod.path("spec"))
+                        && !PodReader.isStatic(pod)
                 ? new Disruption(EVICTED, "", true, null, STORAGE, null, null)
                 : null;
     }

@@ -63,11 +63,8 @@ public final class PodReader {
         if (uid.isEmpty() || namespace.isEmpty() || name.isEmpty()) {
             return Optional.empty();
         }
-        JsonNode annotations = metadata.path("annotations");
-        String hash = text(annotations, CONFIG_MIRROR);
-        // The kubelet's own list has static pods instead of their mirrors.
-        boolean isStatic = !hash.isEmpty()
-                || !annotations.path(CONFIG_SOURCE).asString("api").equals("api");
+        String hash = text(metadata.path("annotations"), CONFIG_MIRROR);
+        boolean isStatic = isStatic(pod);
         PodSpec spec = PodSpecReader.readFiltered(pod, isStatic);
         JsonNode status = pod.path("status");
         List<JsonNode> statuses =
@@ -98,6 +95,13 @@ public final class PodReader {
             }
         }
         return Map.copyOf(labels);
+    }
+
+    /** The kubelet's own list has static pods instead of their mirrors. */
+    static boolean isStatic(JsonNode pod) {
+        JsonNode annotations = pod.path("metadata").path("annotations");
+        return !text(annotations, CONFIG_MIRROR).isEmpty()
+                || !annotations.path(CONFIG_SOURCE).asString("api").equals("api");
     }
 
     static boolean hasEnded(JsonNode pod) {

@@ -148,4 +148,15 @@ class ExitsTest extends EndsNode {
             ticks(1);
         }
     }
+
+    @Test
+    void aSidecarsCrashIsNoTroubleAfterItsJobHasSucceeded() {
+        String spec = "restartPolicy: Never, initContainers: [{name: proxy, restartPolicy: Always}]";
+        show("", spec, inits(ended("proxy", 7, 1, "Error")) + mains(running("main", 1)));
+        ticks(14);
+        assertHas("1 in trouble", top());
+        end("", spec, "phase: Succeeded, " + inits(ended("proxy", 8, 143, "Error")) + exit(1, 0, "Completed"));
+        assertEquals("error", causes());
+        assertFalse(top().contains("proxy"), top());
+    }
 }

@@ -171,4 +171,14 @@ class RestartsTest extends EndsNode {
         end("", ALWAYS, status.formatted("CrashLoopBackOff"));
         assertEquals(stoppedFor, lastContainer().stoppedFor());
     }
+
+    @ParameterizedTest
+    @CsvSource({"NOW, stopped", "NOW-9000, exited"})
+    void aNewSandboxExplainsAnEndThatNoAgentSaw(String since, String cause) {
+        installAgent();
+        String main = "{name: main, containerID: ID2, restartCount: 1, state: {running: {startedAt: NOW}},"
+                + " lastState: {terminated: {containerID: ID1, exitCode: 0, startedAt: NOW-9000, finishedAt: NOW-60}}}";
+        end("", ALWAYS, sandbox("True", since) + mains(main));
+        assertEquals(cause, causes());
+    }
 }

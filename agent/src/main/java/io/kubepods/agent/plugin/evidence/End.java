@@ -219,10 +219,31 @@ record End(Problem problem, Termination facts) {
         if (!isOom && (isStopped || wasDeletedBy(pod, time))) {
             return null;
         }
-        TerminationCause cause = isOom ? TerminationCause.OOM : Verdicts.of(pod.parsed(), instance.name(), exit, time);
+        TerminationCause cause = isOom ? TerminationCause.OOM : cause(pod, instance, exit, time);
+        String stoppedFor = cause == TerminationCause.STOPPED ? EndedContainer.SANDBOX : null;
         EndedContainer container = new EndedContainer(
-                instance.name(), id, instance.startedAt(), true, exit, false, null, null, null, List.of());
+                instance.name(),
+                id,
+                instance.startedAt(),
+                true,
+                exit,
+                false,
+                null,
+                null,
+                null,
+                List.of(),
+                stoppedFor,
+                null,
+                null);
         return cause == null ? null : termination(time, pod.parsed().uid(), cause, List.of(container), null);
+    }
+
+    private static @Nullable TerminationCause cause(
+            ApiPod pod, Pod.Container instance, ContainerExit exit, Instant time) {
+        TerminationCause cause = Verdicts.of(pod.parsed(), instance.name(), exit, time);
+        return cause != null && Verdicts.hasEndedWithSandbox(pod.parsed(), instance, time)
+                ? TerminationCause.STOPPED
+                : cause;
     }
 
     private static boolean wasDeletedBy(ApiPod pod, Instant time) {
@@ -233,7 +254,6 @@ record End(Problem problem, Termination facts) {
     static List<End> ofEvents(Events events, Instant now) {
         return events.withReason("Preempted", "Preempting", "Evicted").newest().stream()
                 .map(event -> {
-                    boolean isEvicted = event.reason().equals("Evicted");
                     Lifecycle.Disruption disruption = new Lifecycle.Disruption(
                             event.reason(),
                             Api.bounded(event.message()),
@@ -242,11 +262,18 @@ record End(Problem problem, Termination facts) {
                             null,
                             null,
                             null);
-                    TerminationCause cause = isEvicted ? TerminationCause.EVICTED : TerminationCause.PREEMPTED;
-                    Termination facts = termination(event.last(), event.uid(), cause, List.of(), disruption);
+                    Termination facts = termination(event.last(), event.uid(), cause(event), List.of(), disruption);
                     return new End(aged(facts, null, now), facts);
                 })
                 .toList();
+    }
+
+    /** Autoscalers that use the eviction API give their Events the kubelet's reason. */
+    private static TerminationCause cause(Event event) {
+        if (!event.reason().equals("Evicted")) {
+            return TerminationCause.PREEMPTED;
+        }
+        return event.node().isEmpty() ? TerminationCause.DRAINED : TerminationCause.EVICTED;
     }
 
     private static Termination termination(
@@ -269,13 +296,8 @@ record End(Problem problem, Termination facts) {
         if (!end.podUid().equals(pod.parsed().uid())) {
             return Ends.Since.RUNS_AGAIN;
         }
-        if (end.disruption() != null || end.containers().isEmpty()) {
-            return Ends.Since.DOWN;
-        }
-        String name = end.containers().get(0).container();
-        if (end.cause() != TerminationCause.EXITED && pod.parsed().hasSucceeded(name)) {
-            return Ends.Since.SUCCEEDED;
-        }
-        return pod.statusOf(name).path("state").has("running") ? Ends.Since.RUNS_AGAIN : Ends.Since.DOWN;
+        boolean runs = end.containers().stream()
+                .anyMatch(each -> pod.statusOf(each.container()).path("state").has("running"));
+        return Ends.since(end, pod.parsed(), runs);
     }
 }

@@ -165,7 +165,7 @@ public record PodEvidence(
             if (text(api.status(), "phase").equals("Succeeded")
                     && api.parsed().lifecycle().disruption() == null
                     && !api.isDeleted()
-                    && found.stream().noneMatch(each -> KILLS.contains(each.id()))) {
+                    && found.stream().noneMatch(each -> !each.isNote() && KILLS.contains(each.id()))) {
                 found.add(Shutdown.completed(api));
             } else if (text(api.status(), "phase").equals("Failed")
                     && !api.isDeleted()

@@ -9,12 +9,16 @@ import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.QuantityText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /** Compares a pod's requests and limits with those that are enforced, and with its template. A fix must name the place where a value is set. */
 final class Settings {
     private static final List<String> KINDS = List.of("limits", "requests");
     private static final List<String> RESOURCES = List.of(Problem.CPU, Problem.MEMORY);
+
+    /** A higher limit does not help against these problems. */
+    private static final Set<String> OF_NODE = Set.of("cpu_contention", "node_memory_short", "node_oom_killed");
 
     /** One value of a container in two places. An amount is negative if it is not set. */
     private record Difference(String container, String kind, String resource, long actual, long other) {
@@ -28,7 +32,7 @@ final class Settings {
                     && !problem.isNote()
                     && container.equals(problem.container())
                     && resource.equals(problem.resource())
-                    && kind.equals(problem.id().equals("cpu_contention") ? "requests" : "limits");
+                    && kind.equals(OF_NODE.contains(problem.id()) ? "requests" : "limits");
         }
 
         String setting() {

@@ -213,4 +213,60 @@ class EndEvidenceTest {
                 .set("/status", "phase: Failed, reason: DeadlineExceeded, message: Pod was active too long")
                 .expect("deadline_exceeded", "too long");
     }
+
+    @ParameterizedTest
+    @CsvSource({"0, 50, 9000, stopped", "2, 50, 9000, stopped", "0, 9000, 9000, exited", "2, 50, 110, error"})
+    void aRebootIsNoFaultOfTheProgram(int code, int sandboxAge, int startAge, String id) {
+        new Scene()
+                .set(
+                        "/status",
+                        "conditions: [{type: PodReadyToStartContainers, status: 'True', lastTransitionTime: @"
+                                + sandboxAge + "}]")
+                .status(
+                        "state: {running: {startedAt: @50}}, lastState: {terminated: {containerID: 'containerd://old', exitCode: "
+                                + code + ", startedAt: @" + startAge + ", finishedAt: @100}}")
+                .expect(id);
+    }
+
+    @Test
+    void aSidecarsCrashIsOverWhenItsJobHasSucceeded() {
+        new Scene()
+                .set("/spec", "restartPolicy: Never, initContainers: [{name: proxy, restartPolicy: Always}]")
+                .status("state: {terminated: {containerID: 'containerd://new', exitCode: 0, finishedAt: @20}}")
+                .set("/status", """
+                        phase: Succeeded, initContainerStatuses: [{name: proxy, containerID: 'c://b',
+                        state: {terminated: {containerID: 'c://b', exitCode: 143, finishedAt: @19}},
+                        lastState: {terminated: {containerID: 'c://a', exitCode: 1, finishedAt: @300}}}]""")
+                .expect("", "Completed", "exit code 1");
+    }
+
+    @Test
+    void aRolloutDoesNotReviveAnOldEnd() {
+        new Scene()
+                .set("/metadata", "deletionTimestamp: @-24, deletionGracePeriodSeconds: 30")
+                .status("""
+                        state: {terminated: {containerID: 'containerd://new', exitCode: 143, startedAt: @89999, finishedAt: @5}},
+                        lastState: {terminated: {containerID: 'containerd://old', exitCode: 137, reason: OOMKilled, finishedAt: @90000}}""")
+                .expect("", "Terminating");
+    }
+
+    @Test
+    void aStaticPodIsNeverEvicted() {
+        new Scene()
+                .set("/metadata", "annotations: {kubernetes.io/config.mirror: hash}")
+                .set("/status", "phase: Succeeded")
+                .status("state: {terminated: {containerID: 'containerd://new', exitCode: 0, finishedAt: @5}}")
+                .expect("");
+    }
+
+    /** Karpenter gives its Event the kubelet's reason. */
+    @ParameterizedTest
+    @CsvSource({"karpenter, drained", "kubelet, evicted"})
+    void theSourceOfAnEventSaysWhoEvicted(String source, String id) {
+        Scene scene = new Scene()
+                .event("reason: Evicted, message: Why, lastTimestamp: @20, source: {host: oak, component: " + source
+                        + "}");
+        scene.pod.removeAll();
+        scene.expect(id);
+    }
 }

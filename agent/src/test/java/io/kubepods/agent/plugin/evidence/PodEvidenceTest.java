@@ -200,4 +200,16 @@ class PodEvidenceTest {
                 .spec("resources: {limits: {cpu: 1000m}}")
                 .expect("throttled", "!template");
     }
+
+    @Test
+    void aDeferredLimitDoesNotHelpOnAFullNode() {
+        new Scene()
+                .spec("resources: {limits: {memory: 2Gi}}")
+                .status("resources: {limits: {memory: 1Gi}}")
+                .set("/status", "resize: Deferred")
+                .agent(THROTTLED
+                        .replace("id: throttled", "id: node_memory_short")
+                        .replace("resource: cpu", "resource: memory"))
+                .expect("node_memory_short resize_deferred", "!raise of its");
+    }
 }

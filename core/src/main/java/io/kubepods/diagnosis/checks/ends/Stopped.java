@@ -73,7 +73,7 @@ public final class Stopped implements Check {
             case EndedContainer.SANDBOX ->
                 byOperator(
                                 "stopped because the pod's sandbox was lost",
-                                "Look at the logs of the node's container runtime and network plugin.")
+                                "If the node has not restarted, look at the logs of its container runtime and network plugin.")
                         .evidence("The kubelet stops all containers if the sandbox ends or loses its address.")
                         .severity(30);
             case EndedContainer.POST_START_HOOK ->
