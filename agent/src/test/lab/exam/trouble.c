@@ -12,7 +12,7 @@
 //   fill MIB             allocates until the cgroup that is mounted at /kubepods has only so much available
 //   write MIB PATH       reread PATH           reads the file again and again
 //   spin THREADS         uses the CPU in the background
-//   burst MILLISECONDS SECONDS                 uses so much CPU time, is nearly idle, and repeats
+//   burst MILLISECONDS SECONDS                 is nearly idle for SECONDS, uses so much CPU time, and repeats
 #include <fcntl.h>
 #include <netinet/in.h>
 #include <pthread.h>
@@ -56,9 +56,12 @@ static void work(long millis) {
   }
 }
 
-// The kernel counts only periods in which the cgroup runs.
+// The kernel counts only periods in which the cgroup takes CPU time from its quota.
 static void doze(int seconds) {
-  for (int i = 0; i < 10 * seconds; i++) usleep(100000);
+  for (int i = 0; i < 10 * seconds; i++) {
+    work(5);
+    usleep(95000);
+  }
 }
 
 static void *spin(void *unused) {
@@ -153,7 +156,7 @@ static void act(char *argument) {
   ON("write") write_file(number, after + 1);
   ON("reread") reread(rest);
   ON("spin") while (number-- > 0) in_background(spin);
-  ON("burst") for (;; doze(atoi(after))) work(number);
+  ON("burst") for (;; work(number)) doze(atoi(after));
   else check(0, verb);
 }
 

@@ -1,8 +1,8 @@
 # It is idle for most of the time, and each short burst is throttled.
 until: ready:true
 problem: throttled_in_bursts
-facts: [100m]
+facts: [400m]
 ---
 kind: Pod
 spec:
-  containers: [{args: [burst 200 20], resources: {requests: {cpu: 20m}, limits: {cpu: 100m}}}]
+  containers: [{args: [burst 1000 30], resources: {requests: {cpu: 20m}, limits: {cpu: 400m}}}]

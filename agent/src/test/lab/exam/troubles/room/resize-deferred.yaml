@@ -7,7 +7,7 @@ steps:
 until: Deferred
 ask: pod/main
 problem: resize_deferred
-describe: [enough resource]
+facts: [enough resource]
 also: [throttled]
 never: [raise (its|the) (limits.cpu|CPU limit)]
 ---
