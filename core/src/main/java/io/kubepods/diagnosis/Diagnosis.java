@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What is wrong with a pod.
@@ -93,7 +94,7 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
                 .evidence(effects.stream()
                         .map(Problem::title)
                         .distinct()
-                        .collect(Collectors.joining("; ", "This can also explain: ", ".")))
+                        .collect(Collectors.joining("; ", "Likely consequences: ", ".")))
                 .build();
     }
 
@@ -104,7 +105,8 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
         return new Diagnosis(
                 problems.stream().filter(concerns).toList(),
                 notes.stream().filter(concerns).toList(),
-                notChecked);
+                Stream.concat(notChecked.stream(), Stream.of("other containers (only " + container + " was asked for)"))
+                        .toList());
     }
 
     /** The severity of the worst problem; 0 if there is none. */

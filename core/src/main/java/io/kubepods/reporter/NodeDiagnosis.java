@@ -20,7 +20,7 @@ final class NodeDiagnosis {
     private final NodeModel model;
     private final Function<String, @Nullable Pod> pods;
     private final Instant now;
-    private final FactsReader facts;
+    private final FactsCollector facts;
 
     /** The newest first. */
     private final List<Termination> ends;
@@ -35,7 +35,7 @@ final class NodeDiagnosis {
         this.model = model;
         this.pods = pods;
         this.now = now;
-        facts = new FactsReader(model, now);
+        facts = new FactsCollector(model, now);
         // An OOM incident is kept longer than its termination, and is known some seconds earlier.
         Stream<Termination> otherOoms = ooms.stream()
                 .filter(oom -> terminations.stream().noneMatch(end -> end.isCausedBy(oom)))

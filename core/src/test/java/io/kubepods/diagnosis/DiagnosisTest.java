@@ -40,7 +40,7 @@ class DiagnosisTest {
                         List.of())
                 .problems();
         assertEquals(List.of("memory_unit", "drift"), ids(problems));
-        assertEquals("40 has memory_unit. This can also explain: has drift.", FactsText.line(problems.get(0)));
+        assertEquals("40 has memory_unit. Likely consequences: has drift.", FactsText.line(problems.get(0)));
     }
 
     @ParameterizedTest

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HostileTenantTest {
     private static final int MANY = 1_500;
     private static final int CONTAINERS_AT_MOST = 256;
-    private static final int READS_OF_A_NEW_ONE = 11;
+    private static final int READS_OF_A_NEW_ONE = 13;
     /** All files may be read again after a cgroup was created, or when limits are rechecked. */
     private static final int ALL_OF_FOUR = 4 * (CgroupFile.values().length + 5);
 

@@ -5,6 +5,7 @@ import static io.kubepods.diagnosis.HumanUnits.count;
 import io.kubepods.agent.plugin.cluster.Explanation;
 import io.kubepods.agent.plugin.cluster.Explanation.Replica;
 import io.kubepods.agent.plugin.evidence.Events;
+import io.kubepods.agent.plugin.evidence.PluginKind;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.SpecText;
@@ -29,13 +30,19 @@ record ExplanationText(Terminal terminal, boolean isWide, int columns, String co
     void print(Explanation explanation) {
         ProblemText text = new ProblemText(columns, now, List.of());
         List<Replica> pods = explanation.pods();
-        if (!explanation.problems().isEmpty() || pods.isEmpty()) {
+        // A failed Job or rollout follows from the problems of its pods.
+        boolean isConsequence = pods.stream().anyMatch(pod -> !pod.problems().isEmpty())
+                && explanation.problems().stream().allMatch(each -> each.id().equals(PluginKind.WORKLOAD_FAILED.id()));
+        if (!isConsequence && (!explanation.problems().isEmpty() || pods.isEmpty())) {
             terminal.problems(ofWorkload(text, explanation));
         }
         if (isWide || pods.stream().map(Replica::pod).distinct().count() <= 1) {
             pods.stream().sorted(Comparator.comparing(Replica::isDeleted)).forEach(this::pod);
         } else {
             replicas(pods);
+        }
+        if (isConsequence && !explanation.problems().isEmpty()) {
+            terminal.problems(ofWorkload(text, explanation));
         }
         for (Problem note : explanation.notes()) {
             text.wrapped(
@@ -70,7 +77,7 @@ record ExplanationText(Terminal terminal, boolean isWide, int columns, String co
             ExplainText.recommended(report, container).stream()
                     .skip(isWide ? 0 : 1)
                     .forEach(lines::add);
-            lines.forEach(terminal::line);
+            new ProblemText(columns, now, List.of()).reflowed(lines).forEach(terminal::line);
             if (!lines.isEmpty()) {
                 terminal.line("");
             }

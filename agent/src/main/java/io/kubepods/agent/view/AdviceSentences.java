@@ -33,8 +33,8 @@ final class AdviceSentences {
             case NODE_SIZE -> "it needs more, but the node is too small";
             case HIGHEST_CONTAINER_LIMIT -> "no container may have more";
             case SUM_OF_REQUESTS -> "it must cover the sum of its containers' requests";
-            case RAISED_WITH_PROBLEM -> "at least, because it lacks this resource now; explain says why";
-            case HAS_PROBLEM -> "no advice, because it lacks this resource now; explain says why";
+            case RAISED_WITH_PROBLEM -> "at least, because it has a problem with this resource now";
+            case HAS_PROBLEM -> "no advice, because it has a problem with this resource now";
             case NOT_OBSERVED, SHORT_RUN -> "no advice, because it was not observed long enough";
             case START_NOT_SEEN -> "no advice, because the agent did not see its start";
             case HEAP_FOLLOWS_LIMIT -> "no advice, because a lower limit may shrink its heap";

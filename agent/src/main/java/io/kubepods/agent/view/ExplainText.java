@@ -16,11 +16,12 @@ public final class ExplainText {
     public static String of(PodReport pod, int columns) {
         Instant now = Objects.requireNonNullElseGet(pod.time(), Instant::now);
         List<String> lines = new ArrayList<>(List.of("Pod " + pod.podPath() + ": " + status(pod), ""));
-        lines.addAll(new ProblemText(columns, now, pod.history()).of(ReportedProblems.withoutEvents(pod)));
+        ProblemText text = new ProblemText(columns, now, pod.history());
+        lines.addAll(text.of(ReportedProblems.withoutEvents(pod)));
         if (!pod.hasEnded()) {
-            lines.addAll(SpecText.of(pod));
+            lines.addAll(text.reflowed(SpecText.of(pod)));
         }
-        lines.addAll(recommended(pod, ""));
+        lines.addAll(text.reflowed(recommended(pod, "")));
         return lines.stream()
                         .map(SafeText::of)
                         .collect(Collectors.joining("\n"))

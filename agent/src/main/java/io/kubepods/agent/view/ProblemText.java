@@ -119,6 +119,18 @@ public record ProblemText(int columns, Instant now, List<Timeline> history) {
         return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 
+    /** Wraps the lines with sentences. Tables and YAML comments have several spaces in a row or a #, and stay whole. */
+    public List<String> reflowed(List<String> lines) {
+        List<String> result = new ArrayList<>();
+        for (String line : lines) {
+            String text = line.stripLeading();
+            String indent = line.substring(0, line.length() - text.length());
+            boolean hasLayout = text.contains("  ") || text.contains("#");
+            result.addAll(hasLayout ? List.of(line) : wrapped(indent, indent + "  ", text));
+        }
+        return result;
+    }
+
     /** Breaks a text between words, and indents the further lines as far as the first. */
     public List<String> wrapped(String label, String text) {
         return wrapped(label, " ".repeat(label.length()), text);

@@ -72,7 +72,7 @@ class OomEndsTest extends EndsNode {
     @Test
     void memoryIsReadEverySecondOnlyNearTheLimit() {
         ticks(60);
-        assertEquals(3, valuesOfLastHalfMinute());
+        assertEquals(4, valuesOfLastHalfMinute(), "one every ten seconds, and that of the report");
         use(1_000, containerPath(1, 1));
         ticks(100);
         assertEquals(30, valuesOfLastHalfMinute());

@@ -79,6 +79,15 @@ class ProblemTextTest {
     }
 
     @Test
+    void onlySentencesAreReflowed() {
+        String row = "  cpu.max   limits.cpu 200m   20000 100000   as asked";
+        assertEquals(
+                List.of("  Burstable, because container api has", "    no CPU limit.", row),
+                new ProblemText(40, NOW, List.of())
+                        .reflowed(List.of("  Burstable, because container api has no CPU limit.", row)));
+    }
+
+    @Test
     void theChartOfAnotherInstanceIsNotShown() {
         Problem other = OOM.toBuilder().container("checkout", "other").build();
         assertFalse(

@@ -56,7 +56,7 @@ public record AuditFinding(Finding finding) implements Check {
                 new Words(
                         0,
                         "its memory limit is in M, not Mi",
-                        "M is 1,000,000 bytes. Probably Mi (1,048,576 bytes) was meant, which is 5 % more.",
+                        "The limit is in M (1,000,000 bytes). Probably Mi (1,048,576 bytes) was meant, which is 5 % more.",
                         "Write Mi.",
                         "It is reported if the request uses Mi, or if the number is typical for powers of two, such as 512M.");
             case CPU_LIMIT_BELOW_10M ->
@@ -70,7 +70,7 @@ public record AuditFinding(Finding finding) implements Check {
                 new Words(
                         0,
                         "its CPU limit is no whole number",
-                        "The limit is above one core. Language runtimes that derive their number of threads from it round up, and the threads use up"
+                        "The limit is above one core, and has a fraction. Language runtimes that derive their number of threads from it round up, and the threads use up"
                                 + " the quota before the period ends.",
                         "Set a whole number, or set the runtime's number of threads.",
                         "");
@@ -85,7 +85,7 @@ public record AuditFinding(Finding finding) implements Check {
                 new Words(
                         IN_KERNEL,
                         "memory.oom.group was reset",
-                        "The kubelet had set it to 1. Now an OOM kills one process and leaves the others of the container running.",
+                        "memory.oom.group is 0, but the kubelet had set it to 1. Now an OOM kills one process and leaves the others of the container running.",
                         "Restart the pod. Until the container runtime is updated, do not run systemctl daemon-reload on nodes with pods.",
                         "A reload resets the file if the runtime wrote it without telling systemd (runc up to 1.5.1). It is reported only if the file"
                                 + " was certainly 1: by the kubelet's version or configuration, by a newer container, or by an earlier read.");

@@ -57,8 +57,4 @@ final class Api {
         String line = bounded(message);
         return line.isEmpty() ? "" : source + ": " + line + (line.endsWith(".") ? "" : ".");
     }
-
-    static String times(long number) {
-        return number == 1 ? "once" : number + " times";
-    }
 }

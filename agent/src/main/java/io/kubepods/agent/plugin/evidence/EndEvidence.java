@@ -64,6 +64,9 @@ final class EndEvidence {
         }
         if (same != null) {
             end.facts().containers().forEach(each -> addStatus(problem, same, each));
+            if (instance != null && EXITS.contains(end.facts().cause())) {
+                problem.fix((problem.build().fix() + logCommand(same, instance)).strip());
+            }
         }
         return problem.evidence(
                         pod != null && same == null && !uid.isEmpty()
@@ -89,7 +92,9 @@ final class EndEvidence {
                                     : "preempted by the pod " + event.related() + ", which has a higher priority");
         }
         if (disruption != null && disruption.reason().equals("DeadlineExceeded")) {
-            return problem.id(PluginKind.DEADLINE_EXCEEDED.id());
+            String seconds = pod == null ? "" : text(pod.spec(), "activeDeadlineSeconds");
+            return problem.id(PluginKind.DEADLINE_EXCEEDED.id())
+                    .evidence(seconds.isEmpty() ? "" : "Its activeDeadlineSeconds is " + seconds + ".");
         }
         return problem;
     }
@@ -143,8 +148,7 @@ final class EndEvidence {
         if (precedent != null) {
             return replace(end, instance, probe.problem(precedent, "probably killed", problem.before(), now))
                     .suspicion(
-                            "The kubelet killed it " + Api.times(precedent.count())
-                                    + " for this probe. No Event is of this end, but the kubelet merges and drops repeated Events.");
+                            "The kubelet has killed it for this probe at other times. No Event shows the time of this end, because Kubernetes merges repeated Events.");
         }
         return unproven(end, probe).evidence(during.withReason("SandboxChanged").sentence(now));
     }
@@ -183,6 +187,19 @@ final class EndEvidence {
                 .time(old.time())
                 .count(old.count())
                 .before(old.before());
+    }
+
+    /** Returns "" if the instance has no log. The kubelet keeps that of the last ended one. */
+    private static String logCommand(ApiPod pod, EndedContainer instance) {
+        JsonNode terminated = pod.terminated(instance.containerId());
+        JsonNode status = pod.statusOf(instance.container());
+        boolean isCurrent = terminated.equals(status.at("/state/terminated"));
+        ContainerExit exit = instance.exit();
+        if (terminated.isMissingNode() || exit == null || exit.isStartError() || exit.isLost()) {
+            return "";
+        }
+        return " Run: kubectl logs -n " + pod.parsed().namespace() + " "
+                + pod.parsed().name() + " -c " + instance.container() + (isCurrent ? "" : " --previous");
     }
 
     private static void addStatus(Problem.Builder problem, ApiPod pod, EndedContainer instance) {

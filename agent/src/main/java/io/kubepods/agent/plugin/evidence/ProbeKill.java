@@ -103,7 +103,7 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
             Optional<Problem> slow = ProbeFailed.slowness(before)
                     .filter(each -> timedOut || each.id().endsWith("throttled"));
             return problem.fix(
-                            "If it needs longer to start, raise the startup probe's failureThreshold. Otherwise read its log: kubectl logs, with --previous after a restart."
+                            "If it needs longer to start, raise the startup probe's failureThreshold. Otherwise read its log."
                                     + slow.map(each -> " It may also start faster: " + each.fix())
                                             .orElse(""))
                     .lacks(slow.map(Problem::resource).orElse(null));
@@ -119,6 +119,6 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
         return problem.fix(
                 neverListened
                         ? "If it needs longer to start, give it a startupProbe. Otherwise check the probe's port."
-                        : "Read its log to see why it fails the probe: kubectl logs, with --previous after a restart.");
+                        : "Read its log to see why it fails the probe.");
     }
 }

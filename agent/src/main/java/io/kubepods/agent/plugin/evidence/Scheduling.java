@@ -4,8 +4,11 @@ import static io.kubepods.agent.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.Quantities;
+import io.kubepods.kubelet.QuantityText;
 import java.time.Duration;
 import java.util.List;
+import java.util.StringJoiner;
 import tools.jackson.databind.JsonNode;
 
 /** Says why a pod has no node. */
@@ -34,12 +37,12 @@ final class Scheduling {
             return PluginKind.UNSCHEDULABLE
                     .problem(SEVERITY, waited + (isFull ? ": no node fits" : ""))
                     .evidence(Api.says(text(refusal, "message")))
+                    .evidence(demands(pod))
                     .evidence(nominated.isEmpty() ? "" : "The scheduler expects room for it on node " + nominated + ".")
                     .evidence(pod.events()
                             .where(event -> !event.reason().equals("FailedScheduling"))
                             .sentence(pod.now()))
-                    .fix(
-                            "Change what the message names (requests, selectors, tolerations, volumes), or add a node that fits.")
+                    .fix("Change or provide what the message names: requests, selectors, tolerations or volumes.")
                     .build();
         }
         if (!pod.isOlder(pod.created(), USUAL)) {
@@ -52,5 +55,27 @@ final class Scheduling {
                         + pod.spec().path("schedulerName").asString("default-scheduler") + " runs.")
                 .fixedBy(Problem.OPERATOR)
                 .build();
+    }
+
+    /** The scheduler's message has no values. */
+    private static String demands(ApiPod pod) {
+        StringJoiner demands = new StringJoiner(", ", "It asks for ", ".").setEmptyValue("");
+        Quantities requests = pod.parsed().info().resources().requests();
+        if (requests.cpuMillis() > 0) {
+            demands.add("cpu " + QuantityText.milliCpu(requests.cpuMillis()));
+        }
+        if (requests.memoryBytes() > 0) {
+            demands.add("memory " + QuantityText.bytes(requests.memoryBytes()));
+        }
+        pod.spec()
+                .path("nodeSelector")
+                .properties()
+                .forEach(label -> demands.add("the node label " + label.getKey() + "="
+                        + label.getValue().asString("")));
+        objects(pod.spec(), "volumes")
+                .map(volume -> text(volume.path("persistentVolumeClaim"), "claimName"))
+                .filter(claim -> !claim.isEmpty())
+                .forEach(claim -> demands.add("the claim " + claim));
+        return Api.bounded(demands.toString());
     }
 }

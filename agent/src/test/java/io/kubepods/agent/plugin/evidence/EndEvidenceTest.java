@@ -37,6 +37,15 @@ class EndEvidenceTest {
     }
 
     @Test
+    void theCommandForTheLogFitsTheInstance() {
+        failed().expect("error", "-c app --previous");
+        new Scene()
+                .status(
+                        "containerID: 'c://old', state: {terminated: {containerID: 'c://old', exitCode: 1, reason: Error, startedAt: @100, finishedAt: @60}}")
+                .expect("error", "-c app", "!--previous");
+    }
+
+    @Test
     void eventsRefuteASuspicion() {
         suspected(new Scene()
                         .spec(LIVENESS)
@@ -108,7 +117,7 @@ class EndEvidenceTest {
     @Test
     void aRateLimitMakesEarlierKillsASuspicion() {
         Scene scene = failed().event("Unhealthy", GOT_500, 500, 200, 20).event("Killing", KILL, 490, 200, 6);
-        scene.expect("probe_failed", "probably killed", "500", "killed it 6 times");
+        scene.expect("probe_failed", "probably killed", "500", "at other times");
         scene.spec("livenessProbe: {initialDelaySeconds: 45}").expect("error");
     }
 

@@ -118,6 +118,8 @@ class PodEvidenceTest {
                         "/status",
                         "conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable, message: Insufficient cpu}]")
                 .expect("unschedulable", "Insufficient cpu");
+        scene.set("/spec", "nodeSelector: {disk: ssd}, volumes: [{persistentVolumeClaim: {claimName: data}}]")
+                .expect("unschedulable", "disk=ssd", "the claim data");
         scene.set("/spec", "schedulingGates: [{name: example.com/budget}]")
                 .expect("unschedulable", "example.com/budget");
     }

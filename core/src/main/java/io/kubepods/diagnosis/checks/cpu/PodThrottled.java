@@ -7,6 +7,7 @@ import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.node.Measurements;
+import java.util.Objects;
 import java.util.Set;
 
 public final class PodThrottled implements Check {
@@ -24,7 +25,7 @@ public final class PodThrottled implements Check {
     public Result run(Facts facts) {
         Measurements.Cpu cpu = facts.measured().cpu();
         Measurements.Throttling pods = cpu.pods();
-        if (pods == null || !Throttled.isSteady(cpu, pods)) {
+        if (pods == null || !Throttled.isSteady(cpu, pods) || isOwnLimit(cpu, pods, facts.spec())) {
             return Result.FINE;
         }
         return Result.of(Problem.titled("throttled in " + percent(pods.share()) + " of periods by the pod's CPU limit"
@@ -34,6 +35,15 @@ public final class PodThrottled implements Check {
                 .fix(fix(facts.spec()))
                 .lacks(Problem.CPU)
                 .chart(Problem.THROTTLED));
+    }
+
+    /** The limit of a pod with one container is that container's. It looks shared while two instances overlap. */
+    private static boolean isOwnLimit(Measurements.Cpu cpu, Measurements.Throttling pods, PodSpec spec) {
+        Measurements.Throttling own = cpu.own();
+        return own != null
+                && Objects.equals(own.limitCores(), pods.limitCores())
+                && Throttled.isSteady(cpu, own)
+                && !spec.podLevel().limits().hasCpu();
     }
 
     static String fix(PodSpec spec) {

@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.Set;
 
 public final class Throttled implements Check {
-    static final String FEWER_THREADS = ", or let it run fewer threads at once.";
 
     private static final double OFTEN = 0.05;
 
@@ -47,7 +46,7 @@ public final class Throttled implements Check {
                 Problem.titled("throttled in " + percent(own.share()) + " of periods by its CPU limit" + of(own))
                         .severity(70 * share(own))
                         .evidence(use(cpu))
-                        .fix("Raise its limits.cpu" + FEWER_THREADS)
+                        .fix("Raise its limits.cpu, or let it run fewer threads at once.")
                         .lacks(Problem.CPU)
                         .chart(Problem.THROTTLED));
     }
@@ -83,7 +82,7 @@ public final class Throttled implements Check {
         if (cpu.cores() == null || seconds == null) {
             return "";
         }
-        return "In the last minute it used " + cores(cpu.cores()) + " on average, and its threads were stopped for "
-                + Math.round(seconds) + " s in all.";
+        return "It used " + cores(cpu.cores()) + " on average, and its threads were stopped for " + Math.round(seconds)
+                + " s in all within the last minute.";
     }
 }

@@ -37,7 +37,8 @@ public final class ThrottledInBursts implements Check {
             return Result.of(problem("the pod's", cpu, pods).fix(PodThrottled.fix(facts.spec())));
         }
         if (own != null && (Throttled.hasBurst(cpu, own) || seconds(cpu) >= MANY_SECONDS)) {
-            return Result.of(problem("its", cpu, own).fix("Raise its limits.cpu" + Throttled.FEWER_THREADS));
+            return Result.of(problem("its", cpu, own)
+                    .fix("Raise its limits.cpu until it covers the bursts. The request can stay."));
         }
         return Result.FINE;
     }
@@ -52,7 +53,8 @@ public final class ThrottledInBursts implements Check {
                     + " of its periods were throttled. The average was " + percent(Throttled.share(limit)) + ".");
         }
         if (seconds(cpu) > 0) {
-            problem.evidence("Most periods were throttled in " + count(seconds(cpu), "second") + " of the last hour.");
+            problem.evidence(
+                    "In the last hour, the agent saw most periods throttled in " + count(seconds(cpu), "second") + ".");
         }
         return problem;
     }

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What the status and the kernel's counters say about the exit of one container. */
 final class ExitEvidence {
-    static final String READ_LOG = "Read its log: kubectl logs, with --previous after a restart.";
 
     private static final Map<Integer, String> SIGNALS = Map.of(
             129, "SIGHUP", 130, "SIGINT", 132, "SIGILL", 134, "SIGABRT", 135, "SIGBUS", 136, "SIGFPE", 137, "SIGKILL",

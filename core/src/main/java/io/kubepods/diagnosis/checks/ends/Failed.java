@@ -24,7 +24,7 @@ public final class Failed implements Check {
         }
         Problem.Builder problem = Problem.titled("failed" + ExitEvidence.withCode(container))
                 .severity(80)
-                .fix(ExitEvidence.READ_LOG);
+                .fix("Read its log.");
         return Result.of(ExitEvidence.add(problem, facts, container));
     }
 }

@@ -56,13 +56,13 @@ public final class ProbeFailed implements Check {
         container.probes().forEach(each -> problem.evidence(settings(each)));
 
         if (slowness.isEmpty()) {
-            return Result.of(problem.suspicion("The probe failed. The pod's Events say so if it did.")
+            return Result.of(problem.suspicion("The probe failed. Only the pod's Events can prove that.")
                     .fix(fix(probe, null)));
         }
         Problem slow = slowness.get();
         return Result.of(
                 problem.suspicion("It was too slow to " + (probe.isStartup() ? "start in time" : "answer the probe")
-                                + ". The pod's Events say so if it was.")
+                                + ". Only the pod's Events can prove that.")
                         .fix(fix(probe, slow))
                         .lacks(slow.resource())
                         .chart(slow.chart()));

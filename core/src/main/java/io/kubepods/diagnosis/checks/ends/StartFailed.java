@@ -24,8 +24,6 @@ public final class StartFailed implements Check {
         if (exit == null || !exit.isStartError()) {
             return Result.FINE;
         }
-        return Result.of(Problem.titled("could not start")
-                .severity(80)
-                .fix("Check its command, image and mounts against the runtime's message in the pod's status."));
+        return Result.of(Problem.titled("could not start").severity(80).fix("Check its command, image and mounts."));
     }
 }

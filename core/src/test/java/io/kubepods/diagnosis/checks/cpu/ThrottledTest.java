@@ -26,6 +26,7 @@ class ThrottledTest {
             pod cpu=/500m; app | cpu.pods.limitCores=0.5, cpu.pods.share=1 | 70 throttled in 100 % of periods by the pod's CPU limit of 500m. Raise the pod's spec.resources.limits.cpu.
             app cpu=/500m | cpu.pods.limitCores=0.5, cpu.pods.share=1 | …sum of the containers' limits.cpu…
             pod cpu=/500m; app | cpu.pods.limitCores=0.5, cpu.pods.share=0.04 | fine
+            app cpu=/500m | cpu.pods.limitCores=0.5, cpu.pods.share=1, cpu.own.limitCores=0.5, cpu.own.share=1 | fine
             pod cpu=/500m; app | cpu.own.limitCores=0.5, cpu.own.share=1 | fine
             """)
     void byThePodsLimit(String spec, String facts, String verdict) {
@@ -36,7 +37,7 @@ class ThrottledTest {
     @CsvSource(delimiter = '|', textBlock = """
             cpu.own.limitCores=1, cpu.own.share=0.02, cpu.own.worst=0.6 | 16 throttled in bursts by its CPU limit of 1. …worst second…60 %…average was 2 %…
             cpu.own.limitCores=1, cpu.own.share=0.02, cpu.own.worst=0.4 | fine
-            cpu.own.limitCores=1, cpu.own.share=0, cpu.burstsOfHour=36 | 15 throttled in bursts…36 seconds of the last hour…
+            cpu.own.limitCores=1, cpu.own.share=0, cpu.burstsOfHour=36 | 15 throttled in bursts…last hour…36 seconds…
             cpu.own.limitCores=1, cpu.own.share=0, cpu.burstsOfHour=35 | fine
             cpu.own.limitCores=1, cpu.own.share=0.9, cpu.own.worst=1, cpu.burstsOfHour=999 | fine
             cpu.pods.limitCores=1, cpu.pods.share=0.02, cpu.pods.worst=0.6 | 16 throttled in bursts by the pod's CPU limit…

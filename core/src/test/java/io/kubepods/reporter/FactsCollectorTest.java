@@ -17,7 +17,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class FactsReaderTest {
+class FactsCollectorTest {
     @TempDir
     Path directory;
 
@@ -37,7 +37,7 @@ class FactsReaderTest {
             node.files.write(main, "cpu.stat", "usage_usec " + 11_000 * second + "\n");
             node.tick();
         }
-        List<Facts.Neighbour> neighbours = node.sample(model -> new FactsReader(model, Instant.EPOCH)
+        List<Facts.Neighbour> neighbours = node.sample(model -> new FactsCollector(model, Instant.EPOCH)
                 .of(Objects.requireNonNull(model.findPod(uid(1))))
                 .get(0)
                 .neighbours());

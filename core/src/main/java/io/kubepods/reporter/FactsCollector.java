@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the facts about the pods of one sample. */
-final class FactsReader {
+final class FactsCollector {
     private static final Duration RECENT = Duration.ofHours(1);
 
     private final NodeModel model;
@@ -38,7 +38,7 @@ final class FactsReader {
     private final Facts.Node node;
     private final Map<PodState, Facts.Neighbour> uses = new LinkedHashMap<>();
 
-    FactsReader(NodeModel model, Instant now) {
+    FactsCollector(NodeModel model, Instant now) {
         this.model = model;
         this.now = now;
         model.shownPods().stream().filter(pod -> pod.spec().isKnown()).forEach(pod -> uses.put(pod, use(pod)));
