@@ -32,7 +32,8 @@ while sleep 1; do
   echo "time $EPOCHSECONDS"
   curl -s "$agent/metrics?name%5B%5D=kubepods_pod_eviction_rank" || true
 done >"$out/ranks" &
-run_pod hog 'sleep 5, fill 60' 50Mi 'priorityClassName: high'
+# The kubelet's statistics can be 15 s old. Without a request, this pod is above it in all of them.
+run_pod hog 'hold 8, sleep 15, fill 60' 0 'priorityClassName: high'
 await has victim '.status.phase == "Failed"'
 kill $!
 journalctl -u kubelet -o short-unix --since "@$began" | grep 'ranked for eviction' >"$out/kubelet-ranks"
