@@ -43,9 +43,9 @@ record End(Problem problem, Termination facts) {
     /** Returns the problem that remains if no probe has failed. */
     Problem withoutProbe() {
         Problem plain = Ends.problem(facts);
-        return plain.toBuilder()
-                .severity(Math.min(plain.severity(), problem.severity()))
-                .count(problem.count())
+        // The agent's evidence stays, because the report of an end lacks the OOM kills that the container had survived.
+Problem.Builder refuted = withoutEvidence(plain); problem.evidence().forEach(refuted::evidence);
+return refuted.severity(Math.min(plain.severity(), problem.severity())) .count(problem.count())
                 .before(problem.before())
                 .build();
     }

@@ -1,5 +1,6 @@
 package io.kubepods.agent.plugin.evidence;
 
+import static io.kubepods.agent.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 import static io.kubepods.diagnosis.HumanUnits.duration;
 
@@ -25,6 +26,8 @@ final class EndEvidence {
 
     private static final String HOOK_FAILED = "killed because its postStart hook failed";
     private static final Pattern PLANNED = Pattern.compile("definition changed|resize requires restart");
+
+    private static final Pattern SHARED_MEMORY = Pattern.compile("/dev/shm|shared memory");
 
     private final @Nullable ApiPod pod;
     private final Events all;
@@ -65,7 +68,8 @@ final class EndEvidence {
         if (same != null) {
             end.facts().containers().forEach(each -> addStatus(problem, same, each));
             if (instance != null && EXITS.contains(end.facts().cause())) {
-                problem.fix((problem.build().fix() + logCommand(same, instance)).strip());
+                addSharedMemory(problem, same, instance);
+problem.fix((problem.build().fix() + logCommand(same, instance)).strip());
             }
         }
         return problem.evidence(
@@ -187,6 +191,16 @@ final class EndEvidence {
                 .time(old.time())
                 .count(old.count())
                 .before(old.before());
+    }
+
+    /** The runtimes give /dev/shm 64 MiB, whatever the memory limit is. Programs report it like a full disk. */
+    private static void addSharedMemory(Problem.Builder problem, ApiPod pod, EndedContainer instance) {
+        String message = text(pod.terminated(instance.containerId()), "message");
+        boolean isMounted = objects(pod.specOf(instance.container()), "volumeMounts").anyMatch(mount -> text(mount, "mountPath").startsWith("/dev/shm"));
+        if (!isMounted && message.contains("No space left on device") && SHARED_MEMORY.matcher(message).find()) {
+            problem.suspicion("/dev/shm is full. It has only 64Mi, whatever the memory limit is.")
+                    .fix("Mount an emptyDir with medium: Memory at /dev/shm.");
+        }
     }
 
     /** Returns "" if the instance has no log. The kubelet keeps that of the last ended one. */

@@ -42,7 +42,7 @@ final class Scheduling {
                     .evidence(pod.events()
                             .where(event -> !event.reason().equals("FailedScheduling"))
                             .sentence(pod.now()))
-                    .fix("Change or provide what the message names: requests, selectors, tolerations or volumes.")
+                    .fix(fix(text(refusal, "message")))
                     .build();
         }
         if (!pod.isOlder(pod.created(), USUAL)) {
@@ -55,6 +55,13 @@ final class Scheduling {
                         + pod.spec().path("schedulerName").asString("default-scheduler") + " runs.")
                 .fixedBy(Problem.OPERATOR)
                 .build();
+    }
+
+    /** The words are those of the scheduler's plugin NodePorts. */
+    private static String fix(String message) {
+        return message.contains("didn't have free ports")
+                ? "Only one pod on a node can have a host port. If the old pod of a rollout holds it, set maxSurge: 0 or the strategy Recreate."
+                : "Change or provide what the message names: requests, selectors, tolerations or volumes.";
     }
 
     /** The scheduler's message has no values. */
@@ -76,6 +83,10 @@ final class Scheduling {
                 .map(volume -> text(volume.path("persistentVolumeClaim"), "claimName"))
                 .filter(claim -> !claim.isEmpty())
                 .forEach(claim -> demands.add("the claim " + claim));
+        objects(pod.spec(), "containers")
+                .flatMap(container -> objects(container, "ports"))
+                .filter(port -> port.has("hostPort"))
+                .forEach(port -> demands.add("the host port " + port.path("hostPort").asInt(0)));
         return Api.bounded(demands.toString());
     }
 }

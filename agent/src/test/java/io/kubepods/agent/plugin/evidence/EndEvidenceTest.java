@@ -46,7 +46,13 @@ class EndEvidenceTest {
     }
 
     @Test
-    void eventsRefuteASuspicion() {
+    void noSpaceInSharedMemoryIsNoFullDisk() {
+        String exit = "exitCode: 1, reason: Error, message: '%s: No space left on device'";
+        new Scene().restartedAfter(exit.formatted("/dev/shm/a")).expect("error", "64Mi", "emptyDir");
+        new Scene().restartedAfter(exit.formatted("/data/a")).expect("error", "!64Mi");
+    }
+
+    @Test void eventsRefuteASuspicion() {
         suspected(new Scene()
                         .spec(LIVENESS)
                         .restartedAfter("exitCode: 1, reason: Error, message: 'FATAL: bad configuration'"))
