@@ -17,7 +17,6 @@ import io.kubepods.report.PodReport;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +28,9 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Reports in which every cause, finding, file, verdict, shape, state and change is unknown. These values begin with "new". */
 class NewerAgentTest {
-    private static final String TIME = Instant.now().toString();
+    /** Not before the start of any question about the last hour. */
+    private static final String TIME = "2100-01-01T00:00:00Z";
+
     private static final String END = """
             {time: '%s', namespace: shop, pod: web-0, podUid: u, cause: new_cause, oomCause: new_limit, sentence: It ended.,
              containers: [{container: c, containerId: i, ended: true, memory: {shape: new_shape}}]}""".formatted(TIME);

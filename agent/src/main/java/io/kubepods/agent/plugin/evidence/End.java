@@ -44,8 +44,10 @@ record End(Problem problem, Termination facts) {
     Problem withoutProbe() {
         Problem plain = Ends.problem(facts);
         // The agent's evidence stays, because the report of an end lacks the OOM kills that the container had survived.
-Problem.Builder refuted = withoutEvidence(plain); problem.evidence().forEach(refuted::evidence);
-return refuted.severity(Math.min(plain.severity(), problem.severity())) .count(problem.count())
+        Problem.Builder refuted = withoutEvidence(plain);
+        problem.evidence().forEach(refuted::evidence);
+        return refuted.severity(Math.min(plain.severity(), problem.severity()))
+                .count(problem.count())
                 .before(problem.before())
                 .build();
     }

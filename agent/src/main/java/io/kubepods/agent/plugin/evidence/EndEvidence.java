@@ -69,7 +69,7 @@ final class EndEvidence {
             end.facts().containers().forEach(each -> addStatus(problem, same, each));
             if (instance != null && EXITS.contains(end.facts().cause())) {
                 addSharedMemory(problem, same, instance);
-problem.fix((problem.build().fix() + logCommand(same, instance)).strip());
+                problem.fix((problem.build().fix() + logCommand(same, instance)).strip());
             }
         }
         return problem.evidence(
@@ -196,8 +196,11 @@ problem.fix((problem.build().fix() + logCommand(same, instance)).strip());
     /** The runtimes give /dev/shm 64 MiB, whatever the memory limit is. Programs report it like a full disk. */
     private static void addSharedMemory(Problem.Builder problem, ApiPod pod, EndedContainer instance) {
         String message = text(pod.terminated(instance.containerId()), "message");
-        boolean isMounted = objects(pod.specOf(instance.container()), "volumeMounts").anyMatch(mount -> text(mount, "mountPath").startsWith("/dev/shm"));
-        if (!isMounted && message.contains("No space left on device") && SHARED_MEMORY.matcher(message).find()) {
+        boolean isMounted = objects(pod.specOf(instance.container()), "volumeMounts")
+                .anyMatch(mount -> text(mount, "mountPath").startsWith("/dev/shm"));
+        if (!isMounted
+                && message.contains("No space left on device")
+                && SHARED_MEMORY.matcher(message).find()) {
             problem.suspicion("/dev/shm is full. It has only 64Mi, whatever the memory limit is.")
                     .fix("Mount an emptyDir with medium: Memory at /dev/shm.");
         }

@@ -22,8 +22,9 @@ public enum PluginKind {
     STUCK_TERMINATING(
             "The pod was deleted, and still exists 30 s after its grace period.",
             "Look at the controller of its finalizer, or at the kubelet."),
-    KEPT_RUNNING("A pod that should complete has containers that have done so, and others that still run. A note, unless these have been idle for a minute.",
- "Make a sidecar an init container with `restartPolicy: Always`."),
+    KEPT_RUNNING(
+            "A pod that should complete has containers that have done so, and others that still run. A note, unless these have been idle for a minute.",
+            "Make a sidecar an init container with `restartPolicy: Always`."),
     RESIZE_DEFERRED("A resize of the pod waits for room on its node.", "Free room on the node, or replace the pod."),
     RESIZE_FAILED(
             "The kubelet has accepted a resize of the pod, but cannot apply it.", "The verdict quotes the kubelet."),

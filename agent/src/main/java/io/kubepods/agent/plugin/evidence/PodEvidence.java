@@ -188,11 +188,11 @@ public record PodEvidence(
                     .collect(Collectors.toSet());
             found.addAll(Startup.problems(api, ended));
             found.addAll(Readiness.problems(api, found));
-Stalemates.keptRunning(api, report).ifPresent(found::add);
+            Stalemates.keptRunning(api, report).ifPresent(found::add);
         }
         owners.forEach(owner -> Settings.addTemplate(api, owner, found));
         owners.forEach(owner -> Stalemates.addOutdatedReplica(api, owner, found));
-Settings.addResize(api, found);
+        Settings.addResize(api, found);
         found.addAll(Warnings.notes(api, found));
     }
 

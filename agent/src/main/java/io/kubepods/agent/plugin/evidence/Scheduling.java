@@ -86,7 +86,8 @@ final class Scheduling {
         objects(pod.spec(), "containers")
                 .flatMap(container -> objects(container, "ports"))
                 .filter(port -> port.has("hostPort"))
-                .forEach(port -> demands.add("the host port " + port.path("hostPort").asInt(0)));
+                .forEach(port ->
+                        demands.add("the host port " + port.path("hostPort").asInt(0)));
         return Api.bounded(demands.toString());
     }
 }

@@ -1,21 +1,23 @@
 package io.kubepods.agent.plugin.evidence;
 
-import tools.jackson.databind.JsonNode;
 import static io.kubepods.agent.kube.KubernetesJson.elements;
 import static io.kubepods.agent.kube.KubernetesJson.text;
-import java.util.Comparator;
-import java.time.Duration;
+
 import io.kubepods.diagnosis.HumanUnits;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.kubepods.report.PodReport;
-import java.util.function.Predicate;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.history.Series;
 import io.kubepods.history.Timeline;
+import io.kubepods.report.PodReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
 /** Finds pods that wait for something that Kubernetes will not do by itself. */
 final class Stalemates {
     private static final Duration LONG = Duration.ofMinutes(1);
@@ -34,14 +36,18 @@ final class Stalemates {
         if (text(pod.spec(), "restartPolicy").equals("Always") || done.isEmpty() || running.isEmpty()) {
             return Optional.empty();
         }
-        boolean isStuck = pod.isOlder(last, LONG) && report != null && running.stream().allMatch(name -> isIdle(name, report));
+        boolean isStuck =
+                pod.isOlder(last, LONG) && report != null && running.stream().allMatch(name -> isIdle(name, report));
         String names = HumanUnits.listed(running);
         return Optional.of(PluginKind.KEPT_RUNNING
-                .problem(isStuck ? 40 : 0, "cannot complete while " + names + (running.size() == 1 ? " still runs" : " still run"))
+                .problem(
+                        isStuck ? 40 : 0,
+                        "cannot complete while " + names + (running.size() == 1 ? " still runs" : " still run"))
                 .evidence(HumanUnits.listed(done) + " completed " + HumanUnits.ago(last, pod.now()) + ".")
                 .evidence(isStuck ? "The rest of the pod has been idle for a minute." : "")
                 .suspicion(isStuck ? "What still runs is a sidecar, which never ends by itself." : null)
-                .fix("Make a sidecar an init container with restartPolicy: Always. The kubelet then stops it when the work is done.")
+                .fix(
+                        "Make a sidecar an init container with restartPolicy: Always. The kubelet then stops it when the work is done.")
                 .build());
     }
 
@@ -71,18 +77,24 @@ final class Stalemates {
                 && !text(spec, "podManagementPolicy").equals("Parallel")
                 && !revision.isEmpty()
                 && !revision.equals(text(labels, "controller-revision-hash"))
-                && labels.path("apps.kubernetes.io/pod-index").asInt(0) >= spec.at("/updateStrategy/rollingUpdate/partition").asInt(0)
+                && labels.path("apps.kubernetes.io/pod-index").asInt(0)
+                        >= spec.at("/updateStrategy/rollingUpdate/partition").asInt(0)
                 && !Api.condition(pod.json(), "Ready", "False").isMissingNode()
                 && !pod.isDeleted();
         if (!isKept) {
             return;
         }
-        String delete = "If the new template fixes this, delete the pod: kubectl delete pod -n " + pod.parsed().namespace() + " " + pod.parsed().name();
-        problems.stream().filter(each -> !each.isNote()).max(Comparator.comparingInt(Problem::severity)).ifPresent(worst -> problems.set(
-                problems.indexOf(worst),
-                worst.toBuilder()
-                        .evidence("The pod is of an older template. " + owner + " does not replace a pod that is not ready.")
-                        .fix(worst.fix() + " " + delete)
-                        .build()));
+        String delete = "If the new template fixes this, delete the pod: kubectl delete pod -n "
+                + pod.parsed().namespace() + " " + pod.parsed().name();
+        problems.stream()
+                .filter(each -> !each.isNote())
+                .max(Comparator.comparingInt(Problem::severity))
+                .ifPresent(worst -> problems.set(
+                        problems.indexOf(worst),
+                        worst.toBuilder()
+                                .evidence("The pod is of an older template. " + owner
+                                        + " does not replace a pod that is not ready.")
+                                .fix(worst.fix() + " " + delete)
+                                .build()));
     }
 }

@@ -52,7 +52,8 @@ class EndEvidenceTest {
         new Scene().restartedAfter(exit.formatted("/data/a")).expect("error", "!64Mi");
     }
 
-    @Test void eventsRefuteASuspicion() {
+    @Test
+    void eventsRefuteASuspicion() {
         suspected(new Scene()
                         .spec(LIVENESS)
                         .restartedAfter("exitCode: 1, reason: Error, message: 'FATAL: bad configuration'"))

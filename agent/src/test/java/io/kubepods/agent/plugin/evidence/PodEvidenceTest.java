@@ -119,7 +119,7 @@ class PodEvidenceTest {
                         "conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable, message: Insufficient cpu}]")
                 .expect("unschedulable", "Insufficient cpu");
         scene.spec("ports: [{hostPort: 7011}]").expect("unschedulable", "the host port 7011", "!maxSurge");
-scene.set("/spec", "nodeSelector: {disk: ssd}, volumes: [{persistentVolumeClaim: {claimName: data}}]")
+        scene.set("/spec", "nodeSelector: {disk: ssd}, volumes: [{persistentVolumeClaim: {claimName: data}}]")
                 .expect("unschedulable", "disk=ssd", "the claim data");
         scene.set("/spec", "schedulingGates: [{name: example.com/budget}]")
                 .expect("unschedulable", "example.com/budget");
@@ -207,8 +207,11 @@ scene.set("/spec", "nodeSelector: {disk: ssd}, volumes: [{persistentVolumeClaim:
     @Test
     void aStatefulSetKeepsABrokenPodOfAnOlderTemplate() {
         Scene scene = waiting(60, "reason: ImagePullBackOff")
-                .set("/metadata", "ownerReferences: [{kind: StatefulSet, name: web, controller: true}], labels: {controller-revision-hash: old}");
-        scene.owners.add(new Controller("StatefulSet", Scene.yaml("{metadata: {name: web}, status: {updateRevision: new}}")));
+                .set(
+                        "/metadata",
+                        "ownerReferences: [{kind: StatefulSet, name: web, controller: true}], labels: {controller-revision-hash: old}");
+        scene.owners.add(
+                new Controller("StatefulSet", Scene.yaml("{metadata: {name: web}, status: {updateRevision: new}}")));
         scene.expect("not_started", "older template", "kubectl delete pod -n shop web");
         scene.set("/metadata/labels", "controller-revision-hash: new").expect("not_started", "!delete");
     }
@@ -220,12 +223,14 @@ scene.set("/spec", "nodeSelector: {disk: ssd}, volumes: [{persistentVolumeClaim:
                 .set("/status", """
                         containerStatuses: [{name: proxy, containerID: 'c://b', ready: true, state: {running: {startedAt: @500}}},
                           {name: app, containerID: 'c://a', state: {terminated: {containerID: 'c://a', exitCode: 0, finishedAt: @90}}}]""");
-        String history = "time: @0, history: [{container: proxy, millicores: {secondsAgo: [100, 5], values: [900, %d]}}]";
+        String history =
+                "time: @0, history: [{container: proxy, millicores: {secondsAgo: [100, 5], values: [900, %d]}}]";
         scene.agent(history.formatted(1)).expect("kept_running", "proxy still runs", "restartPolicy: Always");
         scene.agent(history.formatted(900)).expect("", "proxy still runs");
     }
 
-    @Test void aDeferredLimitDoesNotHelpOnAFullNode() {
+    @Test
+    void aDeferredLimitDoesNotHelpOnAFullNode() {
         new Scene()
                 .spec("resources: {limits: {memory: 2Gi}}")
                 .status("resources: {limits: {memory: 1Gi}}")
