@@ -218,7 +218,7 @@ record End(Problem problem, Termination facts) {
         Instant time = Objects.requireNonNullElse(exit.finishedAt(), pod.created());
         boolean isOom = Verdicts.isOom(exit, null);
         boolean isStopped = pod.parsed().lifecycle().disruption() != null && instance.current();
-        if (!isOom && (isStopped || wasDeletedBy(pod, time))) {
+        if (!isOom && (isStopped || wasDeleted(pod, instance, exit, time))) {
             return null;
         }
         TerminationCause cause = isOom ? TerminationCause.OOM : cause(pod, instance, exit, time);
@@ -248,8 +248,22 @@ record End(Problem problem, Termination facts) {
                 : cause;
     }
 
-    private static boolean wasDeletedBy(ApiPod pod, Instant time) {
-        return pod.isDeleted() && !time.isBefore(pod.deletedAt());
+    private static boolean wasDeleted(ApiPod pod, Pod.Container instance, ContainerExit exit, Instant time) {
+        if (!pod.isDeleted()) {
+            return false;
+        }
+        // When its containers have ended, the kubelet deletes the pod again without a grace period. That overwrites the
+        // time of the deletion.
+        boolean isTimeLost = instance.current()
+                && pod.json().at("/metadata/deletionGracePeriodSeconds").asInt(0) == 0;
+        boolean wasAskedToEnd =
+                Set.of(0, ContainerExit.SIGTERM, ContainerExit.SIGKILL).contains(exit.code())
+                        || !pod.events()
+                                .ofContainer(instance.name())
+                                .withReason("Killing")
+                                .where(event -> event.message().startsWith("Stopping"))
+                                .isEmpty();
+        return !time.isBefore(pod.deletedAt()) || (isTimeLost && wasAskedToEnd);
     }
 
     /** For a pod that only Events remember. */

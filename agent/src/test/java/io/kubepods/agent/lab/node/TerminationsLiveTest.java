@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -73,7 +74,7 @@ class TerminationsLiveTest {
     /** The kubelet's order is compared with the agent's last ones before that moment, and the first after it. */
     @Test
     void theEvictionRankIsTheKubelets() throws IOException {
-        TreeMap<Long, String> ours = ranks();
+        NavigableMap<Long, String> ours = ranks();
         Matcher logged = Pattern.compile("(?m)^(\\d+).*pods ranked for eviction\" pods=\\[(.*)]")
                 .matcher(lab.text("kubelet-ranks"));
         List<String> orders = new ArrayList<>();
@@ -90,7 +91,7 @@ class TerminationsLiveTest {
     }
 
     /** Returns the agent's order of the test's pods, by the second. */
-    private static TreeMap<Long, String> ranks() throws IOException {
+    private static NavigableMap<Long, String> ranks() throws IOException {
         TreeMap<Long, String> orders = new TreeMap<>();
         for (String scrape : lab.text("ranks").split("(?m)^time ", -1)) {
             String[] parts = scrape.split("\n", 2);

@@ -205,6 +205,17 @@ class PodEvidenceTest {
     }
 
     @Test
+    void theEndOfAPodThatAFinalizerKeepsIsNoProblem() {
+        String ended =
+                "state: {terminated: {containerID: 'containerd://new', startedAt: @200, finishedAt: @100, exitCode: %d}}";
+        Scene scene = new Scene()
+                .set("/metadata", "deletionTimestamp: @80, deletionGracePeriodSeconds: 0, finalizers: [example.com/a]")
+                .set("/status", "phase: Succeeded");
+        scene.status(ended.formatted(0)).expect("stuck_terminating", "example.com/a");
+        scene.status(ended.formatted(7)).expect("error stuck_terminating");
+    }
+
+    @Test
     void aStatefulSetKeepsABrokenPodOfAnOlderTemplate() {
         Scene scene = waiting(60, "reason: ImagePullBackOff")
                 .set(
