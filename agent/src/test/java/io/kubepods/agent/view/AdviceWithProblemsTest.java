@@ -109,7 +109,7 @@ class AdviceWithProblemsTest {
 
         assertWithheld();
         assertEquals(2, lines("full").size());
-        lines("full").forEach(line -> assertTrue(line.matches(".*no advice.*explain.*"), line));
+        lines("full").forEach(line -> assertTrue(line.matches(".*no advice.*a problem.*"), line));
         assertTrue(lines("healthy").toString().matches(".*may be too high.*enough.*"), lines("healthy")::toString);
     }
 
