@@ -30,8 +30,10 @@ public record Lifecycle(
         @Nullable Instant changedAt,
         @Nullable Disruption disruption,
         List<Unready> unready) {
+    public static final int DEFAULT_GRACE_SECONDS = 30;
+
     public static final Lifecycle UNKNOWN =
-            new Lifecycle(false, null, 0, List.of(), Map.of(), false, null, null, null, List.of());
+            new Lifecycle(false, null, DEFAULT_GRACE_SECONDS, List.of(), Map.of(), false, null, null, null, List.of());
 
     /** A slow node needs this long to act on a failed probe or a changed spec. */
     private static final int SLOW_SECONDS = 90;

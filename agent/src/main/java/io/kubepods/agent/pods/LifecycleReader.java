@@ -19,8 +19,6 @@ import tools.jackson.databind.JsonNode;
 
 /** Reads what makes the kubelet stop and restart the containers of a pod. */
 final class LifecycleReader {
-    private static final int DEFAULT_GRACE_SECONDS = 30;
-
     private LifecycleReader() {}
 
     static Lifecycle read(JsonNode pod) {
@@ -43,7 +41,7 @@ final class LifecycleReader {
         return new Lifecycle(
                 pod.path("metadata").hasNonNull("deletionTimestamp"),
                 deletion(pod.path("metadata")),
-                spec.path("terminationGracePeriodSeconds").asInt(DEFAULT_GRACE_SECONDS),
+                spec.path("terminationGracePeriodSeconds").asInt(Lifecycle.DEFAULT_GRACE_SECONDS),
                 List.copyOf(probes),
                 Map.copyOf(containers),
                 text(find(status, "conditions", "type", "AllContainersRestarting"), "status")

@@ -161,7 +161,7 @@ final class EndEvidence {
     private boolean wasBrief(JsonNode spec, Instant startedAt, Instant endedAt) {
         long grace = pod == null
                 ? 0
-                : pod.spec().path("terminationGracePeriodSeconds").asInt(30);
+                : pod.spec().path("terminationGracePeriodSeconds").asInt(Lifecycle.DEFAULT_GRACE_SECONDS);
         return spec.path("lifecycle").has("postStart")
                 && Duration.between(startedAt, endedAt).toSeconds() <= grace + 5;
     }
