@@ -9,7 +9,7 @@ data=/run/data
 mkdir $data
 fallocate -l 96M /run/disk
 mkfs.ext4 -q -b 4096 -E nodiscard /run/disk
-mount -o loop /run/disk $data || exit
+mount -o loop,noauto_da_alloc /run/disk $data || exit
 
 slice=kubepods.slice/kubepods-burstable.slice
 mkdir -p /sys/fs/cgroup/$slice /sys/fs/cgroup/system.slice/backup.service
@@ -69,12 +69,16 @@ launch held 24M "$hold" held 60
 launch below-high 100M "$hold" below-high 30
 await says "${containers[held]}" memory.events '*high [1-9]*'
 await test -e /run/held/below-high.done
-launch logs max 'while (open my $out, ">", $ARGV[0]) { for (1 .. 64) { syswrite $out, "x" x (1 << 20); select undef, undef, undef, 0.05 } }' $data/log
 reader fits max 100M 3
 reader rereads max 200M 0
 reader streams max 1T 0
 reader streams-at-high 48M 1T 0
-report rereads fits streams streams-at-high logs held below-high
+report rereads fits streams streams-at-high held below-high
+
+# Alone, because the disk needs the only CPU too. Beside the readers, a writer really waits for I/O.
+launch logs max 'while (open my $out, ">", $ARGV[0]) { for (1 .. 64) { syswrite $out, "x" x (1 << 20); select undef, undef, undef, 0.2 } }' $data/log
+await says "${containers[logs]}" memory.events '*max [1-9]*'
+report logs
 
 put kubepods.slice memory.max=220M
 launch hog max "$hold" hog 150

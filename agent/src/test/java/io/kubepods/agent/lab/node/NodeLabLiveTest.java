@@ -266,7 +266,9 @@ class NodeLabLiveTest {
                 .toList();
         assertEquals(1, lines.size(), lines.toString());
         assertTrue(
-                lines.get(0).contains("inner inside the container reached its own memory limit of 32Mi"),
+                lines.get(0)
+                        .contains(
+                                "a memory limit of 32Mi inside the container. The limit is that of the cgroup inner."),
                 lines.toString());
     }
 
