@@ -7,7 +7,6 @@ import io.kubepods.cgroup.CpuMax;
 import io.kubepods.cgroup.MemoryStat;
 import io.kubepods.cgroup.Pressure;
 import io.kubepods.cgroup.Value;
-import io.kubepods.history.CpuHistory;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.usage.Waits;
 import java.util.Comparator;
@@ -150,9 +149,9 @@ public record Measurements(
             pods = pods == null || byOwnQuota > byPodsQuota || Double.isNaN(byPodsQuota) ? own : pods;
             own = null;
         }
-        CpuHistory history = container.history();
+        double cores = container.history().coresLastMinute();
         return new Cpu(
-                Known.number(Double.isNaN(history.coresLastMinute()) ? history.coresNow() : history.coresLastMinute()),
+                Known.number(Double.isNaN(cores) ? container.history().coresNow() : cores),
                 own,
                 pods,
                 container.throttle().throttledMicros() / 1e6,

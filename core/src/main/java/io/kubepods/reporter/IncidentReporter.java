@@ -36,9 +36,13 @@ public final class IncidentReporter {
 
     /** Always starts with "OOM kill in", so that people can search logs for it. */
     public static String line(OomIncident oom) {
+        return line(oom, Ends.problem(Termination.of(oom)));
+    }
+
+    private static String line(OomIncident oom, Problem problem) {
         String container = oom.container().isEmpty() ? " (container unknown)" : "/" + oom.container();
         String subject = oom.pod().isEmpty() ? "a deleted pod" : path(oom.namespace(), oom.pod()) + container;
-        return "OOM kill in " + subject + ": " + ProblemLine.of(Ends.problem(Termination.of(oom)));
+        return "OOM kill in " + subject + ": " + ProblemLine.of(problem);
     }
 
     private static String path(String namespace, String pod) {
@@ -73,6 +77,7 @@ public final class IncidentReporter {
         OomKill kill = oom.victim();
         OomMemory memory = kill == null ? null : kill.memory();
 
+        Problem problem = Ends.problem(Termination.of(oom));
         return new IncidentReport.Incident(
                 oom.time(),
                 Known.text(oom.namespace()),
@@ -86,8 +91,8 @@ public final class IncidentReporter {
                 Known.amount(oom.unattributedBytes()),
                 kill == null ? null : victim(kill),
                 memory == null ? null : memory(memory),
-                line(oom),
-                List.of(Ends.problem(Termination.of(oom))));
+                line(oom, problem),
+                List.of(problem));
     }
 
     private static IncidentReport.Victim victim(OomKill kill) {

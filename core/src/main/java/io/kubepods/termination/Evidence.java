@@ -86,7 +86,8 @@ final class Evidence {
                     SeenPod::namespace);
         }
         existing(uid)
-                .filter(each -> each.memory == memory)
+                .filter(container -> container.cgroup() == removed)
+                .map(this::seen)
                 .forEach(each -> keep(each, removedContainers, SeenContainer::namespace));
     }
 
@@ -97,11 +98,10 @@ final class Evidence {
         }
     }
 
-    private Stream<SeenContainer> existing(String uid) {
+    private Stream<ContainerState> existing(String uid) {
         return Stream.ofNullable(model.findPod(uid))
                 .flatMap(pod -> pod.containers().stream())
-                .filter(container -> !container.isSandbox())
-                .map(this::seen);
+                .filter(container -> !container.isSandbox());
     }
 
     private SeenContainer seen(ContainerState container) {
@@ -119,7 +119,8 @@ final class Evidence {
     }
 
     private Stream<SeenContainer> containers(String uid) {
-        return Stream.concat(existing(uid), removedContainers.stream().filter(each -> each.podUid.equals(uid)));
+        return Stream.concat(
+                existing(uid).map(this::seen), removedContainers.stream().filter(each -> each.podUid.equals(uid)));
     }
 
     private Optional<SeenContainer> find(String uid, String id) {

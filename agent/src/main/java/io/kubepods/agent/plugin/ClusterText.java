@@ -1,5 +1,7 @@
 package io.kubepods.agent.plugin;
 
+import static io.kubepods.diagnosis.HumanUnits.count;
+
 import io.kubepods.agent.plugin.cluster.Agents.Coverage;
 import io.kubepods.agent.plugin.cluster.Incidents;
 import io.kubepods.agent.plugin.cluster.Incidents.Incident;
@@ -7,6 +9,7 @@ import io.kubepods.agent.plugin.cluster.TopReport;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.TopText;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.ends.ProbeFailed;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -111,7 +114,7 @@ record ClusterText(Terminal terminal, boolean isWide) {
     private static Object kind(Incident incident) {
         Problem problem = incident.problems().get(0);
         // The sentences of a released agent have no id, and differ in their numbers.
-        boolean isOfOneCause = problem.id().isEmpty() || problem.id().equals("probe_failed");
+        boolean isOfOneCause = problem.id().isEmpty() || problem.id().equals(ProbeFailed.ID);
         return Arrays.asList(
                 problem.id(), isOfOneCause ? "" : problem.title(), incident.containers(), incident.oomCause());
     }
@@ -131,9 +134,5 @@ record ClusterText(Terminal terminal, boolean isWide) {
         return names.size() <= most
                 ? String.join(", ", names)
                 : String.join(", ", names.subList(0, most)) + " and " + (names.size() - most) + " more (-o wide)";
-    }
-
-    static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
     }
 }

@@ -1,6 +1,6 @@
 package io.kubepods.agent.plugin;
 
-import static io.kubepods.agent.plugin.ClusterText.count;
+import static io.kubepods.diagnosis.HumanUnits.count;
 
 import io.kubepods.agent.plugin.workloads.WorkloadAdvice;
 import io.kubepods.agent.plugin.workloads.WorkloadAdvice.Container;

@@ -256,13 +256,12 @@ record End(Problem problem, Termination facts) {
         // time of the deletion.
         boolean isTimeLost = instance.current()
                 && pod.json().at("/metadata/deletionGracePeriodSeconds").asInt(0) == 0;
-        boolean wasAskedToEnd =
-                Set.of(0, ContainerExit.SIGTERM, ContainerExit.SIGKILL).contains(exit.code())
-                        || !pod.events()
-                                .ofContainer(instance.name())
-                                .withReason("Killing")
-                                .where(event -> event.message().startsWith("Stopping"))
-                                .isEmpty();
+        boolean wasAskedToEnd = exit.mayBeRequested()
+                || !pod.events()
+                        .ofContainer(instance.name())
+                        .withReason("Killing")
+                        .where(event -> event.message().startsWith("Stopping"))
+                        .isEmpty();
         return !time.isBefore(pod.deletedAt()) || (isTimeLost && wasAskedToEnd);
     }
 

@@ -79,7 +79,7 @@ record Probe(String type, JsonNode spec, Events failures) {
                 + spec.path("timeoutSeconds").asInt(1) + " s.";
     }
 
-    /** Gives a probe that timed out the fix of what made the container slow. */
+    /** Sets the fix for a probe that timed out. If the container was slow, that is the fix for its slowness. */
     static Problem.Builder fixTimeout(Problem.Builder problem, List<Problem> slow) {
         Problem cause = ProbeFailed.slowness(slow).orElse(null);
         if (cause == null) {

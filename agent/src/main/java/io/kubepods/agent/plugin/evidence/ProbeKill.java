@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
  * @param endedAt now, if it still runs
  */
 record ProbeKill(String container, JsonNode spec, Events events, Instant startedAt, Instant endedAt) {
-    static final String ID = "probe_failed";
+    static final String ID = ProbeFailed.ID;
     static final int SEVERITY = 80;
 
     /** "Container c failed liveness probe, will be restarted", or "Init container …" for a sidecar (kuberuntime_manager.go). */

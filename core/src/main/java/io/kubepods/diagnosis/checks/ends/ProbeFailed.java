@@ -15,13 +15,14 @@ import org.jspecify.annotations.Nullable;
 
 /** After a failed probe the kubelet sends SIGTERM, which a program can answer with any exit code. Only Events prove that a probe has failed. */
 public final class ProbeFailed implements Check {
+    public static final String ID = "probe_failed";
     /** Less is unlikely to make a probe miss its timeout several times in a row. */
     private static final int SLOW = 15;
 
     @Override
     public Kind kind() {
         return new Kind(
-                "probe_failed",
+                ID,
                 Scope.END,
                 "The kubelet killed the container, because its liveness or startup probe failed. The agent only suspects this: after a signal, an exit"
                         + " with 0, or any end of a container that was very slow. The plugin proves or refutes it with the pod's Events.",

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Reclaiming implements Check {
     static final Result NO_RATE = Result.unknown("rereading of files at a memory limit", "not watched long enough");
 
-    /** Reading a gibibyte into the page cache takes about a second of CPU time. So this is at least a quarter of what it used. */
+    /** Reading a gibibyte into the page cache takes about a second of CPU time. At this rate, rereading takes a quarter of the container's CPU time. */
     private static final double MUCH_REREAD_PER_CPU_SECOND = 256 << 20;
 
     private static final double OFTEN_THROTTLED = 0.05;
