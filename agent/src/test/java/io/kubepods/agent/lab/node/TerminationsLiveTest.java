@@ -71,7 +71,7 @@ class TerminationsLiveTest {
         assertEquals(ends("terminations"), ends("restarted"));
     }
 
-    /** The kubelet's order is compared with the agent's last ones before that moment, and the first after it. */
+    /** The kubelet ranks by statistics that can be 15 s old, so its order must be one of the agent's since then. */
     @Test
     void theEvictionRankIsTheKubelets() throws IOException {
         NavigableMap<Long, String> ours = ranks();
@@ -80,10 +80,12 @@ class TerminationsLiveTest {
         List<String> orders = new ArrayList<>();
         while (logged.find()) {
             long second = Long.parseLong(logged.group(1));
-            String order = logged.group(2)
-                    .replaceAll(",?\"observing/[^\"]*\"|\"|ends/", "")
-                    .replace(',', ' ');
-            Map<Long, String> around = ours.subMap(ours.lowerKey(second), true, ours.higherKey(second), true);
+            String order = Pattern.compile("\"ends/([^\"]*)")
+                    .matcher(logged.group(2))
+                    .results()
+                    .map(pod -> pod.group(1))
+                    .collect(joining(" "));
+            Map<Long, String> around = ours.subMap(second - 15, true, second + 2, true);
             assertTrue(around.containsValue(order), order + " is not in " + around);
             orders.add(order);
         }

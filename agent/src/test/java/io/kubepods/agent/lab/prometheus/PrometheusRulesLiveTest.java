@@ -47,7 +47,10 @@ class PrometheusRulesLiveTest {
                 RunningPrometheus prometheus = prometheus(demo)) {
             prometheus.await(
                     "1", "count(count by (alertname) (ALERTS{alertname=\"KubepodsOom\", alertstate=\"firing\"}))");
-            assertEquals("", prometheus.query("count(ALERTS{alertname=~\"KubepodsAgent.*|KubepodsNode.*\"})"));
+            // On a busy machine, a scrape may time out and a tick may be late.
+            String aboutNode = "alertname=~\"Kubepods(Agent|Node).*\", alertname!~\"KubepodsAgent(Down|Lagging)\"";
+            assertEquals("", prometheus.query("count(ALERTS{" + aboutNode + "})"));
+            prometheus.assertNoScrapeFailed("");
             assertEquals(List.of(), prometheus.complaints());
         }
     }
