@@ -49,6 +49,7 @@ class ArchitectureTest {
                         "io.kubepods.procfs",
                         "io.kubepods.throttling",
                         "io.kubepods.history",
+                        "io.kubepods.growth",
                         "io.kubepods.termination",
                         "io.kubepods.audit",
                         "io.kubepods.node",

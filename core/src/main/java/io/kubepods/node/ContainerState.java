@@ -12,6 +12,9 @@ import io.kubepods.cgroup.CpuMax;
 import io.kubepods.cgroup.CpuStat;
 import io.kubepods.cgroup.MemoryEvents;
 import io.kubepods.cgroup.Value;
+import io.kubepods.growth.FloorHistory;
+import io.kubepods.growth.Forecast;
+import io.kubepods.growth.Trend;
 import io.kubepods.history.CpuHistory;
 import io.kubepods.history.HourlyIncrease;
 import io.kubepods.kubelet.Pod;
@@ -57,6 +60,11 @@ public final class ContainerState implements AuditedContainer {
     private final QuotaCounters quota = new QuotaCounters();
 
     WaitsReader.@Nullable Track waits;
+
+    @Nullable
+    FloorHistory floor;
+
+    private @Nullable Forecast forecast;
 
     /** A sandbox has none. */
     private @Nullable Advice advice;
@@ -333,6 +341,24 @@ public final class ContainerState implements AuditedContainer {
 
     public CpuHistory history() {
         return history;
+    }
+
+    /** Null before its memory was read, and for a sandbox. */
+    public @Nullable FloorHistory floor() {
+        return floor;
+    }
+
+    public @Nullable Trend trend() {
+        return floor == null ? null : floor.trend();
+    }
+
+    /** From the last sample; null unless its memory grows towards a limit. */
+    public @Nullable Forecast forecast() {
+        return forecast;
+    }
+
+    public void setForecast(@Nullable Forecast forecast) {
+        this.forecast = forecast;
     }
 
     public Advice advice() {

@@ -7,6 +7,8 @@ import io.kubepods.cgroup.CpuMax;
 import io.kubepods.cgroup.MemoryStat;
 import io.kubepods.cgroup.Pressure;
 import io.kubepods.cgroup.Value;
+import io.kubepods.growth.Forecast;
+import io.kubepods.growth.Trend;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.usage.Waits;
 import java.util.Comparator;
@@ -67,6 +69,8 @@ public record Measurements(
      * @param cacheBytes all page cache, without shmem
      * @param waiting the share of the time in which all its tasks waited for memory
      * @param reclaim null also if it has neither reached a limit nor waited for memory
+     * @param trend null also if its memory does not grow steadily
+     * @param forecast null also before an end
      */
     public record Memory(
             @Nullable Long workingSetBytes,
@@ -78,8 +82,11 @@ public record Measurements(
             @Nullable Long kernelBytes,
             @Nullable Double waiting,
             @Nullable Reclaim reclaim,
-            Reclaim.@Nullable Lately lately) {
-        public static final Memory UNKNOWN = new Memory(null, null, null, null, null, null, null, null, null, null);
+            Reclaim.@Nullable Lately lately,
+            @Nullable Trend trend,
+            @Nullable Forecast forecast) {
+        public static final Memory UNKNOWN =
+                new Memory(null, null, null, null, null, null, null, null, null, null, null, null);
     }
 
     public static Measurements unknown(String container) {
@@ -106,7 +113,9 @@ public record Measurements(
                 Known.amount(sample.memoryStat(MemoryStat.KERNEL)),
                 waiting(container, Waits.Counter.MEMORY_WAIT, CgroupFile.MEMORY_PRESSURE),
                 Reclaim.of(container),
-                Reclaim.lately(container));
+                Reclaim.lately(container),
+                container.trend(),
+                container.forecast());
         Cpu cpu = cpu(container, container.throttle().ratio(), container.podThrottleRatio());
         return new Measurements(
                 container.name(), cpu, memory, waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE));
@@ -131,6 +140,8 @@ public record Measurements(
                         null,
                         waiting(container, Waits.Counter.MEMORY_WAIT, CgroupFile.MEMORY_PRESSURE),
                         Reclaim.of(container),
+                        null,
+                        container.floor == null ? null : container.floor.trendBeforeEnd(),
                         null),
                 waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE));
     }

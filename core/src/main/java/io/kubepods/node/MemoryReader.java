@@ -5,6 +5,7 @@ import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupName;
 import io.kubepods.cgroup.CgroupReader;
 import io.kubepods.cgroup.CgroupSample;
+import io.kubepods.growth.FloorHistories;
 import io.kubepods.history.MemoryHistory;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -40,6 +41,7 @@ public final class MemoryReader {
 
     private final CgroupReader reader;
     private final MemoryNeeds needs;
+    private final FloorHistories floors = new FloorHistories();
     private final CgroupSample own = new CgroupSample();
     private final IdentityHashMap<Cgroup, WorkingSet> byCgroup = new IdentityHashMap<>();
     private final List<WorkingSet> all = new ArrayList<>();
@@ -64,7 +66,7 @@ public final class MemoryReader {
             services.add(cgroup);
         }
         if (isService || container != null || cgroup.role() == CgroupName.Role.POD) {
-            WorkingSet added = new WorkingSet(cgroup, container, time);
+            WorkingSet added = new WorkingSet(cgroup, container, floors, time);
             byCgroup.put(cgroup, added);
             all.add(added);
         }
@@ -90,6 +92,10 @@ public final class MemoryReader {
     public @Nullable MemoryHistory of(@Nullable Cgroup cgroup) {
         WorkingSet found = byCgroup.get(cgroup);
         return found == null ? null : found.history;
+    }
+
+    public FloorHistories floors() {
+        return floors;
     }
 
     public List<Cgroup> services() {

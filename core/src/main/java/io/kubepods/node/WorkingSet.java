@@ -3,8 +3,11 @@ package io.kubepods.node;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupSample;
+import io.kubepods.cgroup.MemoryEvents;
 import io.kubepods.cgroup.MemoryStat;
 import io.kubepods.cgroup.Value;
+import io.kubepods.growth.FloorHistories;
+import io.kubepods.growth.FloorHistory;
 import io.kubepods.history.MemoryHistory;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +36,9 @@ final class WorkingSet {
     /** True if {@link MemoryNeeds} may be due before the next value. */
     boolean mayNeedSample;
 
+    private final FloorHistories floors;
+    private long kills = Value.ABSENT;
+
     private long dueAt;
     private long alertUntil;
 
@@ -46,7 +52,8 @@ final class WorkingSet {
     private long otherCache;
     private long inactiveFile = Value.ABSENT;
 
-    WorkingSet(Cgroup cgroup, @Nullable ContainerState container, long now) {
+    WorkingSet(Cgroup cgroup, @Nullable ContainerState container, FloorHistories floors, long now) {
+        this.floors = floors;
         this.cgroup = cgroup;
         this.container = container;
         history = new MemoryHistory(now);
@@ -97,6 +104,7 @@ final class WorkingSet {
         history.add(now, workingSet);
         if (container != null) {
             container.advice().memory().between(now, workingSet, workingSet - otherCache);
+            addFloor(container, workingSet - otherCache, now);
         }
         boolean hasGrown = workingSet - minChange(usage) > baseline;
         baseline = hasGrown ? workingSet : Math.min(baseline, workingSet);
@@ -104,6 +112,21 @@ final class WorkingSet {
             alertUntil = now + ALERT_NANOS;
         }
         skip(now);
+    }
+
+    private void addFloor(ContainerState of, long unreclaimable, long now) {
+        if (of.isSandbox()) {
+            of.floor = null;
+            return;
+        }
+        FloorHistory floor = of.floor == null ? floors.open(of.id(), now) : of.floor;
+        of.floor = floor;
+        long killsNow = cgroup.sample().memoryEvents(MemoryEvents.OOM_KILL);
+        if (kills != Value.ABSENT && killsNow > kills) {
+            floor.startAgain();
+        }
+        kills = Math.max(kills, killsNow);
+        floor.add(now, unreclaimable);
     }
 
     /** Sets the time of the next value. */

@@ -31,6 +31,7 @@ import io.kubepods.procfs.RuntimeFinder;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.reporter.AdviceReporter;
+import io.kubepods.reporter.Forecaster;
 import io.kubepods.reporter.NodeReporter;
 import io.kubepods.sizing.Advisor;
 import io.kubepods.termination.Terminations;
@@ -286,6 +287,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
                 reader.read(extra, sampledAt);
             }
         }
+        Forecaster.update(model, terminations.log());
         advisor.update(ooms(), now);
         return look.apply(model);
     }

@@ -1,0 +1,149 @@
+package io.kubepods.growth;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The floor of one container's memory that cannot be reclaimed, for 34 hours in 320 bytes. Each of five rings keeps the lowest value of its last
+ * 32 slots, which are 15 s, 1 min, 4 min, 16 min and 64 min long.
+ *
+ * <p>To replay a trace, {@link #add} its values, and pass each {@link #trend} to {@link Forecast#of}. A {@linkplain Forecast#isWarning warning}
+ * is what the agent reports as a problem.
+ */
+public final class FloorHistory {
+    static final int RINGS = 5;
+    static final int SLOTS = 32;
+
+    private static final long SECOND = 1_000_000_000L;
+    private static final int FINEST_SECONDS = 15;
+    private static final char UNKNOWN = 0;
+
+    /** A value is a float of 4 KiB units with 11 bits of mantissa: exact to 0.05 %, and at most 16 TiB. */
+    private static final int UNIT = 4_096;
+
+    private static final int DROPPED_BITS = 12;
+    private static final int BITS_OF_ONE = Float.floatToRawIntBits(1);
+
+    private final char[] slots = new char[RINGS * SLOTS];
+    private final TrendFinder finder;
+    private long origin;
+
+    /** The time of the last value, since the origin. */
+    private long second;
+
+    private long lastBytes;
+
+    private final TrendFinder.Found found = new TrendFinder.Found();
+    private boolean isGrowing;
+    private long foundAt;
+
+    /** @param now {@link System#nanoTime()} */
+    public FloorHistory(TrendFinder finder, long now) {
+        this.finder = finder;
+        origin = now;
+    }
+
+    /** Allocates nothing. */
+    public void add(long nanos, long bytes) {
+        long now = Math.max(second, (nanos - origin) / SECOND);
+        boolean isNewSlot = now / FINEST_SECONDS > second / FINEST_SECONDS;
+        char value = encode(bytes);
+        for (int ring = 0; ring < RINGS; ring++) {
+            long slot = now / width(ring);
+            for (long passed = Math.max(second / width(ring), slot - SLOTS) + 1; passed <= slot; passed++) {
+                slots[index(ring, passed)] = UNKNOWN;
+            }
+            int index = index(ring, slot);
+            if (slots[index] == UNKNOWN || value < slots[index]) {
+                slots[index] = value;
+            }
+        }
+        second = now;
+        lastBytes = bytes;
+        if (isNewSlot) {
+            isGrowing = finder.find(this, isGrowing, found);
+            foundAt = isGrowing ? now : foundAt;
+        }
+    }
+
+    /** Call after an OOM kill that the container has survived. What grows afterwards is another process. */
+    public void startAgain() {
+        Arrays.fill(slots, UNKNOWN);
+        isGrowing = false;
+    }
+
+    /** Returns null unless the floor grows steadily now. */
+    public @Nullable Trend trend() {
+        return isGrowing ? found.toTrend(lastBytes) : null;
+    }
+
+    /** Also returns growth that has just stopped: memory stands still at a limit, and the last values may be from after the kill. */
+    public @Nullable Trend trendBeforeEnd() {
+        boolean isRecent = found.seconds > 0 && second - foundAt <= Math.max(60, found.seconds / 4);
+        return isRecent ? found.toTrend(0) : null;
+    }
+
+    /** Receives the known slots. */
+    public interface Visitor {
+        /** @param secondsAgo from the slot's start to the last value */
+        void slot(int secondsAgo, long bytes);
+    }
+
+    /** Visits the newest slot first, and each time in the finest ring that has it. */
+    public void visit(Visitor visitor) {
+        long covered = second + 1;
+        for (int ring = 0; ring < RINGS; ring++) {
+            long width = width(ring);
+            long oldest = Math.max(0, second / width - SLOTS + 1);
+            for (long slot = Math.floorDiv(covered - 1, width); slot >= oldest; slot--) {
+                char value = slots[index(ring, slot)];
+                if (value != UNKNOWN) {
+                    visitor.slot((int) (second - slot * width), decode(value));
+                }
+            }
+            covered = oldest * width;
+        }
+    }
+
+    /** @param now {@link System#nanoTime()} */
+    public byte[] save(long now) {
+        ByteBuffer saved = ByteBuffer.allocate(2 * Integer.BYTES + Character.BYTES * slots.length);
+        saved.putInt((int) second).putInt((int) Math.max(second, (now - origin) / SECOND));
+        saved.asCharBuffer().put(slots);
+        return saved.array();
+    }
+
+    /**
+     * Continues a saved history. Call before the first value. Ignores bytes that {@link #save} has not written.
+     *
+     * @param savedAt on this agent's {@link System#nanoTime()}
+     */
+    public void restore(byte[] bytes, long savedAt) {
+        ByteBuffer saved = ByteBuffer.wrap(bytes);
+        if (bytes.length == 2 * Integer.BYTES + Character.BYTES * slots.length && saved.getInt(0) >= 0) {
+            second = saved.getInt();
+            origin = savedAt - Math.max(second, saved.getInt()) * SECOND;
+            saved.asCharBuffer().get(slots);
+            isGrowing = finder.find(this, false, found);
+            foundAt = second;
+        }
+    }
+
+    private static long width(int ring) {
+        return (long) FINEST_SECONDS << (2 * ring);
+    }
+
+    private static int index(int ring, long slot) {
+        return ring * SLOTS + (int) (slot % SLOTS);
+    }
+
+    private static char encode(long bytes) {
+        int bits = Float.floatToRawIntBits(Math.max(1, (float) bytes / UNIT)) - BITS_OF_ONE;
+        return (char) Math.max(1, Math.min(Character.MAX_VALUE, bits >> DROPPED_BITS));
+    }
+
+    private static long decode(char value) {
+        return (long) (Float.intBitsToFloat((value << DROPPED_BITS) + BITS_OF_ONE) * UNIT);
+    }
+}

@@ -1,0 +1,15 @@
+package io.kubepods.growth;
+
+/**
+ * Steady growth of the floor of a container's memory, from one value to another in this many seconds. The state file stores it, so a new
+ * component must be nullable.
+ *
+ * @param peakBytes the highest recent value. Peaks reach a limit before the floor does.
+ * @param bytesPerSecond lately; above 0
+ */
+public record Trend(long fromBytes, long toBytes, long seconds, long peakBytes, double bytesPerSecond) {
+    /** How long it takes to grow by this much. */
+    public long secondsFor(long bytes) {
+        return Math.round(bytes / bytesPerSecond);
+    }
+}
