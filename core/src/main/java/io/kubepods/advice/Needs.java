@@ -5,7 +5,7 @@ import io.kubepods.kubelet.Quantities;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** What one container needed, with margins. The source may be an agent's hour or the days of a workload. */
+/** What one container needed in an agent's last hour, with margins. */
 public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need memoryLimit, Duration observed) {
     /** How far an agent looks back. */
     public static final Duration WINDOW = Duration.ofHours(1);
@@ -65,11 +65,6 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
 
     public Need limit(Resource resource) {
         return resource == Resource.CPU ? cpuLimit : memoryLimit;
-    }
-
-    /** A shorter time may miss the busy hours. */
-    public boolean allowsLowering() {
-        return observed.toDays() >= 1;
     }
 
     /** Adds another instance of the container that ran on this node in the last hour. */

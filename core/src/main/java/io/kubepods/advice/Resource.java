@@ -39,6 +39,15 @@ public enum Resource {
         return request(resources) > 0 || limit(resources) > 0;
     }
 
+    /** Above 2 if a memory limit is too low, above 1 if a CPU limit is, above 0 if a request is, 0 if the value is enough. */
+    public double risk(boolean isLimit, long now, long needed) {
+        if (needed <= now) {
+            return 0;
+        }
+        int weight = !isLimit ? 0 : this == MEMORY ? 2 : 1;
+        return weight + 1 - (double) Math.max(0, now) / needed;
+    }
+
     /** Returns amounts with only this resource. */
     public ResourceAmounts amounts(long amount) {
         if (amount == Quantities.ABSENT) {

@@ -23,7 +23,7 @@ public record ResourceSetting(
         Basis reason) {
     public enum Change {
         RAISE,
-        /** More than was needed. The recommended value is lower only if at least a day was observed. */
+        /** More than was needed. The recommended value stays, because one hour on one node proves too little. */
         LOWER
     }
 
@@ -71,9 +71,7 @@ public record ResourceSetting(
         return change == null ? now : need;
     }
 
-    /** Above 2 if the container is short of memory, above 1 if a limit is too low, at most 1 if a request is, 0 if nothing is. */
     double risk() {
-        int weight = !isLimit ? 0 : resource == Resource.MEMORY && reason.kind().isLowerBound() ? 2 : 1;
-        return change == Change.RAISE ? weight + 1 - (double) Math.max(0, now) / recommended : 0;
+        return change == Change.RAISE ? resource.risk(isLimit, now, recommended) : 0;
     }
 }

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the {@link Needs} of a pod's containers, from any source, into round values that the API server accepts. The pod keeps its QoS class
+ * Turns the {@link Needs} of a pod's containers into round values that the API server accepts. The pod keeps its QoS class
  * and fits the node, whichever of the containers are changed.
  *
  * <p>A request and its limit are always equal or always different, so the highest needs of many hours and replicas keep the class too.
@@ -106,13 +106,12 @@ public final class PodSizer {
                 mostRequest -= mostRequest % Resource.CORE;
             }
             both = fit(both, resource.roundLimit(both.amount()), limitNow, mostRequest);
-            return new Pair(
-                    setting(resource, false, requestNow, both, needs), setting(resource, true, limitNow, both, needs));
+            return new Pair(setting(resource, false, requestNow, both), setting(resource, true, limitNow, both));
         }
         long gap = mustDiffer(now, resource) ? 1 : 0;
         request = fit(request, resource.roundUp(request.amount()), requestNow, mostRequest);
         if (limitNow == ABSENT) {
-            ResourceSetting requested = setting(resource, false, requestNow, request, needs);
+            ResourceSetting requested = setting(resource, false, requestNow, request);
             return new Pair(requested, optionalLimit(limit, requested, gap));
         }
         long requested = isWithheld(request, requestNow) ? requestNow : request.amount();
@@ -123,8 +122,7 @@ public final class PodSizer {
             request = request.withAmount(
                     gap == 0 ? highest : Math.max(resource.roundDown(highest), Math.min(requestNow, highest)));
         }
-        return new Pair(
-                setting(resource, false, requestNow, request, needs), setting(resource, true, limitNow, limit, needs));
+        return new Pair(setting(resource, false, requestNow, request), setting(resource, true, limitNow, limit));
     }
 
     private static boolean isEqual(Resources resources, Resource resource) {
@@ -153,7 +151,7 @@ public final class PodSizer {
         return need.doubt() != null && need.amount() <= now;
     }
 
-    private ResourceSetting setting(Resource resource, boolean isLimit, long now, Need need, Needs needs) {
+    private ResourceSetting setting(Resource resource, boolean isLimit, long now, Need need) {
         long amount = need.amount();
         boolean livesOnPod = now == ABSENT && resource.isSetIn(spec.podLevel());
         if (isWithheld(need, now) || (livesOnPod && need.doubt() != null)) {
@@ -164,7 +162,7 @@ public final class PodSizer {
         }
         boolean isOptional = now <= 0 && (qos == QosClass.BESTEFFORT || !spec.isKnown());
         Change change = isOptional || amount == now ? null : amount > now ? Change.RAISE : Change.LOWER;
-        long recommended = needs.allowsLowering() ? amount : Math.max(now, amount);
+        long recommended = Math.max(now, amount); // only a history can show that less is enough
         if (isLimit && recommended == now) {
             change = null; // a high limit costs nothing
         }

@@ -30,6 +30,8 @@ public final class CpuAdvice {
     /** The most cores that inexact readings show for one busy thread. */
     private static final double ONE_THREAD = 1.15;
 
+    private static final double ONE_THREAD_IN_A_SECOND = 1.03;
+
     private static final double NEARLY_ALL = 0.9;
 
     /** A request is not raised for less. */
@@ -207,7 +209,10 @@ public final class CpuAdvice {
         double bursts = burstCores();
         Need need = Double.isNaN(bursts)
                 ? Need.UNKNOWN
-                : new Need(millis(margin * bursts), new Basis(Kind.CPU_BURSTS, millis(periods.highest())), null);
+                : new Need(
+                        millis(withMargin(bursts, margin)),
+                        new Basis(Kind.CPU_BURSTS, millis(periods.highest())),
+                        null);
         if (throttledAt > 0) {
             need = new Need(
                     millis(unthrottled(Double.isNaN(bursts) ? 0 : bursts, throttledAt, margin)), Kind.THROTTLED);
@@ -222,6 +227,12 @@ public final class CpuAdvice {
                 .atLeast(Advice.withoutRaising(start, now), Kind.CPU_START)
                 .atLeast(Advice.withoutRaising(floor, now), Kind.FLOOR)
                 .doubted(isStartSeen ? null : Kind.START_NOT_SEEN);
+    }
+
+    /** One thread cannot use more than one core, so it needs no margin above that. The average of a second is more exact than a period. */
+    private double withMargin(double bursts, double margin) {
+        boolean isOneThread = bursts <= ONE_THREAD && Math.max(sampledCores, sampledBefore) <= ONE_THREAD_IN_A_SECOND;
+        return isOneThread ? Math.min(1, margin * bursts) : margin * bursts;
     }
 
     private double unthrottled(double bursts, double throttledAt, double margin) {

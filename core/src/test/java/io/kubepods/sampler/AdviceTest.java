@@ -141,7 +141,16 @@ class AdviceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"java, JVM", "server.js, NODE"})
+    @CsvSource({
+        "java, JVM",
+        "server.js, NODE",
+        "victoria-metric, DATABASE",
+        "vmselect-prod, DATABASE",
+        "cockroach, DATABASE",
+        "vmagent, COLLECTOR",
+        "otelcol-contrib, COLLECTOR",
+        "vmtoolsd,"
+    })
     void aRuntimeThatStartsLateIsFoundByItsMemory(String name, AdaptiveRuntime expected) {
         node.files.init(API, 70, "sh");
         run(610, 1_000);

@@ -8,6 +8,7 @@ import io.kubepods.advice.Basis.Kind;
 import io.kubepods.advice.Needs;
 import io.kubepods.advice.Needs.Need;
 import io.kubepods.advice.Recommendation;
+import io.kubepods.advice.ResourceSetting;
 import io.kubepods.advice.SideEffect;
 import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.kubelet.PodSpec;
@@ -15,9 +16,9 @@ import io.kubepods.kubelet.QosClass;
 import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.Resources;
 import io.kubepods.kubelet.Workload;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,7 @@ class PodSizerTest {
         return new long[] {amounts[0], amounts[1], Math.max(-1, amounts[2] << 20), Math.max(-1, amounts[3] << 20)};
     }
 
-    private static Recommendation size(String spec, String needed, int hours, Kind cpuLimit) {
+    private static Recommendation size(String spec, String needed, Kind cpuLimit) {
         long[] now = amounts(spec);
         long[] need = amounts(needed);
         Resources resources = new Resources(
@@ -46,36 +47,46 @@ class PodSizerTest {
                 new Need(need[1], cpuLimit),
                 new Need(need[2], Kind.WORKING_SET),
                 new Need(need[3], Kind.MEMORY_NEED),
-                Duration.ofHours(hours));
+                Needs.WINDOW);
         sizer.add("c", needs, Set.of(), null);
         return sizer.result("", "", Workload.NONE).containers().get(0);
     }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "a night lowers nothing,      2000 4000 4096 8192, 21 100 300 345,         23, 2000 4000 4096 8192",
-        "a day does,                  2000 4000 4096 8192, 21 100 300 345,         24, 21 100 304 352",
-        "exclusive CPUs stay,         4000 4000 8192 8192, 21 100 300 345,        168, 4000 4000 352 352",
-        "and stay whole,              4000 4000 8192 8192, 3000 4100 8000 9000,     1, 5000 5000 9216 9216",
-        "shared CPUs fall,            1500 1500 512 512,   21 333 300 345,        168, 340 340 352 352",
-        "Burstable stays,             100 200 512 512,     500 500 300 345,         1, 490 500 512 512",
-        "BestEffort stays,            -1 -1 -1 -1,         500 500 300 345,       168, -1 -1 -1 -1",
-        "high limits are whole cores, 100 200 100 -1,      100 1200 100 115,        1, 100 2000 100 -1",
-        "the node is too small,       4000 4000 8192 8192, 9000 9000 20000 23000,   1, 8000 8000 16384 16384"
+        "needs are round,             2000 4000 4096 8192, 21 100 300 345,         21 100 304 352",
+        "exclusive CPUs stay,         4000 4000 8192 8192, 21 100 300 345,         4000 4000 352 352",
+        "and stay whole,              4000 4000 8192 8192, 3000 4100 8000 9000,    5000 5000 9216 9216",
+        "shared CPUs fall,            1500 1500 512 512,   21 333 300 345,         340 340 352 352",
+        "Burstable stays,             100 200 512 512,     500 500 300 345,        490 500 352 352",
+        "high limits are whole cores, 100 200 100 -1,      100 1200 100 115,       100 2000 100 116",
+        "the node is too small,       4000 4000 8192 8192, 9000 9000 20000 23000,  8000 8000 16384 16384"
     })
-    void sizes(String name, String spec, String needed, int hours, String expected) {
-        Recommendation advice = size(spec, needed, hours, Kind.CPU_BURSTS);
-        assertEquals(
-                expected,
-                advice.request(CPU).applied() + " " + advice.limit(CPU).applied() + " "
-                        + (advice.request(MEMORY).applied() >> 20) + " "
-                        + (advice.limit(MEMORY).applied() >> 20));
+    void needs(String name, String spec, String needed, String expected) {
+        assertEquals(expected, values(size(spec, needed, Kind.CPU_BURSTS), ResourceSetting::need));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "an agent lowers nothing, 2000 4000 4096 8192, 21 100 300 345,   2000 4000 4096 8192",
+        "Burstable stays,         100 200 512 512,     500 500 300 345,  490 500 512 512",
+        "BestEffort stays,        -1 -1 -1 -1,         500 500 300 345,  -1 -1 -1 -1",
+        "no limit is added,       100 200 100 -1,      100 1200 100 115, 100 2000 100 -1"
+    })
+    void changes(String name, String spec, String needed, String expected) {
+        assertEquals(expected, values(size(spec, needed, Kind.CPU_BURSTS), ResourceSetting::applied));
+    }
+
+    private static String values(Recommendation advice, ToLongFunction<ResourceSetting> which) {
+        return which.applyAsLong(advice.request(CPU)) + " " + which.applyAsLong(advice.limit(CPU)) + " "
+                + (which.applyAsLong(advice.request(MEMORY)) >> 20) + " "
+                + (which.applyAsLong(advice.limit(MEMORY)) >> 20);
     }
 
     @Test
     void aThrottledContainerMayDropItsLimit() {
         assertEquals(
                 List.of(new SideEffect.WithoutCpuLimit(2L << 30, QosClass.GUARANTEED, QosClass.BURSTABLE, -997, 875)),
-                size("500 500 2048 2048", "600 900 100 115", 1, Kind.THROTTLED).notes());
+                size("500 500 2048 2048", "600 900 100 115", Kind.THROTTLED).notes());
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.kubepods.advice.AdviceSettings;
 import io.kubepods.advice.Basis.Kind;
 import io.kubepods.advice.Needs.Need;
+import io.kubepods.advice.Resource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,6 +94,21 @@ class CpuAdviceTest {
     void onlyABusyThreadThatThePodsLimitStopsGetsACore(double cores, long expected) {
         run(60, cores, 1 - cores, 0);
         assertEquals(expected, advice.limit(400, 0.4, AdviceSettings.DEFAULT).amount());
+    }
+
+    /** A throttled thread gets one core too. The periods of one thread show a little more or less than a core. */
+    @ParameterizedTest
+    @CsvSource({"1.08, 0.92, 1000", "1, 1, 1000", "1.1, 1.1, 2000", "1.6, 0.2, 2000"})
+    void oneBusyThreadNeedsOneCore(double inOnePeriod, double inTheNext, long expected) {
+        for (int second = 1; second <= 600; second++) {
+            used += Math.round((inOnePeriod + inTheNext) / 2 * 1e6);
+            advice.poll(second * SECOND, used, 0);
+            advice.sampled(new double[] {inOnePeriod, inTheNext}, 2);
+        }
+
+        Need need = advice.limit(4_000, 0, AdviceSettings.DEFAULT);
+
+        assertEquals(expected, Resource.CPU.roundLimit(need.amount()));
     }
 
     @Test

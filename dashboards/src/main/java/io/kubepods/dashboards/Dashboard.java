@@ -38,10 +38,11 @@ public record Dashboard(
                 AgentDashboard.DASHBOARD);
     }
 
-    /** Expanded queries for the values that recommendations are compared with: each container's limits, and the requests of a whole pod. */
+    /** Expanded queries for what the kubectl plugin needs besides the table: each container's limits, a pod's requests, and whether a day was observed. */
     public static Stream<Query> lastValues() {
-        return Stream.of(Needs.values())
-                .flatMap(Needs::lastValues)
+        return Stream.concat(
+                        Stream.of(Needs.values()).flatMap(Needs::lastValues),
+                        Stream.of(Needs.MEMORY.highestLimitOfDay()))
                 .map(query -> Query.line(query.name(), WorkloadsDashboard.DASHBOARD.expand(query.expression())));
     }
 

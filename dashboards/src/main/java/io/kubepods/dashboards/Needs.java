@@ -97,7 +97,9 @@ enum Needs {
     }
 
     /**
-     * The needs must also span 144 steps of ten minutes, because the observed time includes eight hours after each scheduled run. The offset
+     * The only rule for how long a history must be. The kubectl plugin runs it too.
+     *
+     * <p>The needs must also span 144 steps of ten minutes, because the observed time includes eight hours after each scheduled run. The offset
      * makes sure that {@link #unlessRaised} has values to compare with.
      */
     private String observedForADay() {
@@ -117,7 +119,12 @@ enum Needs {
     Stream<Query> lastValues() {
         return Stream.of(
                 Query.line("last:limits." + resource, lastLimit()),
-                Query.line("last:requests." + resource, lastPodRequest()));
+                Query.line("last:requests." + resource, lastPodRequest()),
+                Query.line("day:" + resource, observedForADay()));
+    }
+
+    Query highestLimitOfDay() {
+        return Query.line("day:limits." + resource, "max_over_time(" + name(CONTAINER, "limit") + ":last2h{@}[1d])");
     }
 
     /** +Inf for no limit. No value if the container was never scraped while it ran. */

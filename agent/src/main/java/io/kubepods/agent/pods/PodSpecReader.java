@@ -162,12 +162,17 @@ public final class PodSpecReader {
             return null;
         }
         ResourceAmounts requests = amounts(ofPod.path("requests"));
+        ResourceAmounts limits = amounts(ofPod.path("limits"));
+        QosClass qos = saidQos(status);
+        if (qos != null && qos != QosClass.BESTEFFORT && new Resources(requests, limits).equals(Resources.NONE)) {
+            return null; // Kubernetes 1.37 ignores empty resources. In 1.34 to 1.36 they make the pod BestEffort.
+        }
         // The status has PodRequests of component-helpers (kubelet_pods.go, 1.36.2): with the overhead, and with the
         // containers' sum of resources that the pod itself does not request.
         ResourceAmounts granted = amounts(status.path("allocatedResources"))
                 .minus(amounts(spec.path("overhead")))
                 .only(requests.cpuCores() != null, requests.memoryBytes() != null);
-        return new Resources(requests.replacedBy(granted), amounts(ofPod.path("limits")));
+        return new Resources(requests.replacedBy(granted), limits);
     }
 
     private static Resize resize(JsonNode pod) {

@@ -85,6 +85,8 @@ final class AdviceSentences {
             case NODE -> "Node.js sizes its heap by the memory limit, unless --max-old-space-size sets it";
             case DOTNET -> ".NET sizes its heap by the memory limit, unless GCHeapHardLimit sets it";
             case DATABASE -> "This database sizes its caches by the memory limit, unless its settings fix them";
+            case COLLECTOR ->
+                "This collector may size its buffers by the memory limit, and refuse data if they are full";
             case ENVIRONMENT -> "An environment variable tells it the memory limit";
             case HIDDEN -> "Its runtime may size its heap by the memory limit";
         };

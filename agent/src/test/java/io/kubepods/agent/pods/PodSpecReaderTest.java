@@ -46,6 +46,8 @@ class PodSpecReaderTest {
         assertEquals(
                 Resources.NONE,
                 read("spec: {resources: {}, containers: [{name: a}]}").resources());
+        assertNull(read("spec: {resources: {}, containers: [{name: a}]}\nstatus: {qosClass: Burstable}")
+                .resources());
         assertNull(read("spec: {containers: [{name: a}]}").resources());
     }
 

@@ -3,6 +3,7 @@ package io.kubepods.agent.plugin.workloads;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kubepods.advice.Resource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -81,6 +82,9 @@ final class NeedHistory {
     private static void add(WorkloadNeeds.Container container, String column, JsonNode labels, double value) {
         switch (column) {
             case "Observed" -> container.observedInHistory = Duration.ofSeconds(Math.round(value));
+            case "day:cpu" -> container.observedForADay.add(Resource.CPU);
+            case "day:memory" -> container.observedForADay.add(Resource.MEMORY);
+            case "day:limits.memory" -> container.memoryLimitOfDay = Math.round(value);
             case "Withheld" -> container.withheld.put(text(labels, "setting"), Why.withheld(text(labels, "reason")));
             default ->
                 (column.startsWith("last:") ? container.lastRecorded : container.history)

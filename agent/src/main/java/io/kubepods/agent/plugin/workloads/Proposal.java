@@ -33,7 +33,7 @@ final class Proposal {
                 needs.recent.getOrDefault(name(), new WorkloadNeeds.Need(ABSENT, false, Why.NOT_SET));
         long history = needs.history.getOrDefault(name(), ABSENT);
         long need = Math.max(history, recent.amount());
-        boolean hasADay = needs.observedInHistory.toDays() >= 1;
+        boolean hasADay = needs.observedForADay.contains(resource);
         Why doubt = needs.recentDoubts.getOrDefault(name(), againstLowering);
         Why shortage = needs.shortages.get(name());
         Why withheld = needs.withheld.get(name());
@@ -52,6 +52,22 @@ final class Proposal {
         } else {
             keep(withoutHistory(need, hasADay));
         }
+        if (isLoweredMemoryLimit()) {
+            lowerByHalfAtMost(needs.memoryLimitOfDay);
+        }
+    }
+
+    boolean isLoweredMemoryLimit() {
+        return isLimit && resource == Resource.MEMORY && value < now;
+    }
+
+    /** An unknown program may size itself by its limit, and then fail without a kill. Each step gets a day to show that. */
+    private void lowerByHalfAtMost(long highestOfDay) {
+        long half = resource.roundUp(Math.max(now, highestOfDay) / 2);
+        String text = half >= now
+                ? "a memory limit falls by at most half in a day"
+                : "half, as a step towards " + quantity(value) + "; look again after a day";
+        atLeast(Math.min(now, half), new Why("at_most_half", text));
     }
 
     private Why withoutHistory(long need, boolean hasADay) {
@@ -99,8 +115,7 @@ final class Proposal {
     }
 
     double risk() {
-        int weight = !isLimit ? 0 : resource == Resource.MEMORY ? 2 : 1;
-        return wanted > now ? weight + 1 - (double) Math.max(0, now) / wanted : 0;
+        return resource.risk(isLimit, now, wanted);
     }
 
     WorkloadAdvice.Setting result() {

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -63,6 +64,10 @@ final class WorkloadNeeds {
         boolean hasOlderAgent;
         Duration observedByAgents = Duration.ZERO;
         Duration observedInHistory = Duration.ZERO;
+        /** The resources whose history is long enough for a lower value, by the dashboard's rule. */
+        final Set<Resource> observedForADay = EnumSet.noneOf(Resource.class);
+        /** The highest in the last day; 0 if it is unknown. */
+        long memoryLimitOfDay;
 
         private void add(AdviceReport.Setting setting, boolean isFromOlderAgent) {
             String name = setting.setting().replace("spec.resources.", "");

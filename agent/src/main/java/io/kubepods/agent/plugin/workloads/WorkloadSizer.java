@@ -51,7 +51,7 @@ final class WorkloadSizer {
         this.ranges = ranges;
         this.nodeSize = nodeSize;
         PodSpec existing = needs.newestPod().map(ClusterPod::spec).orElse(PodSpec.NONE);
-        spec = needs.manifest == null ? existing : needs.manifest.nextPod(existing, ranges);
+        spec = withoutEmptyPodLevel(needs.manifest == null ? existing : needs.manifest.nextPod(existing, ranges));
         qos = QosClass.computed(spec);
         for (Resource resource : Resource.values()) {
             names().forEach(name -> pairs.add(size(name, resource)));
@@ -60,6 +60,16 @@ final class WorkloadSizer {
             undoIfInvalid(resource);
         }
         keepClass();
+    }
+
+    /**
+     * Kubernetes 1.37 ignores {@code resources: {}} (PodLevelResourcesFixKubeletQOSClass). In 1.34 to 1.36 it makes the pod BestEffort whatever
+     * its containers have, so their values cannot change the class there.
+     */
+    private static PodSpec withoutEmptyPodLevel(PodSpec pod) {
+        return Stream.of(Resource.values()).anyMatch(each -> each.isSetIn(pod.podLevel()))
+                ? pod
+                : Manifest.spec(pod.initContainers(), pod.containers(), null, pod.overhead());
     }
 
     private Stream<String> names() {
@@ -294,6 +304,13 @@ final class WorkloadSizer {
                 .findFirst()
                 .ifPresent(pod -> notes.add("Pod " + pod.pod()
                         + " has more than the template, for example after a resize. It loses that in a rollout."));
+        pairs.stream()
+                .filter(pair -> pair.limit.isLoweredMemoryLimit())
+                .forEach(
+                        pair -> notes.add(
+                                "After the change, watch the errors, response times and OOM kills of "
+                                        + pair.container
+                                        + " for a day. A program that sizes itself by its memory limit may refuse work without being killed."));
         if (names().anyMatch(name -> needs.container(name).hasOlderAgent)) {
             notes.add("A replica has an older agent. Only its raises are used, and they may be too small.");
         }

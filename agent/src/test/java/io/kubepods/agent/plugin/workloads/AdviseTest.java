@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.net.httpserver.HttpServer;
 import io.kubepods.GoldenFile;
-import io.kubepods.agent.plugin.SimulatedCluster;
 import io.kubepods.agent.plugin.SimulatedCluster.Result;
 import io.kubepods.dashboards.Dashboard;
 import java.io.IOException;
@@ -13,50 +12,24 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Advice for the Deployment web. {@code PrometheusWeekLiveTest} has the lower values. */
 @Tag("any-jdk")
-class AdviseTest {
-    private static final List<String> SETTINGS =
-            List.of("requests.cpu", "requests.memory", "limits.cpu", "limits.memory");
-
+class AdviseTest extends AdviseFixture {
     private static final String NEEDS_100M = """
         {"status": "success", "data": {"result": [
           {"metric": {"namespace": "shop", "workload_kind": "Deployment", "workload": "web", "container": "c"}, "value": [0, "1e8"]}]}}""";
-
-    @TempDir
-    private Path directory;
-
-    private SimulatedCluster cluster;
-
-    @BeforeEach
-    void start() throws Exception {
-        cluster = new SimulatedCluster(directory);
-    }
-
-    @AfterEach
-    void stop() {
-        cluster.close();
-    }
 
     /** Values are in the order of {@link #SETTINGS}, with - for none. */
     @ParameterizedTest
@@ -298,26 +271,6 @@ class AdviseTest {
                                 "\n")));
     }
 
-    private Result patch() {
-        return cluster.run("advise deploy/web -o patch").exits(0);
-    }
-
-    private void addReplica(String node, String spec, String container, String recommended, String change)
-            throws IOException {
-        List<String> settings = new ArrayList<>();
-        forEach(
-                recommended,
-                (setting, value) -> settings.add(
-                        "{setting: %s, recommended: '%s', change: %s, reason: why}".formatted(setting, value, change)));
-        cluster.addPod("web", "web-" + node, node, spec);
-        cluster.addAgent(
-                node,
-                Map.of(
-                        "/api/v1/advice",
-                        "containers: [{namespace: shop, pod: web-%s, container: %s, observedMinutes: 40, settings: %s}]"
-                                .formatted(node, container, settings)));
-    }
-
     /** As in commit 64de99bd: no observed time, a need for every setting, and lower values at once. */
     private void addOlderReplica(String spec) throws IOException {
         cluster.addPod("web", "web-old", "old", spec);
@@ -325,29 +278,5 @@ class AdviseTest {
                 containers: [{namespace: shop, pod: web-old, container: c, savings: 1, podSettings: [], settings: [
                   {setting: requests.cpu, now: '1', recommended: 10m, need: 10m, change: lower, reason: why},
                   {setting: requests.memory, now: 1Gi, recommended: 1Gi, need: 1Gi, reason: why}]}]"""));
-    }
-
-    private static JsonNode container(String name, String values) {
-        ObjectNode container = JsonMapper.shared().createObjectNode().put("name", name);
-        forEach(
-                values,
-                (setting, value) -> container
-                        .withObject("/resources/" + setting.replaceFirst("\\..*", ""))
-                        .put(setting.replaceFirst(".*\\.", ""), value));
-        return container;
-    }
-
-    private static void forEach(String values, BiConsumer<String, String> action) {
-        String[] each = values.split(" ", -1);
-        IntStream.range(0, each.length)
-                .filter(i -> !each[i].equals("-"))
-                .forEach(i -> action.accept(SETTINGS.get(i), each[i]));
-    }
-
-    private static String values(JsonNode container) {
-        return SETTINGS.stream()
-                .map(setting ->
-                        container.at("/resources/" + setting.replace('.', '/')).asString("-"))
-                .collect(Collectors.joining(" "));
     }
 }
