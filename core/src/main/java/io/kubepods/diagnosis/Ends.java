@@ -51,7 +51,14 @@ public final class Ends {
         if (pod != null && hasSucceeded(end, pod)) {
             return Since.SUCCEEDED;
         }
-        return runs || (pod != null && wasRestarted(end, pod)) ? Since.RUNS_AGAIN : Since.DOWN;
+        boolean isMissed = !runs && (pod == null || !(wasRestarted(end, pod) || wasEphemeral(end, pod)));
+        return isMissed ? Since.DOWN : Since.RUNS_AGAIN;
+    }
+
+    private static boolean wasEphemeral(Termination end, Pod pod) {
+        return end.containers().stream()
+                .anyMatch(
+                        each -> pod.containers().containsKey(each.containerId()) && pod.isEphemeral(each.container()));
     }
 
     /** A sidecar cannot succeed by itself, because the kubelet stops it. */

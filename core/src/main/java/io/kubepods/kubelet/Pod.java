@@ -59,6 +59,12 @@ public record Pod(
                 .anyMatch(exit -> exit != null && exit.code() == 0);
     }
 
+    /** True for a container that was added later, as by {@code kubectl debug}. It is never restarted. */
+    public boolean isEphemeral(String containerName) {
+        return info.spec().isKnown()
+                && info.spec().allContainers().noneMatch(each -> each.name().equals(containerName));
+    }
+
     /** True if the pod has done its work, as in a Job. */
     public boolean hasCompleted() {
         return info.hasEnded()

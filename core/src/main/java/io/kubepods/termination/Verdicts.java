@@ -22,7 +22,7 @@ public final class Verdicts {
 
     private static final Duration KILL_TO_REMOVAL = Duration.ofSeconds(10);
 
-    /** After a run of this length, the kubelet restarts a container without a back-off. */
+    /** After its first run, and after a run of this length, the kubelet restarts a container without a back-off. */
     private static final Duration LONG_RUN = Duration.ofMinutes(10);
 
     private Verdicts() {}
@@ -59,9 +59,7 @@ public final class Verdicts {
     /** The cause of an end that is no OOM kill; null if the end is normal. */
     public static @Nullable TerminationCause of(Pod pod, String name, ContainerExit exit, Instant time) {
         PodSpec spec = pod.info().spec();
-        boolean isEphemeral = spec.isKnown()
-                && spec.allContainers().noneMatch(each -> each.name().equals(name));
-        if (isEphemeral
+        if (pod.isEphemeral(name)
                 || exit.reason().equals(ContainerExit.RESET)
                 || (spec.container(name).sidecar() && isDone(pod, time))) {
             return null;
@@ -96,10 +94,13 @@ public final class Verdicts {
         if (sandbox == null || exit == null || startedAt == null || pod.info().hasEnded() || lifecycle.isDeleted()) {
             return false;
         }
+        int earlierRuns = pod.restarts(container.name()) - (container.current() ? 0 : 1);
+        boolean mayHaveBackedOff =
+                earlierRuns != 0 && Duration.between(startedAt, time).compareTo(LONG_RUN) < 0;
         return sandbox.since().isAfter(time)
                 && !exit.isLost()
                 && lifecycle.container(container.name()).restartsAfter(exit)
-                && Duration.between(startedAt, time).compareTo(LONG_RUN) >= 0
+                && !mayHaveBackedOff
                 && (container.current() || current(pod, container.name()).allMatch(each -> each.exit() == null));
     }
 

@@ -140,4 +140,23 @@ class PluginEvidenceTest {
         addEvent("Pod", "web-0", "reason: Killing, message: Container app failed liveness probe");
         cluster.run("incidents").has("killed because its liveness probe failed");
     }
+
+    @Test
+    void topOfANamespaceChecksASuspectedProbe() throws IOException {
+        Instant now = Instant.now();
+        String problems = """
+                problems: [{id: probe_failed, severity: 80, container: app, containerId: a, time: '%s', count: 1,
+                  title: probably a probe, suspicion: The probe failed., fix: Look., fixedBy: owner}]""".formatted(now);
+        String node =
+                NODE.replace("running: true", "running: true, trouble: 80, reasons: [probably a probe], " + problems);
+        cluster.addPod("web", "web-0", "oak", "containers: [{name: app, livenessProbe: {}}]");
+        cluster.addAgent(
+                "oak", Map.of("/api/v1/node", node, "/api/v1/terminations", """
+                terminations: [{time: '%s', namespace: shop, pod: web-0, podUid: u, cause: killed, sentence: It ended., %s,
+                  containers: [{container: app, containerId: a, startedAt: %s, ended: true, exit: {code: 143, reason: Error}}]}]
+                """.formatted(now, problems, LONG_AGO)));
+        cluster.run("top").has("web-0/app .* probably a probe");
+        addEvent("Pod", "web-0", "reason: Killing, message: Container app failed liveness probe");
+        cluster.run("top").has("web-0/app .* killed because its liveness");
+    }
 }

@@ -137,7 +137,7 @@ final class StatusRows {
                 null);
     }
 
-    private static ContainerReport with(ContainerReport row, Diagnosis diagnosis, Instant now) {
+    static ContainerReport with(ContainerReport row, Diagnosis diagnosis, Instant now) {
         // A released agent has only reasons.
         Stream<String> reasons = Stream.concat(
                 diagnosis.problems().stream().map(each -> ProblemLine.title(each, now)),

@@ -48,13 +48,19 @@ public record TopReport(
         pods.stream()
                 .filter(pod -> !statuses.has(pod.podPath()))
                 .forEach(pod -> ranking.unseen.put(pod.podPath(), pod.status()));
+        ProbeSuspicions probes = new ProbeSuspicions();
         Agents.Question question = (node, agent) -> {
             AgentAnswer<NodeReport> answer = agent.ask("/api/v1/node", NodeReport.class);
             NodeReport report = answer.required();
             if (report.containers().isEmpty() && !answer.agent().has(Ability.GAPS)) {
                 throw new IOException("the agent sees no container, not even its own");
             }
-            ranking.add(node, report.containers().stream().filter(isSelected).toList());
+            List<ContainerReport> rows =
+                    report.containers().stream().filter(isSelected).toList();
+            ranking.add(node, rows);
+            if (!selection.namespace().isEmpty()) {
+                probes.add(node, agent, rows);
+            }
             if (node.equals(selection.node())) {
                 ranking.nodeMemory = report.memory();
             }
@@ -69,7 +75,7 @@ public record TopReport(
                 ranking.inTrouble,
                 ranking.nodeMemory,
                 ranking.unseen,
-                ranking.worst);
+                probes.check(cluster, ranking.worst));
     }
 
     /** A list of all pods would take longer than asking the agents, which know the running ones. */

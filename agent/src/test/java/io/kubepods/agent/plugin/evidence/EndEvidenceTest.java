@@ -231,16 +231,34 @@ class EndEvidenceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 50, 9000, stopped", "2, 50, 9000, stopped", "0, 9000, 9000, exited", "2, 50, 110, error"})
-    void aRebootIsNoFaultOfTheProgram(int code, int sandboxAge, int startAge, String id) {
+    @CsvSource({
+        "0, 50, 9000, 4, stopped",
+        "2, 50, 9000, 4, stopped",
+        "0, 9000, 9000, 4, exited",
+        "2, 50, 110, 4, error",
+        "2, 50, 110, 1, stopped",
+        "2, 120, 110, 1, error"
+    })
+    void aRebootIsNoFaultOfTheProgram(int code, int sandboxAge, int startAge, int restarts, String id) {
         new Scene()
                 .set(
                         "/status",
                         "conditions: [{type: PodReadyToStartContainers, status: 'True', lastTransitionTime: @"
                                 + sandboxAge + "}]")
-                .status(
-                        "state: {running: {startedAt: @50}}, lastState: {terminated: {containerID: 'containerd://old', exitCode: "
-                                + code + ", startedAt: @" + startAge + ", finishedAt: @100}}")
+                .status("""
+                        restartCount: %d, state: {running: {startedAt: @50}},
+                        lastState: {terminated: {containerID: 'containerd://old', exitCode: %d, startedAt: @%d, finishedAt: @100}}""".formatted(restarts, code, startAge))
+                .expect(id);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, oom_killed", "4000, ''"})
+    void anOomKillOfADebugContainerPasses(int age, String id) {
+        new Scene()
+                .set("/spec", "ephemeralContainers: [{name: debug}]")
+                .set("/status", """
+                        ephemeralContainerStatuses: [{name: debug, containerID: 'c://d',
+                        state: {terminated: {containerID: 'c://d', exitCode: 137, reason: OOMKilled, finishedAt: @%d}}}]""".formatted(age))
                 .expect(id);
     }
 
