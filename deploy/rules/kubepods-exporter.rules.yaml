@@ -284,6 +284,17 @@ groups:
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsreclaiming
 
+  - alert: KubepodsMemoryGrows
+    expr: min without (limit) (kubepods_container_memory_time_to_limit_seconds) < 24 * 3600
+    for: 2m
+    labels: {severity: warning}
+    annotations:
+      summary: The memory of container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} grows steadily.
+      description: >-
+        At this rate, it reaches a limit in {{ $value | humanizeDuration }}.
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsmemorygrows
+
   - alert: KubepodsMemoryNearLimit
     expr: |
       namespace_pod_container:kubepods_working_set:ratio > 0.95

@@ -486,6 +486,32 @@ tests:
   - {series: 'kubepods_pod_memory_events_total{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", event="low"}', values: '0+300x60'}
   alert_rule_test:
   - {alertname: KubepodsReclaiming, eval_time: 30m, exp_alerts: []}
+- name: "KubepodsMemoryGrows: ten minutes left, and the nearest limit has just changed"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_memory_time_to_limit_seconds{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", limit="container"}', values: '780 720 660 stale'}
+  - {series: 'kubepods_container_memory_time_to_limit_seconds{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", limit="pod"}', values: '_ _ _ 600 540'}
+  alert_rule_test:
+  - alertname: KubepodsMemoryGrows
+    eval_time: 3m
+    exp_alerts:
+    - exp_labels: {namespace: shop, pod: p, container: c, job: kubepods-exporter, instance: n1, severity: warning}
+      exp_annotations:
+        description: "At this rate, it reaches a limit in 10m 0s. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsmemorygrows"
+        summary: "The memory of container c of shop/p grows steadily."
+- name: "KubepodsMemoryGrows: two days left"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_memory_time_to_limit_seconds{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", limit="container"}', values: '172800-60x60'}
+  alert_rule_test:
+  - {alertname: KubepodsMemoryGrows, eval_time: 30m, exp_alerts: []}
+- name: "KubepodsMemoryGrows: the growth stops after a minute"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_memory_time_to_limit_seconds{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c", limit="container"}', values: '780 720 stale'}
+  alert_rule_test:
+  - {alertname: KubepodsMemoryGrows, eval_time: 2m, exp_alerts: []}
 - name: "KubepodsMemoryNearLimit: no cache left"
   interval: 1m
   input_series:

@@ -9,6 +9,7 @@
 //   serve STATUS         answers HTTP on port 8080 in the background; a second use changes the status
 //   work MILLISECONDS    the CPU time of each answer
 //   hold MIB             leak MIB              allocates so much once, or each second
+//   drip SECONDS         allocates 1 MiB, waits so long, and repeats
 //   fill MIB             allocates until the cgroup that is mounted at /kubepods has only so much available
 //   write MIB PATH       reread PATH           reads the file again and again
 //   spin THREADS         uses the CPU in the background
@@ -152,6 +153,7 @@ static void act(char *argument) {
   ON("work") work_millis = number;
   ON("hold") hold(number);
   ON("leak") for (;; sleep(1)) hold(number);
+  ON("drip") for (;; sleep(number)) hold(1);
   ON("fill") while (available_mib() > number) hold(4);
   ON("write") write_file(number, after + 1);
   ON("reread") reread(rest);

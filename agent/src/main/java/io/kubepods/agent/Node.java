@@ -102,6 +102,7 @@ public final class Node implements LocalNode {
         watch();
         if (state != null) {
             state.read().ifPresent(this::restore);
+            state.readFloors().ifPresent(sampler::restore);
         }
         kernelLog = new KernelLogDevice(kmsg);
         openKernelLog(kmsg);

@@ -1,5 +1,6 @@
 package io.kubepods.agent;
 
+import io.kubepods.growth.FloorHistories;
 import io.kubepods.kernel.OncePerHour;
 import io.kubepods.oom.OomState;
 import io.kubepods.termination.TerminationLog;
@@ -27,6 +28,7 @@ public final class StateFile {
     private static final int VERSION = 1;
 
     private final Path file;
+    private final GrowthFile growth;
     private final String bootId;
     private final AtomicLong errors = new AtomicLong();
     private final OncePerHour warning = new OncePerHour();
@@ -38,6 +40,7 @@ public final class StateFile {
     private StateFile(Path file, String bootId) {
         this.file = file;
         this.bootId = bootId;
+        growth = new GrowthFile(file);
     }
 
     public static StateFile open(Path file, Path procfs) throws IOException {
@@ -151,6 +154,21 @@ public final class StateFile {
             log.warn("Ignoring state file {}: {}. Renamed to {}. OOM counts start from zero.", file, problem, aside);
         } catch (IOException e) {
             log.warn("Ignoring state file {}: {}. OOM counts start from zero.", file, problem);
+        }
+    }
+
+    Optional<FloorHistories.State> readFloors() {
+        return growth.read();
+    }
+
+    void write(FloorHistories.State floors, long now) {
+        try {
+            growth.write(floors);
+        } catch (IOException e) {
+            countError();
+            if (warning.isDue(now)) {
+                log.warn("Cannot write the histories of memory beside state file {}: {}", file, e.toString());
+            }
         }
     }
 

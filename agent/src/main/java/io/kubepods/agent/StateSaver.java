@@ -12,11 +12,15 @@ final class StateSaver {
      */
     private static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
+    /** The histories of memory are large, and bear a gap. */
+    private static final long FLOORS_NANOS = TimeUnit.MINUTES.toNanos(5);
+
     private final StateFile file;
     private final NodeSampler sampler;
     private final FileThread thread;
     private boolean hasSaved;
     private long savedAt;
+    private long floorsSavedAt;
 
     StateSaver(StateFile file, NodeSampler sampler, FileThread thread) {
         this.file = file;
@@ -26,10 +30,15 @@ final class StateSaver {
 
     /** Call after each tick. */
     void saveChanges(long now) {
-        if (sampler.isStateUnsaved() || now - savedAt >= MAX_AGE_NANOS || thread.isBusy()) {
+        if (!hasSaved) {
+            floorsSavedAt = now;
+        }
+        boolean withFloors = now - floorsSavedAt >= FLOORS_NANOS;
+        if (withFloors || sampler.isStateUnsaved() || now - savedAt >= MAX_AGE_NANOS || thread.isBusy()) {
             hasSaved = true;
             savedAt = now;
-            thread.execute(() -> save(now));
+            floorsSavedAt = withFloors ? now : floorsSavedAt;
+            thread.execute(() -> save(now, withFloors));
         }
         if (thread.isHung()) {
             file.countError();
@@ -39,11 +48,11 @@ final class StateSaver {
     /** Does nothing for a command without ticks, which must not replace the file of a running agent. */
     void saveLast(long now) {
         if (hasSaved) {
-            thread.executeLast(() -> save(now));
+            thread.executeLast(() -> save(now, true));
         }
     }
 
-    private void save(long now) {
+    private void save(long now, boolean withFloors) {
         sampler.markStateUnsaved();
         OomState state = sampler.takeState(file.bootId());
         if (state != null
@@ -52,6 +61,9 @@ final class StateSaver {
                                 state, sampler.terminations(all -> all.log().save())),
                         now)) {
             sampler.markStateUnsaved();
+        }
+        if (withFloors) {
+            file.write(sampler.floors(), now);
         }
     }
 }

@@ -46,6 +46,7 @@ public record Basis(Kind kind, long amount) {
         CACHE_USE_UNKNOWN,
         PEAK_UNKNOWN,
         TMPFS_LEFT_BEHIND,
+        MEMORY_GROWS,
         KILLED;
 
         /** True if the container was held back, so that its real need may be higher. */

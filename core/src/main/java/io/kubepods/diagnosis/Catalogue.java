@@ -29,6 +29,7 @@ import io.kubepods.diagnosis.checks.ends.ProbeFailed;
 import io.kubepods.diagnosis.checks.ends.StartFailed;
 import io.kubepods.diagnosis.checks.ends.Stopped;
 import io.kubepods.diagnosis.checks.memory.LeftoverFiles;
+import io.kubepods.diagnosis.checks.memory.MemoryGrows;
 import io.kubepods.diagnosis.checks.memory.MemoryHigh;
 import io.kubepods.diagnosis.checks.memory.MemoryNearLimit;
 import io.kubepods.diagnosis.checks.memory.MemoryUnit;
@@ -65,6 +66,7 @@ public final class Catalogue {
                             new ThrottledInBursts(),
                             new CpuContention(),
                             new MemoryUnit(),
+                            new MemoryGrows(),
                             new MemoryNearLimit(),
                             new PodMemoryNearLimit(),
                             new Reclaiming(),

@@ -18,6 +18,7 @@ public final class FloorHistory {
     private static final long SECOND = 1_000_000_000L;
     private static final int FINEST_SECONDS = 15;
     private static final char UNKNOWN = 0;
+    private static final int SAVED_BYTES = Long.BYTES + Integer.BYTES + 1 + Character.BYTES * RINGS * SLOTS;
 
     /** A value is a float of 4 KiB units with 11 bits of mantissa: exact to 0.05 %, and at most 16 TiB. */
     private static final int UNIT = 4_096;
@@ -62,9 +63,13 @@ public final class FloorHistory {
         second = now;
         lastBytes = bytes;
         if (isNewSlot) {
-            isGrowing = finder.find(this, isGrowing, found);
-            foundAt = isGrowing ? now : foundAt;
+            look();
         }
+    }
+
+    private void look() {
+        isGrowing = finder.find(this, isGrowing, found);
+        foundAt = isGrowing ? second : foundAt;
     }
 
     /** Call after an OOM kill that the container has survived. What grows afterwards is another process. */
@@ -84,14 +89,27 @@ public final class FloorHistory {
         return isRecent ? found.toTrend(0) : null;
     }
 
+    /** For each age in seconds, returns the lowest value of the slot at that time. In a gap, that is the last known one. */
+    public long[] at(int[] ages) {
+        long[] values = new long[ages.length];
+        int[] newer = {-1};
+        visit((secondsAgo, bytes) -> {
+            for (int i = 0; i < ages.length; i++) {
+                values[i] = ages[i] > newer[0] ? bytes : values[i];
+            }
+            newer[0] = secondsAgo;
+        });
+        return values;
+    }
+
     /** Receives the known slots. */
-    public interface Visitor {
+    interface Visitor {
         /** @param secondsAgo from the slot's start to the last value */
         void slot(int secondsAgo, long bytes);
     }
 
     /** Visits the newest slot first, and each time in the finest ring that has it. */
-    public void visit(Visitor visitor) {
+    void visit(Visitor visitor) {
         long covered = second + 1;
         for (int ring = 0; ring < RINGS; ring++) {
             long width = width(ring);
@@ -106,27 +124,30 @@ public final class FloorHistory {
         }
     }
 
-    /** @param now {@link System#nanoTime()} */
-    public byte[] save(long now) {
-        ByteBuffer saved = ByteBuffer.allocate(2 * Integer.BYTES + Character.BYTES * slots.length);
-        saved.putInt((int) second).putInt((int) Math.max(second, (now - origin) / SECOND));
-        saved.asCharBuffer().put(slots);
+    byte[] save() {
+        ByteBuffer saved = ByteBuffer.allocate(SAVED_BYTES).putLong(origin).putInt((int) second);
+        saved.put((byte) (isGrowing ? 1 : 0)).asCharBuffer().put(slots);
         return saved.array();
     }
 
     /**
-     * Continues a saved history. Call before the first value. Ignores bytes that {@link #save} has not written.
-     *
-     * @param savedAt on this agent's {@link System#nanoTime()}
+     * Continues a saved history, unless it is damaged. {@link System#nanoTime()} is CLOCK_MONOTONIC, which all processes of a boot share, and which
+     * nobody can set.
      */
-    public void restore(byte[] bytes, long savedAt) {
+    void restore(byte[] bytes, long now) {
+        if (bytes.length != SAVED_BYTES) {
+            return;
+        }
         ByteBuffer saved = ByteBuffer.wrap(bytes);
-        if (bytes.length == 2 * Integer.BYTES + Character.BYTES * slots.length && saved.getInt(0) >= 0) {
-            second = saved.getInt();
-            origin = savedAt - Math.max(second, saved.getInt()) * SECOND;
+        long savedOrigin = saved.getLong();
+        int savedSecond = saved.getInt();
+        long age = (now - savedOrigin) / SECOND;
+        if (savedSecond >= 0 && age >= savedSecond && age <= Integer.MAX_VALUE) {
+            origin = savedOrigin;
+            second = savedSecond;
+            isGrowing = saved.get() == 1;
             saved.asCharBuffer().get(slots);
-            isGrowing = finder.find(this, false, found);
-            foundAt = second;
+            look();
         }
     }
 

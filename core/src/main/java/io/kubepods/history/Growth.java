@@ -12,6 +12,8 @@ public record Growth(Code<Shape> shape, long fromBytes, long toBytes, int second
     }
 
     private static final int JUMP_SECONDS = 10;
+    /** Faster growth is a jump, also along a straight line. */
+    private static final int GRADUAL_SECONDS = 90;
     /** Every program grows while it starts. */
     private static final int START_SECONDS = 15;
     /** Smaller changes, as a share of the last value, are noise. */
@@ -40,7 +42,7 @@ public record Growth(Code<Shape> shape, long fromBytes, long toBytes, int second
             return hasFallen ? null : between(Shape.STEADY, memory, since, peak);
         }
         if (2 * (bytes[peak] - bytes[recent]) < rise) {
-            return between(Shape.GRADUAL, memory, lowest, peak);
+            return between(ago[lowest] - ago[peak] < GRADUAL_SECONDS ? Shape.JUMP : Shape.GRADUAL, memory, lowest, peak);
         }
         int lastCalm = recent;
         while (lastCalm + 1 < peak && bytes[lastCalm + 1] - bytes[recent] <= noise) {

@@ -5,7 +5,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** The known values of the ten minutes before some time, oldest first. */
+/** The known values before some time, oldest first. Most series cover ten minutes. */
 @SuppressWarnings("ArrayRecordComponent") // a third of the size of lists, and never changed
 public record Series(int[] secondsAgo, long[] values) {
     public static final int SECONDS = 600;

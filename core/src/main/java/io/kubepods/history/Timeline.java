@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param end the time that the series count back from
  * @param millicores averages of ten seconds
  * @param throttledPercent shares of the periods in ten seconds
+ * @param floorBytes the memory that cannot be reclaimed, in even steps; null unless it has grown steadily for more than ten minutes
  */
 public record Timeline(
         String container,
@@ -20,4 +21,5 @@ public record Timeline(
         @Nullable Long limitMillicores,
         Series workingSetBytes,
         Series millicores,
-        Series throttledPercent) {}
+        Series throttledPercent,
+        @Nullable Series floorBytes) {}

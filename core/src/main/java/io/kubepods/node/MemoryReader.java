@@ -6,10 +6,13 @@ import io.kubepods.cgroup.CgroupName;
 import io.kubepods.cgroup.CgroupReader;
 import io.kubepods.cgroup.CgroupSample;
 import io.kubepods.growth.FloorHistories;
+import io.kubepods.growth.FloorHistory;
 import io.kubepods.history.MemoryHistory;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,6 +99,16 @@ public final class MemoryReader {
 
     public FloorHistories floors() {
         return floors;
+    }
+
+    public FloorHistories.State saveFloors() {
+        Map<String, FloorHistory> byId = new HashMap<>();
+        for (WorkingSet each : all) {
+            if (each.container != null && each.container.floor != null) {
+                byId.put(each.container.id(), each.container.floor);
+            }
+        }
+        return floors.save(byId);
     }
 
     public List<Cgroup> services() {

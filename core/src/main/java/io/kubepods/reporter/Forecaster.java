@@ -118,9 +118,7 @@ public final class Forecaster {
         return ends.all().stream()
                 .filter(end -> end.cause() == TerminationCause.OOM
                         && end.podUid().equals(container.pod().uid()))
-                .flatMap(end -> end.measurements().stream())
-                .filter(each -> each.container().equals(container.name()))
-                .flatMap(each -> Stream.ofNullable(each.memory().trend()))
+                .flatMap(end -> end.trendOf(container.name()).stream())
                 .findFirst()
                 .orElse(null);
     }

@@ -7,6 +7,7 @@ import io.kubepods.cgroup.CgroupTree;
 import io.kubepods.cgroup.HeapCapacity;
 import io.kubepods.cgroup.NestedCgroups;
 import io.kubepods.cgroup.Value;
+import io.kubepods.growth.FloorHistories;
 import io.kubepods.kernel.ErrorCounts;
 import io.kubepods.kernel.Inotify;
 import io.kubepods.kernel.KernelDirectories;
@@ -181,6 +182,15 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     /** Returns the state to save for the next start; null if it has not changed since the last call. */
     public synchronized @Nullable OomState takeState(String bootId) {
         return oomLedger.save(bootId);
+    }
+
+    /** Continues the containers' histories of memory. Call before the first tick. */
+    public synchronized void restore(FloorHistories.State state) {
+        reader.memories().floors().restore(state);
+    }
+
+    public synchronized FloorHistories.State floors() {
+        return reader.memories().saveFloors();
     }
 
     public synchronized boolean isStateUnsaved() {

@@ -64,6 +64,7 @@ public final class Advisor {
 
     private long generation;
     private int observed;
+    private int growing;
     private long updatedAt;
     private boolean isOutdated = true;
 
@@ -71,10 +72,11 @@ public final class Advisor {
      * What a pod's recommendation is made of, besides its measurements and the node.
      *
      * @param observed the number of running containers that were observed long enough
+     * @param growing the number of those whose memory grows
      * @param ended of its workload, like killedRuns
      */
     private record Inputs(
-            Pod pod, List<ContainerState> running, int observed, List<Ended> ended, List<Pod> killedRuns) {}
+            Pod pod, List<ContainerState> running, int observed, int growing, List<Ended> ended, List<Pod> killedRuns) {}
 
     private record Result(Inputs inputs, @Nullable PodRecommendation recommendation) {}
 
@@ -145,11 +147,13 @@ public final class Advisor {
     public void update(List<OomIncident> incidents, long now) {
         int enough = countObserved(model.shownContainers());
         boolean isDue = now - updatedAt >= Advice.MINUTE_NANOS || !incidents.equals(ooms);
-        if (!isDue && !isOutdated && enough == observed && generation == source.generation()) {
+        int growingNow = countGrowing(model.shownContainers());
+        if (!isDue && !isOutdated && enough == observed && growingNow == growing && generation == source.generation()) {
             return;
         }
         isOutdated = false;
         observed = enough;
+        growing = growingNow;
         generation = source.generation();
         ended.update(source, now);
         List<Pod> newDaemons = findDaemons();
@@ -170,6 +174,14 @@ public final class Advisor {
         int count = 0;
         for (int i = 0; i < containers.size(); i++) {
             count += containers.get(i).advice().isEnough() ? 1 : 0;
+        }
+        return count;
+    }
+
+    private static int countGrowing(List<ContainerState> containers) {
+        int count = 0;
+        for (int i = 0; i < containers.size(); i++) {
+            count += containers.get(i).forecast() == null ? 0 : 1;
         }
         return count;
     }
@@ -270,6 +282,7 @@ public final class Advisor {
                     pod,
                     running,
                     countObserved(running),
+                    countGrowing(running),
                     endedOf.getOrDefault(workload, List.of()),
                     killedRunsOf.getOrDefault(workload, List.of()));
             Result result = before.get(pod.uid());

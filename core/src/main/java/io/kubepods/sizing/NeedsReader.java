@@ -107,6 +107,9 @@ final class NeedsReader {
                 : new AdviceSettings(settings.cpuMargin(), settings.memoryMargin(), 0, 0);
         Needs needs = advice.needs(
                 withPodsMemoryLimit(spec, container.name()), container.throttledAt(), own, isCacheUseKnown);
+        if (container.forecast() != null) {
+            return needs.withMemoryDoubted(Basis.Kind.MEMORY_GROWS);
+        }
         return hasLeftovers(container, ofPod) ? needs.withMemoryDoubted(Basis.Kind.TMPFS_LEFT_BEHIND) : needs;
     }
 

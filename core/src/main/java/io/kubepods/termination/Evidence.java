@@ -5,9 +5,12 @@ import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupName;
 import io.kubepods.cgroup.Value;
 import io.kubepods.fairness.FairShare;
+import io.kubepods.growth.FloorHistory;
+import io.kubepods.growth.Trend;
 import io.kubepods.history.CpuHistory;
 import io.kubepods.history.Growth;
 import io.kubepods.history.MemoryHistory;
+import io.kubepods.history.Series;
 import io.kubepods.history.Timeline;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.EvictionOrder;
@@ -31,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +43,8 @@ final class Evidence {
     private static final int MAX_REMOVED = 256;
     /** A full list drops this many at once, because every Job adds to it. */
     private static final int DROPPED_AT_ONCE = 32;
+
+    private static final int FLOOR_STEPS = 24;
 
     private final NodeModel model;
     private final MemoryReader memories;
@@ -58,6 +64,7 @@ final class Evidence {
             long seenAt,
             CpuHistory cpu,
             MemoryHistory memory,
+            @Nullable FloorHistory floor,
             double limitCores,
             long limitBytes,
             Measurements measured) {}
@@ -113,6 +120,7 @@ final class Evidence {
                 clock.nowNanos(),
                 container.history(),
                 Objects.requireNonNull(memories.of(container.cgroup())),
+                container.floor(),
                 container.effectiveCpuLimit(),
                 container.limit(CgroupFile.MEMORY_MAX),
                 Measurements.beforeEnd(container, clock.nowNanos()));
@@ -246,7 +254,18 @@ final class Evidence {
                 ifSet(Math.round(1_000 * seen.limitCores)),
                 seen.memory.before(clock.nanos(end)),
                 seen.cpu.millicoresBefore(clock.nanos(end)),
-                seen.cpu.throttledPercentBefore(clock.nanos(end)));
+                seen.cpu.throttledPercentBefore(clock.nanos(end)),
+                floor(seen));
+    }
+
+    private static @Nullable Series floor(SeenContainer seen) {
+        Trend trend = seen.measured.memory().trend();
+        if (seen.floor == null || trend == null || trend.seconds() <= Series.SECONDS) {
+            return null;
+        }
+        int step = (int) (trend.seconds() / (FLOOR_STEPS - 1));
+        int[] ages = IntStream.range(0, FLOOR_STEPS).map(i -> (FLOOR_STEPS - 1 - i) * step).toArray();
+        return new Series(ages, seen.floor.at(ages));
     }
 
     private static @Nullable Long ifSet(long amount) {

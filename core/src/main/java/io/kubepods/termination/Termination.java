@@ -1,11 +1,13 @@
 package io.kubepods.termination;
 
+import io.kubepods.growth.Trend;
 import io.kubepods.history.Timeline;
 import io.kubepods.kubelet.Lifecycle;
 import io.kubepods.node.Measurements;
 import io.kubepods.oom.OomIncident;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,6 +93,14 @@ public record Termination(
                     return new Measurements(each.container(), cpu, Measurements.Memory.UNKNOWN, null);
                 })
                 .toList();
+    }
+
+    /** The steady growth of this container's memory just before the end. */
+    public Optional<Trend> trendOf(String container) {
+        return measurements().stream()
+                .filter(each -> each.container().equals(container))
+                .findFirst()
+                .map(each -> each.memory().trend());
     }
 
     /** True for an end of this pod, or of an earlier one with its name. */

@@ -139,7 +139,7 @@ final class DemoContainer {
             }
             case LEAK, SLOW_LEAK -> {
                 want(0.06);
-                if (!scope.growAnon((spec.workload() == Workload.LEAK ? 1.1 : 0.035) * MEBI)) {
+                if (!scope.growAnon((spec.workload() == Workload.LEAK ? 1.1 : 0.042) * MEBI)) {
                     oomKill();
                 }
             }

@@ -31,7 +31,7 @@ record DemoPodSpec(String namespace, String name, List<Container> containers) {
         JVM,
         /** Leaks memory until the kernel kills it, after 15 to 35 s. */
         LEAK,
-        /** The same, after more than eight minutes. */
+        /** The same, after almost seven minutes. */
         SLOW_LEAK,
         /** Uses far more CPU than it requests. Once it also fills the node's memory. */
         HOG,

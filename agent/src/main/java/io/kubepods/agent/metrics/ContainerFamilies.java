@@ -8,6 +8,7 @@ import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.MemoryStat;
 import io.kubepods.cgroup.SwapEvents;
 import io.kubepods.cgroup.Value;
+import io.kubepods.growth.Forecast;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.node.ContainerState;
 import io.kubepods.procfs.InitProcess;
@@ -104,11 +105,26 @@ final class ContainerFamilies {
         all.pressure();
     }
 
+    private static void timeToLimit(CgroupFamilies<ContainerState> all) {
+        all.add("memory_time_to_limit_seconds", "limit")
+                .help("Time until the container's memory reaches this limit, if it keeps growing as it does. No series"
+                        + " unless it has the problem memory_grows.");
+        for (Forecast.Limit limit : Forecast.Limit.values()) {
+            all.with(limit.name().toLowerCase(Locale.ROOT), container -> {
+                Forecast forecast = container.forecast();
+                return forecast != null && forecast.isWarning() && forecast.room().limit() == limit
+                        ? (double) forecast.secondsLeft()
+                        : Double.NaN;
+            });
+        }
+    }
+
     private static void memory(CgroupFamilies<ContainerState> all) {
         all.memoryUsage();
         all.single("memory_peak_bytes", CgroupFile.MEMORY_PEAK)
                 .help("Highest memory usage of the container so far (memory.peak).");
         all.memoryLimit(container -> container.limit(CgroupFile.MEMORY_MAX));
+        timeToLimit(all);
         all.memoryHigh(container -> container.limit(CgroupFile.MEMORY_HIGH));
         all.single("memory_low_bytes", CgroupFile.MEMORY_LOW)
                 .help("Memory of the container that is reclaimed only if no unprotected memory is left (memory.low).");

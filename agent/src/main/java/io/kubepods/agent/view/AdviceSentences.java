@@ -44,6 +44,7 @@ final class AdviceSentences {
                 "no advice, because this kernel does not show how much of its page cache is in use";
             case PEAK_UNKNOWN -> "no advice, because a short peak may have gone unseen";
             case TMPFS_LEFT_BEHIND -> "no advice, because an earlier container of the pod has left files in memory";
+            case MEMORY_GROWS -> "no advice, because its memory is still growing";
             case KILLED -> "no advice, because an OOM kill hid how much it needs";
         };
     }

@@ -51,7 +51,7 @@ record Chart(
 
     record Label(long position, String text) {}
 
-    /** Both charts of a container name, with all its instances of that time. */
+    /** The charts of a container name, with all its instances of that time. */
     record Pair(String container, Instant end, boolean isCurrent, List<Chart> charts) {}
 
     /** For each container its latest minutes. Its last termination gets charts of its own if these would show too little of it. */
@@ -111,6 +111,13 @@ record Chart(
                     .orElse(Series.SECONDS);
         }
 
+        private Plot(Timeline run, int seconds) {
+            newest = run;
+            runs = List.of(run);
+            ends = List.of();
+            this.seconds = seconds;
+        }
+
         Pair pair() {
             Chart memory = chart(
                     "Working set",
@@ -127,7 +134,19 @@ record Chart(
                     newest.limitMillicores(),
                     QuantityText::milliCpu);
             boolean isCurrent = ends.stream().noneMatch(end -> end.time().equals(newest.end()));
-            return new Pair(newest.container(), newest.end(), isCurrent, List.of(memory, cpu));
+            List<Chart> charts = new ArrayList<>(List.of(memory, cpu));
+            Series floor = newest.floorBytes();
+            if (floor != null) {
+                charts.add(new Plot(newest, floor.secondsAgo()[0])
+                        .chart(
+                                "Memory that cannot be reclaimed",
+                                unused -> floor,
+                                false,
+                                newest.requestBytes(),
+                                newest.limitBytes(),
+                                QuantityText::measured));
+            }
+            return new Pair(newest.container(), newest.end(), isCurrent, charts);
         }
 
         private Chart chart(

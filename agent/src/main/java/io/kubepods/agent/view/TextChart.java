@@ -24,9 +24,10 @@ record TextChart(String label, String text) {
             return null;
         }
         if (Problem.MEMORY.equals(problem.chart())) {
-            long peak = peak(run.workingSetBytes());
+            Series memory = Objects.requireNonNullElse(run.floorBytes(), run.workingSetBytes());
+            long peak = peak(memory);
             long top = Math.max(peak, Objects.requireNonNullElse(run.limitBytes(), 0L));
-            return of("Memory", run.workingSetBytes(), top, HumanUnits.bytes(peak), problem);
+            return of("Memory", memory, top, HumanUnits.bytes(peak), problem);
         }
         if (Problem.THROTTLED.equals(problem.chart())) {
             return of("Throttled", run.throttledPercent(), 100, peak(run.throttledPercent()) + " %", problem);

@@ -265,7 +265,7 @@ class PluginTest {
     void incidentsHaveEachOomOnce() {
         cluster.run("incidents")
                 .exits(0)
-                .has("shop/checkout-.* oak\n.*OOM-killed at its memory limit of 256Mi \\(\\d.*\n  .*working set")
+                .has("shop/checkout-.* oak\n.*OOM-killed at its memory limit of 256Mi \\(\\d.*\n  .*grew steadily")
                 .has("shop/sessions.*\nEvicted")
                 .has("(?s)^(?!.*ml/trainer)");
         cluster.run("incidents -A -o yaml").has("cause: \"preempted\"");

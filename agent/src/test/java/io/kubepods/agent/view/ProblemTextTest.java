@@ -29,7 +29,8 @@ class ProblemTextTest {
                     new int[] {480, 360, 240, 120, 0},
                     LongStream.of(32, 96, 128, 192, 256).map(mebi -> mebi << 20).toArray()),
             NONE,
-            NONE);
+            NONE,
+            null);
 
     private static final Problem OOM = Problem.titled("OOM-killed at its memory limit of 256Mi")
             .severity(100)

@@ -45,6 +45,7 @@ class PrometheusAlertsLiveTest {
             entry("KubepodsRestartsWhileThrottled", "probe_failed"),
             entry("KubepodsCpuContention", "cpu_contention"),
             entry("KubepodsReclaiming", "reclaiming"),
+            entry("KubepodsMemoryGrows", "memory_grows"),
             entry("KubepodsMemoryNearLimit", "memory_near_limit"),
             entry("KubepodsPodMemoryNearLimit", "pod_memory_near_limit"),
             entry("KubepodsPodThreadsNearLimit", "threads_near_limit"),

@@ -86,7 +86,7 @@ public final class Evicted implements Check {
         }
         end.containers()
                 .forEach(each -> problem.evidence(
-                        OomEvidence.growth(each, end.containers().size() > 1)));
+                        GrowthEvidence.sentence(end, each, end.containers().size() > 1)));
         return ShortageEvidence.add(problem, end);
     }
 }

@@ -2,19 +2,15 @@ package io.kubepods.diagnosis.checks.ends;
 
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.count;
-import static io.kubepods.diagnosis.HumanUnits.duration;
 
 import io.kubepods.cgroup.Value;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.history.Growth;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.log.OomKill;
 import io.kubepods.oom.log.OomMemory;
 import io.kubepods.procfs.InitProcess;
-import io.kubepods.termination.EndedContainer;
 import io.kubepods.termination.Termination;
-import java.time.Duration;
 import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
@@ -27,29 +23,13 @@ final class OomEvidence {
     private OomEvidence() {}
 
     static Problem.Builder add(Problem.Builder problem, Termination end) {
-        end.containers().forEach(each -> problem.evidence(growth(each, false)));
+        end.containers().forEach(each -> problem.evidence(GrowthEvidence.sentence(end, each, false)));
         OomIncident oom = end.oom();
         if (oom != null) {
             problem.evidence(killed(oom)).evidence(memory(oom.victim()));
             end.containers().forEach(each -> problem.evidence(status(each.exit())));
         }
         return problem.severity(100).lacks(Problem.MEMORY).chart(Problem.MEMORY);
-    }
-
-    static String growth(EndedContainer container, boolean isOneOfSeveral) {
-        Growth growth = container.memory();
-        if (growth == null) {
-            return "";
-        }
-        String subject = isOneOfSeveral ? "The working set of " + container.container() : "Its working set";
-        String time = duration(Duration.ofSeconds(growth.seconds()));
-        String range = " from " + bytes(growth.fromBytes()) + " to " + bytes(growth.toBytes());
-        return subject
-                + switch (growth.shape().in(Growth.Shape.class).orElse(Growth.Shape.GRADUAL)) {
-                    case STEADY -> " had been near " + bytes(growth.toBytes()) + " for " + time + ".";
-                    case GRADUAL -> " grew" + range + " in " + time + ".";
-                    case JUMP -> " jumped" + range + " within " + time + ".";
-                };
     }
 
     private static String killed(OomIncident oom) {

@@ -1,0 +1,67 @@
+package io.kubepods.diagnosis.checks.ends;
+
+import static io.kubepods.diagnosis.HumanUnits.bytes;
+import static io.kubepods.diagnosis.HumanUnits.duration;
+
+import io.kubepods.cgroup.Value;
+import io.kubepods.diagnosis.GrowthWords;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.growth.Trend;
+import io.kubepods.history.Growth;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.termination.EndedContainer;
+import io.kubepods.termination.Termination;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** How a container's memory developed before its end. */
+final class GrowthEvidence {
+    private static final int SUDDEN_SECONDS = 20;
+
+    private GrowthEvidence() {}
+
+    static String sentence(Termination end, EndedContainer container, boolean isOneOfSeveral) {
+        Trend trend = trend(end, container);
+        if (trend != null) {
+            return (isOneOfSeveral ? "The memory of " + container.container() : "Its memory") + " "
+                    + GrowthWords.course(trend) + ", by " + GrowthWords.rate(trend) + ".";
+        }
+        Growth growth = container.memory();
+        if (growth == null) {
+            return "";
+        }
+        String subject = isOneOfSeveral ? "The working set of " + container.container() : "Its working set";
+        String time = duration(Duration.ofSeconds(growth.seconds()));
+        String range = " from " + bytes(growth.fromBytes()) + " to " + bytes(growth.toBytes());
+        return subject
+                + switch (growth.shape().in(Growth.Shape.class).orElse(Growth.Shape.GRADUAL)) {
+                    case STEADY -> " had been near " + bytes(growth.toBytes()) + " for " + time + ".";
+                    case GRADUAL -> " grew" + range + " in " + time + ".";
+                    case JUMP ->
+                        (growth.seconds() <= SUDDEN_SECONDS ? " jumped" : " grew") + range + " within " + time + ".";
+                };
+    }
+
+    /** Replaces the fix if steady growth has filled the limit that was hit. */
+    static Problem.Builder suspectLeak(Problem.Builder problem, Termination end) {
+        OomIncident oom = end.oom();
+        Trend trend = end.containers().isEmpty() ? null : trend(end, end.containers().get(0));
+        if (oom == null || trend == null || !Value.isNumber(oom.limitBytes())) {
+            return problem;
+        }
+        long limit = oom.limitBytes();
+        boolean isCause = 2 * trend.peakBytes() >= limit && !Value.isNumber(oom.unattributedBytes());
+        return isCause
+                ? problem.fix("Look for a leak. " + GrowthWords.delay(trend, limit, "the next kill"))
+                : problem;
+    }
+
+    /** Returns null also if a jump at the end was larger than the steady growth. */
+    private static @Nullable Trend trend(Termination end, EndedContainer container) {
+        Growth last = container.memory();
+        long jump = last != null && last.shape().is(Growth.Shape.JUMP) ? last.toBytes() - last.fromBytes() : 0;
+        return end.trendOf(container.container())
+                .filter(trend -> trend.toBytes() - trend.fromBytes() > jump)
+                .orElse(null);
+    }
+}

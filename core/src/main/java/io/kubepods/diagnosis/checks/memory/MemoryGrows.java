@@ -1,0 +1,88 @@
+package io.kubepods.diagnosis.checks.memory;
+
+import static io.kubepods.diagnosis.HumanUnits.bytes;
+import static io.kubepods.diagnosis.HumanUnits.limit;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.GrowthWords;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.growth.Forecast;
+import io.kubepods.growth.Trend;
+import java.time.Duration;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+public final class MemoryGrows implements Check {
+    private static final long SOON_SECONDS = Duration.ofHours(1).toSeconds();
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "memory_grows",
+                Scope.RUNNING_CONTAINER,
+                "The container's memory that cannot be reclaimed [grows steadily](README.md#memory-that-grows), and will reach the limit of"
+                        + " the container, the pod or the node. It is a note while the limit is far away.",
+                "Look for a leak, or for a cache without a bound. A higher limit only delays the kill.",
+                Set.of("memory_near_limit", "pod_memory_near_limit"));
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        Forecast forecast = facts.measured().memory().forecast();
+        if (forecast == null) {
+            return Result.FINE;
+        }
+        Trend trend = forecast.trend();
+        String title = "its memory " + (forecast.isAgain() ? "is growing again, by " : "grows by ")
+                + GrowthWords.rate(trend) + (forecast.isWarning() ? ", and will " : ", and would ")
+                + target(forecast.room()) + " in " + GrowthWords.about(forecast.secondsLeft());
+        Problem.Builder problem = Problem.titled(title)
+                .evidence("Its memory " + GrowthWords.course(trend) + ", not counting page cache.")
+                .evidence(shared(facts.measured().memory().shmemBytes(), trend))
+                .evidence(others(forecast));
+        if (!forecast.isWarning()) {
+            return Result.of(problem.fix("This may be a warm-up, so look again later."));
+        }
+        return Result.of(problem.severity(forecast.secondsLeft() < SOON_SECONDS ? 65 : 40)
+                .suspicion("It has a leak, or a cache that is too large for this limit.")
+                .fix(fix(forecast))
+                .lacks(Problem.MEMORY)
+                .chart(Problem.MEMORY));
+    }
+
+    private static String target(Forecast.Room room) {
+        return switch (room.limit()) {
+            case CONTAINER -> "reach its limit of " + limit(room.limitBytes());
+            case POD -> "reach the pod's limit of " + limit(room.limitBytes());
+            case NODE -> "use up the node's memory";
+        };
+    }
+
+    private static String shared(@Nullable Long shmem, Trend trend) {
+        return shmem == null || 2 * shmem < trend.toBytes() - trend.fromBytes()
+                ? ""
+                : bytes(shmem) + " of it is shared memory and files in memory volumes.";
+    }
+
+    private static String others(Forecast forecast) {
+        Forecast.Room room = forecast.room();
+        if (room.limit() == Forecast.Limit.CONTAINER) {
+            return "";
+        }
+        String left = bytes(Math.max(0, room.freeBytes())) + " left";
+        boolean othersMatter = room.othersBytesPerSecond() > forecast.trend().bytesPerSecond() / 10;
+        return (room.limit() == Forecast.Limit.POD
+                        ? "The pod has " + left
+                        : "The node has " + left + " until pods are evicted or killed")
+                + (othersMatter ? ", and other containers grow by " + GrowthWords.rate(room.othersBytesPerSecond()) : "")
+                + ".";
+    }
+
+    private static String fix(Forecast forecast) {
+        return "Find out what grows. "
+                + (forecast.room().limit() == Forecast.Limit.NODE
+                        ? "A limits.memory that fits the node protects the other pods."
+                        : GrowthWords.delay(forecast.trend(), forecast.room().limitBytes(), "the kill"));
+    }
+}
