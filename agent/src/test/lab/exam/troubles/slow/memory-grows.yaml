@@ -1,14 +1,14 @@
 # https://github.com/kubernetes/kubernetes/issues/40157
-# It leaks 15Mi a minute, and would be killed after eight minutes. The agent needs four to tell a leak from a start.
+# It leaks 15Mi a minute, and would be killed after ten minutes. The agent needs five to tell a leak from a start.
 steps:
 - until: phase:Running
-- run: sleep 140
+- run: sleep 180
 until: phase:Running
 problem: memory_grows
-facts: ['1[2-6]Mi a minute', 'limit of 128Mi in about [2-5] min', only delays]
+facts: ['1[2-6]Mi a minute', 'limit of 160Mi in about [3-6] min', only delays]
 never: [enough, too high]
 twin: {change: {drip 4: hold 64}}
 ---
 kind: Pod
 spec:
-  containers: [{args: [drip 4], resources: {limits: {memory: 128Mi}}}]
+  containers: [{args: [drip 4], resources: {limits: {memory: 160Mi}}}]

@@ -35,7 +35,8 @@ public final class FloorHistories {
     public State save(Map<String, FloorHistory> byContainerId) {
         restored = new HashMap<>();
         Map<String, String> histories = new HashMap<>();
-        byContainerId.forEach((id, history) -> histories.put(id, Base64.getEncoder().encodeToString(history.save())));
+        byContainerId.forEach(
+                (id, history) -> histories.put(id, Base64.getEncoder().encodeToString(history.save())));
         return new State(histories);
     }
 }

@@ -5,14 +5,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The floor of one container's memory that cannot be reclaimed, for 34 hours in 320 bytes. Each of five rings keeps the lowest value of its last
- * 32 slots, which are 15 s, 1 min, 4 min, 16 min and 64 min long.
+ * The floor of one container's memory that cannot be reclaimed, for five days in 384 bytes. Each of six rings keeps the lowest value of its last
+ * 32 slots, which are 15 s long in the first ring, and four times as long in each further one.
  *
  * <p>To replay a trace, {@link #add} its values, and pass each {@link #trend} to {@link Forecast#of}. A {@linkplain Forecast#isWarning warning}
  * is what the agent reports as a problem.
  */
 public final class FloorHistory {
-    static final int RINGS = 5;
+    static final int RINGS = 6;
     static final int SLOTS = 32;
 
     private static final long SECOND = 1_000_000_000L;

@@ -9,15 +9,24 @@ import org.jspecify.annotations.Nullable;
  * @param isWarning false while the growth may well be a warm-up
  */
 public record Forecast(Trend trend, Room room, long secondsLeft, boolean isAgain, boolean isWarning) {
-    private static final long MIN_SECONDS = 240;
+    /** Most programs grow for a few minutes after their start. */
+    private static final long MIN_SECONDS = 300;
 
-    /** A warning needs a rise of at least the room that is left, divided by this. */
-    private static final double REACH = 2;
+    private static final long YOUNG_SECONDS = 15 * 60;
+    private static final long HOUR = 3_600;
 
-    /** The same two for a forecast that is no warning. */
+    /** Leaves ten minutes to act after an alert has waited for two. */
+    private static final long LEAST_NOTICE_SECONDS = 12 * 60;
+
+    private static final long MOST_NOTICE_SECONDS = 7 * 24 * HOUR;
+
+    /** After this long, growth is trusted to last as long again. */
+    private static final double TRUSTED_SECONDS = 6.0 * HOUR;
+
+    /** Nothing is said about a time further ahead than the length of the growth, multiplied by this. */
+    private static final int REACH = 20;
+
     private static final long MIN_SECONDS_OF_HINT = 480;
-
-    private static final double REACH_OF_HINT = 30;
 
     public enum Limit {
         CONTAINER,
@@ -46,9 +55,22 @@ public record Forecast(Trend trend, Room room, long secondsLeft, boolean isAgain
         boolean isAgain = beforeKill != null
                 && trend.bytesPerSecond() < 2 * beforeKill.bytesPerSecond()
                 && beforeKill.bytesPerSecond() < 2 * trend.bytesPerSecond();
-        long rise = trend.toBytes() - trend.fromBytes();
-        boolean isWarning = isAgain || (trend.seconds() >= MIN_SECONDS && REACH * rise >= free);
-        boolean isHint = trend.seconds() >= MIN_SECONDS_OF_HINT && REACH_OF_HINT * rise >= free;
-        return isWarning || isHint ? new Forecast(trend, room, left, isAgain, isWarning) : null;
+        if (isAgain || (trend.seconds() >= MIN_SECONDS && left <= notice(trend.seconds()) && trend.mayGrowBy(free))) {
+            return new Forecast(trend, room, left, isAgain, true);
+        }
+        boolean isHint = trend.seconds() >= MIN_SECONDS_OF_HINT && trend.secondsFor(free) <= REACH * trend.seconds();
+        return isHint ? new Forecast(trend, room, left, false, false) : null;
+    }
+
+    /**
+     * How long before the limit a warning is due. A cache that fills looks like a leak until it is full, so the warning comes as late as is safe.
+     * The longer the growth has lasted, the less likely it is a warm-up.
+     */
+    private static double notice(long seconds) {
+        if (seconds < YOUNG_SECONDS) {
+            return LEAST_NOTICE_SECONDS;
+        }
+        double ofLongGrowth = Math.min(MOST_NOTICE_SECONDS, seconds * (seconds / TRUSTED_SECONDS));
+        return Math.max(Math.min(1.5 * seconds, HOUR), ofLongGrowth);
     }
 }

@@ -28,9 +28,10 @@ public final class TrendFinder implements FloorHistory.Visitor {
         int seconds;
         long peak;
         double rate;
+        long rest;
 
         Trend toTrend(long lastBytes) {
-            return new Trend(from, to, seconds, Math.max(peak, lastBytes), rate);
+            return new Trend(from, to, seconds, Math.max(peak, lastBytes), rate, rest < 0 ? null : rest);
         }
     }
 
@@ -53,13 +54,16 @@ public final class TrendFinder implements FloorHistory.Visitor {
         for (int start = size - 1; start > 0 && ages[start] >= MIN_SECONDS; start--) {
             double rate = steadyRate(start, wasGrowing);
             // A fast leak can begin on top of a slow one.
-            if (rate > 2 * longerRate && isNewGround(start)) {
+            boolean isFaster = longerRate == 0
+                    || (rate > 2 * longerRate && 3 * (floors[0] - floors[start]) > found.to - found.from);
+            if (rate > 0 && isFaster && standsOut(start) && isNewGround(start)) {
                 longerRate = rate;
                 found.from = floors[start];
                 found.to = floors[0];
                 found.seconds = ages[start];
                 found.peak = highestSince(ages[start] / PARTS);
                 found.rate = rate;
+                found.rest = rest(start);
             }
         }
         return longerRate > 0;
@@ -72,9 +76,9 @@ public final class TrendFinder implements FloorHistory.Visitor {
             return 0;
         }
         double part = (double) ages[start] / PARTS;
-        double first = floorAt(5 * part) - floors[start];
-        double second = floorAt(3 * part) - floorAt(5 * part);
-        double third = floorAt(part) - floorAt(3 * part);
+        double first = rise(start, 1);
+        double second = rise(start, 2);
+        double third = rise(start, 3);
         double last = floors[0] - floorAt(part);
         double mean = (first + second + third) / 3;
         boolean isSteady = 3 * mean >= least
@@ -82,6 +86,27 @@ public final class TrendFinder implements FloorHistory.Visitor {
                 && third >= (isMild ? 0.5 : 0.7) * first
                 && last >= (isMild ? 0.05 : 0.25) * mean;
         return isSteady ? (second + third) / (4 * part) : 0;
+    }
+
+    /** @param third from 1 for the oldest to 3 */
+    private double rise(int start, int third) {
+        double part = (double) ages[start] / PARTS;
+        return floorAt((PARTS - 2 * third) * part) - floorAt((PARTS + 2 - 2 * third) * part);
+    }
+
+    /** The sum of all later rises, if each is smaller by the same factor; -1 if the growth does not slow down. */
+    private long rest(int start) {
+        double factor = Math.max(rise(start, 2) / rise(start, 1), rise(start, 3) / rise(start, 2));
+        return factor > 0.9 ? -1 : (long) (rise(start, 3) * factor / (1 - factor));
+    }
+
+    /** The floor of mere noise rises too, because the lowest of fewer values is higher. */
+    private boolean standsOut(int start) {
+        double above = 0;
+        for (int i = 0; i < start; i++) {
+            above += (double) (values[i] - floors[i]) * (ages[i + 1] - ages[i]);
+        }
+        return above / ages[start] <= 0.25 * (floors[0] - floors[start]);
     }
 
     private double floorAt(double age) {
@@ -95,7 +120,7 @@ public final class TrendFinder implements FloorHistory.Visitor {
 
     /** False if the memory stayed about as high at an earlier time, and came down again: a collector's sawtooth, or a daily cycle. */
     private boolean isNewGround(int start) {
-        double bar = floors[0] - 0.4 * (floors[0] - floors[start]);
+        double bar = floors[0] - 0.7 * (floors[0] - floors[start]);
         int highUntil = ages[start];
         for (int i = start + 1; i < size; i++) {
             if (values[i] < bar) {

@@ -42,7 +42,8 @@ public record Growth(Code<Shape> shape, long fromBytes, long toBytes, int second
             return hasFallen ? null : between(Shape.STEADY, memory, since, peak);
         }
         if (2 * (bytes[peak] - bytes[recent]) < rise) {
-            return between(ago[lowest] - ago[peak] < GRADUAL_SECONDS ? Shape.JUMP : Shape.GRADUAL, memory, lowest, peak);
+            return between(
+                    ago[lowest] - ago[peak] < GRADUAL_SECONDS ? Shape.JUMP : Shape.GRADUAL, memory, lowest, peak);
         }
         int lastCalm = recent;
         while (lastCalm + 1 < peak && bytes[lastCalm + 1] - bytes[recent] <= noise) {

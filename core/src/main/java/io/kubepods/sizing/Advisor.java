@@ -76,7 +76,12 @@ public final class Advisor {
      * @param ended of its workload, like killedRuns
      */
     private record Inputs(
-            Pod pod, List<ContainerState> running, int observed, int growing, List<Ended> ended, List<Pod> killedRuns) {}
+            Pod pod,
+            List<ContainerState> running,
+            int observed,
+            int growing,
+            List<Ended> ended,
+            List<Pod> killedRuns) {}
 
     private record Result(Inputs inputs, @Nullable PodRecommendation recommendation) {}
 

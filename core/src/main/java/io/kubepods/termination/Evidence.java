@@ -264,7 +264,9 @@ final class Evidence {
             return null;
         }
         int step = (int) (trend.seconds() / (FLOOR_STEPS - 1));
-        int[] ages = IntStream.range(0, FLOOR_STEPS).map(i -> (FLOOR_STEPS - 1 - i) * step).toArray();
+        int[] ages = IntStream.range(0, FLOOR_STEPS)
+                .map(i -> (FLOOR_STEPS - 1 - i) * step)
+                .toArray();
         return new Series(ages, seen.floor.at(ages));
     }
 

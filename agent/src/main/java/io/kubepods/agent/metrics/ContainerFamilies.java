@@ -112,7 +112,9 @@ final class ContainerFamilies {
         for (Forecast.Limit limit : Forecast.Limit.values()) {
             all.with(limit.name().toLowerCase(Locale.ROOT), container -> {
                 Forecast forecast = container.forecast();
-                return forecast != null && forecast.isWarning() && forecast.room().limit() == limit
+                return forecast != null
+                                && forecast.isWarning()
+                                && forecast.room().limit() == limit
                         ? (double) forecast.secondsLeft()
                         : Double.NaN;
             });

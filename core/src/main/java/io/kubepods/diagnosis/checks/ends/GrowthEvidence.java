@@ -45,15 +45,14 @@ final class GrowthEvidence {
     /** Replaces the fix if steady growth has filled the limit that was hit. */
     static Problem.Builder suspectLeak(Problem.Builder problem, Termination end) {
         OomIncident oom = end.oom();
-        Trend trend = end.containers().isEmpty() ? null : trend(end, end.containers().get(0));
+        Trend trend =
+                end.containers().isEmpty() ? null : trend(end, end.containers().get(0));
         if (oom == null || trend == null || !Value.isNumber(oom.limitBytes())) {
             return problem;
         }
         long limit = oom.limitBytes();
         boolean isCause = 2 * trend.peakBytes() >= limit && !Value.isNumber(oom.unattributedBytes());
-        return isCause
-                ? problem.fix("Look for a leak. " + GrowthWords.delay(trend, limit, "the next kill"))
-                : problem;
+        return isCause ? problem.fix("Look for a leak. " + GrowthWords.delay(trend, limit, "the next kill")) : problem;
     }
 
     /** Returns null also if a jump at the end was larger than the steady growth. */

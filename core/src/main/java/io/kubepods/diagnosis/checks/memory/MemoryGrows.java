@@ -75,7 +75,9 @@ public final class MemoryGrows implements Check {
         return (room.limit() == Forecast.Limit.POD
                         ? "The pod has " + left
                         : "The node has " + left + " until pods are evicted or killed")
-                + (othersMatter ? ", and other containers grow by " + GrowthWords.rate(room.othersBytesPerSecond()) : "")
+                + (othersMatter
+                        ? ", and other containers grow by " + GrowthWords.rate(room.othersBytesPerSecond())
+                        : "")
                 + ".";
     }
 
