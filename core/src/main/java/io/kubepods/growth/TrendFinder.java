@@ -106,7 +106,7 @@ public final class TrendFinder implements FloorHistory.Visitor {
         for (int i = 0; i < start; i++) {
             above += (double) (values[i] - floors[i]) * (ages[i + 1] - ages[i]);
         }
-        return above / ages[start] <= 0.25 * (floors[0] - floors[start]);
+        return above / ages[start] <= 0.3 * (floorAt((double) ages[start] / PARTS) - floors[start]);
     }
 
     private double floorAt(double age) {
