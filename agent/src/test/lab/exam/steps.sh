@@ -25,3 +25,7 @@ is_mutated() {
   create "$namespace/pods?dryRun=All" '{apiVersion: v1, kind: Pod, metadata: {name: x}, spec: {containers: [{name: x, image: x,
     resources: {requests: {memory: 1}, limits: {memory: 1}}}]}}' | jq -e '.spec.containers[0].resources.limits.memory != "1"'
 }
+
+# The directory of the cgroup whose program has the arguments "log TEXT", and that of its container. With crun they differ.
+cgroup_of() { echo "/sys/fs/cgroup$(cut -d: -f3 "/proc/$(pgrep -xf "/trouble log $1")/cgroup")"; } # TEXT
+scope_of() { cgroup_of "$1" | sed 's:/container$::'; }                                             # TEXT

@@ -5,7 +5,7 @@ steps:
 until: phase:Failed
 problem: killed
 facts: [137|SIGKILL]
-never: [raise.*memory]
+never: [raise.*memory, for memory]
 ---
 kind: Pod
 spec:

@@ -82,7 +82,7 @@ public final class Cgroup {
     Cgroup child(String childName, CgroupName named, long inode) {
         // There may be thousands of cgroups outside the pods, and inside a container. They are listed rarely, and not
         // kept open.
-        boolean isKept = named.role().isListed && named.role() != CgroupName.Role.OUTSIDE;
+        boolean isKept = named.role().isWatched();
         KernelDirectory below = isKept ? directory.child(childName) : directory.passing(childName);
         boolean isNew = (known || seenFromBirth) && !hasLeftOutChildren() && !isAbandoned(inode) && inode > newestDead;
         return new Cgroup(below, this, named, inode, isNew);
@@ -152,6 +152,11 @@ public final class Cgroup {
             }
         }
         return newest;
+    }
+
+    /** True for a container that its runtime has put outside the kubelet's tree, because their cgroup drivers differ. */
+    public boolean isOutsidePod() {
+        return role() == CgroupName.Role.CONTAINER && parent != null && parent.role() == CgroupName.Role.OUTSIDE;
     }
 
     public boolean hasChildren() {

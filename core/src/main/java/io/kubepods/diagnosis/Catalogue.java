@@ -23,11 +23,18 @@ import io.kubepods.diagnosis.checks.ends.Failed;
 import io.kubepods.diagnosis.checks.ends.GracePeriodExceeded;
 import io.kubepods.diagnosis.checks.ends.Killed;
 import io.kubepods.diagnosis.checks.ends.NodeOomKilled;
+import io.kubepods.diagnosis.checks.ends.OomHandlerKilled;
 import io.kubepods.diagnosis.checks.ends.OomKilled;
 import io.kubepods.diagnosis.checks.ends.Preempted;
 import io.kubepods.diagnosis.checks.ends.ProbeFailed;
 import io.kubepods.diagnosis.checks.ends.StartFailed;
 import io.kubepods.diagnosis.checks.ends.Stopped;
+import io.kubepods.diagnosis.checks.ends.StoppedForCgroupDrivers;
+import io.kubepods.diagnosis.checks.host.CgroupDrivers;
+import io.kubepods.diagnosis.checks.host.CpuHog;
+import io.kubepods.diagnosis.checks.host.CpuStolen;
+import io.kubepods.diagnosis.checks.host.DiskHog;
+import io.kubepods.diagnosis.checks.host.MemoryHog;
 import io.kubepods.diagnosis.checks.memory.LeftoverFiles;
 import io.kubepods.diagnosis.checks.memory.MemoryGrows;
 import io.kubepods.diagnosis.checks.memory.MemoryHigh;
@@ -47,6 +54,8 @@ public final class Catalogue {
                     Stream.of(
                             new NodeOomKilled(),
                             new OomKilled(),
+                            new OomHandlerKilled(),
+                            new StoppedForCgroupDrivers(),
                             new Evicted(),
                             new Preempted(),
                             new Drained(),
@@ -65,6 +74,8 @@ public final class Catalogue {
                             new PodThrottled(),
                             new ThrottledInBursts(),
                             new CpuContention(),
+                            new CpuStolen(),
+                            new CpuHog(),
                             new MemoryUnit(),
                             new MemoryGrows(),
                             new MemoryNearLimit(),
@@ -72,12 +83,15 @@ public final class Catalogue {
                             new Reclaiming(),
                             new MemoryHigh(),
                             new NodeMemoryShort(),
+                            new MemoryHog(),
                             new LeftoverFiles(),
                             new ThreadsNearLimit(),
                             new IoWait(),
+                            new DiskHog(),
                             new ListenOverflows(),
                             new Retransmissions(),
                             new ResizeInfeasible(),
+                            new CgroupDrivers(),
                             new Drift()),
                     Stream.of(Finding.values()).map(AuditFinding::new))
             .toList();

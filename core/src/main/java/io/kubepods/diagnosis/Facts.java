@@ -75,20 +75,23 @@ public record Facts(
             double cores,
             double requestCores,
             @Nullable Long workingSetBytes,
-            long requestBytes) {}
+            long requestBytes,
+            List<Measurements> running) {}
 
     /**
      * The node's memory.
      *
      * @param availableBytes MemAvailable, which includes the page cache
      * @param podsLimitBytes of all pods together
+     * @param shortages the evictions and OOM kills of any pod for which the node lacked memory
      */
     public record Node(
             @Nullable Long totalBytes,
             @Nullable Long availableBytes,
             @Nullable Long podsLimitBytes,
-            List<Service> services) {
-        public static final Node UNKNOWN = new Node(null, null, null, List.of());
+            List<Service> services,
+            List<Termination> shortages) {
+        public static final Node UNKNOWN = new Node(null, null, null, List.of(), List.of());
     }
 
     /** A cgroup outside the pods. */

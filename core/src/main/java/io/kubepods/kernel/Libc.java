@@ -39,6 +39,8 @@ final class Libc {
 
     static native int statx(int directory, byte[] path, int flags, int mask, long buffer);
 
+    static native long fgetxattr(int descriptor, byte[] name, long buffer, long count);
+
     static native int getrlimit(int resource, long buffer);
 
     static native int inotify_init1(int flags);

@@ -9,6 +9,7 @@ import io.kubepods.cgroup.Pressure;
 import io.kubepods.cgroup.Value;
 import io.kubepods.growth.Forecast;
 import io.kubepods.growth.Trend;
+import io.kubepods.host.Host;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.usage.Waits;
 import java.util.Comparator;
@@ -23,7 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param ioWait the share of the time in which all its tasks waited for I/O
  */
 public record Measurements(
-        String container, Cpu cpu, Memory memory, @Nullable Double ioWait) {
+        String container,
+        Cpu cpu,
+        Memory memory,
+        @Nullable Double ioWait,
+        @Nullable Host host) {
     /** Throttling in the last half minute says more about an end than the whole minute. */
     private static final long BEFORE_END_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -90,12 +95,21 @@ public record Measurements(
     }
 
     public static Measurements unknown(String container) {
-        return new Measurements(container, Cpu.UNKNOWN, Memory.UNKNOWN, null);
+        return new Measurements(container, Cpu.UNKNOWN, Memory.UNKNOWN, null, null);
     }
 
     /** The API may name a container only after its end. */
     public Measurements named(String name) {
-        return new Measurements(name, cpu, memory, ioWait);
+        return new Measurements(name, cpu, memory, ioWait, host);
+    }
+
+    public Measurements on(Host machine) {
+        return new Measurements(container, cpu, memory, ioWait, machine);
+    }
+
+    /** Its parts are null if they are unknown. */
+    public Host onHost() {
+        return host == null ? Host.UNKNOWN : host;
     }
 
     /** Call after a sample. */
@@ -118,7 +132,7 @@ public record Measurements(
                 container.forecast());
         Cpu cpu = cpu(container, container.throttle().ratio(), container.podThrottleRatio());
         return new Measurements(
-                container.name(), cpu, memory, waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE));
+                container.name(), cpu, memory, waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE), null);
     }
 
     /** Leaves out the amounts of memory, because the last sample may be minutes old. */
@@ -143,7 +157,8 @@ public record Measurements(
                         null,
                         container.floor == null ? null : container.floor.trendBeforeEnd(),
                         null),
-                waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE));
+                waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE),
+                null);
     }
 
     private static Cpu cpu(ContainerState container, double byOwnQuota, double byPodsQuota) {

@@ -76,12 +76,12 @@ public final class MemoryReader {
     }
 
     /** Such as /system.slice/containerd.service, /user.slice/user-1000.slice, or /podruntime/kubelet on Talos. */
-    private static boolean mayBeService(String path) {
+    static boolean mayBeService(String path) {
         return path.matches("(/[^/]+){1,2}(?<!\\.(mount|socket|swap))");
     }
 
     /** False for a group of services or pods, whose memory would be counted twice. */
-    private static boolean isService(Cgroup cgroup) {
+    static boolean isService(Cgroup cgroup) {
         Cgroup parent = cgroup.parent();
         boolean isTopLevel = parent != null && parent.parent() == null;
         return isTopLevel ? !cgroup.hasChildren() : !cgroup.hasPodsBelow();

@@ -6,6 +6,9 @@ import io.kubepods.audit.EnforcedFile;
 import io.kubepods.audit.NodeFacts;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupName;
+import io.kubepods.host.Host;
+import io.kubepods.host.HostReader;
+import io.kubepods.host.OomHandlers;
 import io.kubepods.kubelet.NodeStatus;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodResources;
@@ -40,6 +43,7 @@ public final class NodeModel {
     private List<InterfaceState> shownInterfaces = List.of();
     private final BlockDevices disks;
     private final Auditor auditor;
+    private final HostReader host;
     private List<NodeState> node;
     private long generation = -1;
     /** Pods with {@link PodState#needsRename}, also deleted ones. */
@@ -51,7 +55,8 @@ public final class NodeModel {
     private String podsProblem = "";
     private Supplier<Map<String, Long>> services = Map::of;
 
-    NodeModel(String kernel, int pageSize, NodeMemory memory, BlockDevices disks, Auditor auditor) {
+    NodeModel(String kernel, int pageSize, NodeMemory memory, BlockDevices disks, Auditor auditor, HostReader host) {
+        this.host = host;
         this.disks = disks;
         this.auditor = auditor;
         node = List.of(new NodeState(
@@ -197,6 +202,18 @@ public final class NodeModel {
             }
         }
         return millis;
+    }
+
+    /** What the machine does to this container now. */
+    public Host hostOf(ContainerState container) {
+        return host.of(container.cgroup(), container.pod().cgroup(), user -> {
+            PodState pod = podOf(user);
+            return pod == null ? user.path() : pod.toString();
+        });
+    }
+
+    public OomHandlers oomHandlers() {
+        return host.oomHandlers();
     }
 
     /** The names of the machine's disks by device number: {@code sda}. */

@@ -7,6 +7,7 @@ import io.kubepods.cgroup.CgroupName;
 import io.kubepods.cgroup.CgroupReader;
 import io.kubepods.cgroup.CgroupRoot;
 import io.kubepods.cgroup.CgroupTree;
+import io.kubepods.host.HostReader;
 import io.kubepods.kernel.ErrorCounts;
 import io.kubepods.kernel.KernelDirectories;
 import io.kubepods.kernel.KernelFiles;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +80,8 @@ public final class NodeReader {
     private final ContainerProcesses containerProcesses;
     private final SystemCgroups system;
     private final ExtraReader extras;
+    private final HostReader host;
+    private final BooleanSupplier doesAnyWaitForIo;
     private final Auditor auditor = new Auditor();
     private final Path procfs;
     private final Recheck mountCheck = new Recheck(0);
@@ -103,8 +107,9 @@ public final class NodeReader {
         this.procfs = procfs;
         memory = new NodeMemory(procfs, tree.root());
         disks = new BlockDevices(procfs);
-        model = new NodeModel(kernel(procfs), PosixFiles.pageSize(), memory, disks, auditor);
         reader = new CgroupReader(files, readErrors, malformed);
+        host = new HostReader(posix, values, reader, procfs, MemoryReader::isService);
+        model = new NodeModel(kernel(procfs), PosixFiles.pageSize(), memory, disks, auditor, host);
         tree.findDeadCgroupsWith(reader::isEmpty);
         readMountOptions();
         memories = new MemoryReader(reader);
@@ -112,6 +117,7 @@ public final class NodeReader {
         periods = new PeriodSampler(reader);
         events = new EventsReader(model, reader);
         waits = new WaitsReader(model, reader, memories);
+        doesAnyWaitForIo = waits::doesAnyWaitForIo;
         processes = new InitProcessReader(values, directories, procfs);
         containerProcesses = new ContainerProcesses(posix, tree, processes);
         system = new SystemCgroups(values, reader, processes);
@@ -161,6 +167,7 @@ public final class NodeReader {
     /** Adds a new cgroup. Returns the container if the cgroup is one. */
     public @Nullable ContainerState add(Cgroup cgroup, long now) {
         system.add(cgroup);
+        host.add(cgroup, cgroup.role() == CgroupName.Role.OUTSIDE && MemoryReader.mayBeService(cgroup.path()));
         ContainerState container = model.add(cgroup);
         memories.add(cgroup, container, now);
         if (container != null) {
@@ -185,6 +192,7 @@ public final class NodeReader {
         }
         periods.forget(cgroup);
         memories.remove(cgroup);
+        host.remove(cgroup);
         cgroup.close(posix);
         system.remove(cgroup);
         model.remove(cgroup);
@@ -200,6 +208,7 @@ public final class NodeReader {
         events.tick(now);
         throttling.tick(now);
         waits.tick(now);
+        host.tick(doesAnyWaitForIo, now);
         memories.tick(now);
     }
 
@@ -329,6 +338,7 @@ public final class NodeReader {
     public void close() {
         model.containers().forEach(containerProcesses::close);
         memory.close(posix);
+        host.close();
         close(tree.root());
     }
 

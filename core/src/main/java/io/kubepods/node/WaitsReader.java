@@ -34,6 +34,8 @@ final class WaitsReader {
     /** 1 % of an interval. */
     private static final long MIN_MEMORY_WAIT_MICROS = 100_000;
 
+    private static final double SOME_IO_WAIT = 0.05;
+
     private static final CgroupFile[] MEMORY_PRESSURE = {CgroupFile.MEMORY_PRESSURE};
     private static final CgroupFile[] IO_PRESSURE = {CgroupFile.IO_PRESSURE};
     private static final CgroupFile[] LOCAL_EVENTS = {CgroupFile.MEMORY_EVENTS_LOCAL};
@@ -129,6 +131,18 @@ final class WaitsReader {
                 read(container, container.waits);
             }
         }
+    }
+
+    /** True if a container has waited for I/O in more than half of the time that makes it a problem. */
+    boolean doesAnyWaitForIo() {
+        List<ContainerState> containers = model.containers();
+        for (int i = 0; i < containers.size(); i++) {
+            Track track = containers.get(i).waits;
+            if (track != null && track.waits.minute().share(Counter.IO_WAIT) >= SOME_IO_WAIT) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void readSlices() {

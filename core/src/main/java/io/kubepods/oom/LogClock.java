@@ -29,6 +29,11 @@ final class LogClock {
         return writtenAt;
     }
 
+    /** Returns the monotonic time of an old record, in nanoseconds. */
+    long convert(long timestampUsec) {
+        return timestampUsec * 1_000 + offsetNanos;
+    }
+
     /** Call when all records that existed at this time were read. */
     void readUntil(long nanos) {
         readAt = nanos;

@@ -12,6 +12,7 @@ import io.kubepods.node.ContainerState;
 import io.kubepods.oom.log.OomKill;
 import io.kubepods.oom.log.OomKill.Role;
 import io.kubepods.oom.log.OomLogReader;
+import io.kubepods.oom.log.TalosKill;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ public final class OomHistory {
     private final Deque<Report> reports = new ArrayDeque<>();
     private final List<OomIncident> incidents = new ArrayList<>();
     private final Gaps gaps = new Gaps();
+    private final List<PodKill> talosKills = new ArrayList<>();
     private final List<NewIncident> newIncidents = new ArrayList<>();
 
     private @Nullable OomLogReader log;
@@ -82,6 +84,8 @@ public final class OomHistory {
         }
     }
 
+    private record PodKill(String podUid, long nanos) {}
+
     /** @param until when it is reported without a name, in nanoseconds */
     private record NewIncident(OomIncident incident, long until) {}
 
@@ -105,6 +109,26 @@ public final class OomHistory {
             ErrorCounts malformed) {
         isLogNew = logPosition != OomLogReader.FROM_THE_BEGINNING;
         log = new OomLogReader(kernelLog, logPosition, kill -> addReport(kill, containerOfPid), readErrors, malformed);
+        log.onTalosKill(this::add);
+    }
+
+    public boolean hasLog() {
+        return log != null;
+    }
+
+    private void add(TalosKill kill) {
+        boolean isNew = isLogNew && kill.sequence() > logPosition;
+        long nanos = isNew ? clock.align(kill.timestampUsec()) : clock.convert(kill.timestampUsec());
+        talosKills.add(0, new PodKill(kill.podUid(), nanos));
+        FairShare.byNamespace(PodKill::podUid).trim(talosKills, MAX_INCIDENTS);
+    }
+
+    /** True if the kernel log says that the OOM handler of Talos has killed this pod between the two times. */
+    public boolean hasTalosKilled(String podUid, Instant from, Instant to) {
+        return talosKills.stream()
+                .filter(kill -> kill.podUid.equals(podUid))
+                .map(kill -> clock.toInstant(kill.nanos, wallMillis.getAsLong()))
+                .anyMatch(time -> !time.isBefore(from) && !time.isAfter(to));
     }
 
     /** Reads new records of the kernel log. Call after memory.events was read: its kills are then in the log by the next tick. */

@@ -68,13 +68,17 @@ public record PodReport(
 
     public record Oom(Instant time, Code<OomCause> cause, String sentence) {}
 
-    /** @param kernel the content of the file */
+    /**
+     * @param kernel the content of the file
+     * @param bypassed true for a file of a pod whose containers run outside its cgroup; otherwise null
+     */
     public record FileCheck(
             Code<EnforcedFile> file,
             @Nullable Reason<Asked> asked,
             @Nullable Reason<Accepted> expected,
             @Nullable String kernel,
-            Code<Audit.Verdict> verdict) {}
+            Code<Audit.Verdict> verdict,
+            @Nullable Boolean bypassed) {}
 
     /** @param oomRanks the number of containers that have a rank */
     public record Container(

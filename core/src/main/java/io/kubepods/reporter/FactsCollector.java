@@ -19,6 +19,8 @@ import io.kubepods.node.NodeModel;
 import io.kubepods.node.PodState;
 import io.kubepods.oom.UnattributedMemory;
 import io.kubepods.procfs.NetworkNamespace;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,7 +40,7 @@ final class FactsCollector {
     private final Facts.Node node;
     private final Map<PodState, Facts.Neighbour> uses = new LinkedHashMap<>();
 
-    FactsCollector(NodeModel model, Instant now) {
+    FactsCollector(NodeModel model, List<Termination> ends, Instant now) {
         this.model = model;
         this.now = now;
         model.shownPods().stream().filter(pod -> pod.spec().isKnown()).forEach(pod -> uses.put(pod, use(pod)));
@@ -46,7 +48,22 @@ final class FactsCollector {
         List<Facts.Service> services = new ArrayList<>();
         model.serviceWorkingSets().forEach((cgroup, bytes) -> services.add(new Facts.Service(cgroup, bytes)));
         node = new Facts.Node(
-                Known.amount(memory.total()), Known.amount(memory.available()), Known.amount(memory.limit()), services);
+                Known.amount(memory.total()),
+                Known.amount(memory.available()),
+                Known.amount(memory.limit()),
+                services,
+                ends.stream().filter(FactsCollector::isShortage).toList());
+    }
+
+    /** An OOM handler may also kill on a node that has enough memory. */
+    private static boolean isShortage(Termination end) {
+        return end.shortage() != null && end.cause() != TerminationCause.KILLED;
+    }
+
+    private List<Measurements> measure(PodState pod) {
+        return model.shownContainersOf(pod).stream()
+                .map(each -> Measurements.of(each).on(model.hostOf(each)))
+                .toList();
     }
 
     /** Leaves out the sandbox and ended containers, whose histories have stopped. */
@@ -61,13 +78,14 @@ final class FactsCollector {
                         .sum(),
                 Math.max(0, requests.cpuMillis()) / 1e3,
                 cgroup == null ? null : Known.amount(cgroup.sample().workingSet()),
-                Math.max(0, requests.memoryBytes()));
+                Math.max(0, requests.memoryBytes()),
+                measure(pod));
     }
 
     /** Those of the pod, and of each container that runs or is in the spec. */
     List<Facts> of(PodState pod) {
         List<ContainerState> containers = model.shownContainersOf(pod);
-        List<Measurements> running = containers.stream().map(Measurements::of).toList();
+        List<Measurements> running = uses.containsKey(pod) ? uses.get(pod).running() : measure(pod);
         Facts.PodCgroup cgroup = cgroup(pod.cgroup());
         Facts.Network network = network(pod, containers);
         List<Facts.Neighbour> others = new ArrayList<>(uses.size());

@@ -35,7 +35,7 @@ final class NodeDiagnosis {
         this.model = model;
         this.pods = pods;
         this.now = now;
-        facts = new FactsCollector(model, now);
+        facts = new FactsCollector(model, terminations, now);
         // An OOM incident is kept longer than its termination, and is known some seconds earlier.
         Stream<Termination> otherOoms = ooms.stream()
                 .filter(oom -> terminations.stream().noneMatch(end -> end.isCausedBy(oom)))

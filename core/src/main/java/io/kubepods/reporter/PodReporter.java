@@ -100,7 +100,11 @@ public final class PodReporter {
                         .limit(MAX_OOMS)
                         .map(oom -> new PodReport.Oom(oom.time(), Code.of(oom.cause()), IncidentReporter.line(oom)))
                         .toList(),
-                files(pod.audit()),
+                files(
+                        pod.audit(),
+                        pod.containers().stream()
+                                .anyMatch(each -> each.cgroup().isOutsidePod()
+                                        && !each.cgroup().isEmpty())),
                 asked.stream().map(each -> container(each, model)).toList(),
                 pod.pod() == null ? Reason.of(new PodReport.MissingSpec(Known.text(model.podsProblem()))) : null,
                 List.copyOf(restarts(pod, all, isAsked)),
@@ -228,7 +232,7 @@ public final class PodReporter {
         boolean hasScore = spec.isKnown() && container.isNamed() && memory > 0;
         return new PodReport.Container(
                 container.name(),
-                files(container.audit()),
+                files(container.audit(), false),
                 hasScore ? Reason.of(OomScoreAdj.reason(spec, spec.container(container.name()), memory)) : null,
                 Known.positive(container.oomRank()),
                 ranks(container.oomRank(), model.shownContainers().stream().map(ContainerState::oomRank)),
@@ -239,14 +243,14 @@ public final class PodReporter {
     }
 
     /** The files that exist or should have a known value. */
-    private static List<PodReport.FileCheck> files(Audit audit) {
+    private static List<PodReport.FileCheck> files(Audit audit, boolean isBypassed) {
         return Stream.of(EnforcedFile.values())
                 .filter(file -> audit.expectation(file) != null || audit.value(file) != Value.ABSENT)
-                .map(file -> file(audit, file))
+                .map(file -> file(audit, file, isBypassed))
                 .toList();
     }
 
-    private static PodReport.FileCheck file(Audit audit, EnforcedFile file) {
+    private static PodReport.FileCheck file(Audit audit, EnforcedFile file, boolean isBypassed) {
         Expectation expected = audit.expectation(file);
         Asked asked = expected == null ? null : expected.asked();
         return new PodReport.FileCheck(
@@ -254,7 +258,8 @@ public final class PodReporter {
                 asked == null ? null : Reason.of(asked),
                 expected == null ? null : Reason.of(expected.accepted()),
                 audit.value(file) == Value.ABSENT ? null : content(audit, file),
-                Code.of(audit.verdict(file)));
+                Code.of(audit.verdict(file)),
+                isBypassed ? true : null);
     }
 
     static String content(Audit audit, EnforcedFile file) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param stoppedFor why the kubelet has stopped it: {@link #SANDBOX} or {@link #POST_START_HOOK}
  * @param gracePeriodSeconds of its pod's deletion, if it was killed because it still ran after that time
  * @param earlierOomKills from before the agent's first start, if one of them has ended it or may have
+ * @param killer null also if nothing points to one
  */
 public record EndedContainer(
         String container,
@@ -32,7 +33,8 @@ public record EndedContainer(
         List<Lifecycle.Probe> probes,
         @Nullable String stoppedFor,
         @Nullable Long gracePeriodSeconds,
-        @Nullable Long earlierOomKills) {
+        @Nullable Long earlierOomKills,
+        @Nullable Killer killer) {
     /** The pod's sandbox had ended or lost its address. */
     public static final String SANDBOX = "sandbox";
 
@@ -63,6 +65,7 @@ public record EndedContainer(
                 probes,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -81,7 +84,26 @@ public record EndedContainer(
                 suspects,
                 reason,
                 grace,
-                kills);
+                kills,
+                killer);
+    }
+
+    EndedContainer by(Killer found) {
+        return new EndedContainer(
+                container,
+                containerId,
+                startedAt,
+                ended,
+                exit,
+                watched,
+                throttledRatio,
+                contentionRatio,
+                memory,
+                probes,
+                stoppedFor,
+                gracePeriodSeconds,
+                earlierOomKills,
+                found);
     }
 
     public boolean wasThrottled() {

@@ -123,7 +123,7 @@ final class Evidence {
                 container.floor(),
                 container.effectiveCpuLimit(),
                 container.limit(CgroupFile.MEMORY_MAX),
-                Measurements.beforeEnd(container, clock.nowNanos()));
+                Measurements.beforeEnd(container, clock.nowNanos()).on(model.hostOf(container)));
     }
 
     private Stream<SeenContainer> containers(String uid) {
@@ -140,6 +140,22 @@ final class Evidence {
                 .flatMap(pod -> Stream.ofNullable(memories.of(pod.cgroup()))
                         .map(memory -> new SeenPod(pod.namespace(), pod.uid(), memory, clock.nowNanos())));
         return Stream.concat(existing, removedPods.stream());
+    }
+
+    /** The cgroups that this container still has. */
+    Stream<Cgroup> cgroupsOf(String uid, String id) {
+        return existing(uid)
+                .filter(each -> each.id().equals(id))
+                .flatMap(each -> Stream.concat(Stream.of(each.cgroup()), Stream.ofNullable(each.inner())));
+    }
+
+    /** Such containers are searched only every ten seconds. For one that was missed, the pod's other containers and its sandbox decide. */
+    boolean wasOutsidePod(String uid, String id) {
+        return find(uid, id)
+                .map(seen -> seen.measured.onHost().isOutsidePod())
+                .orElseGet(() -> Stream.ofNullable(model.findPod(uid))
+                        .flatMap(pod -> pod.containers().stream())
+                        .anyMatch(each -> each.cgroup().isOutsidePod()));
     }
 
     boolean hasCgroup(String uid) {

@@ -24,6 +24,7 @@ final class Examiner {
     private static final Duration SETTLED = Duration.ofMinutes(2);
 
     private final Evidence evidence;
+    private final Killers killers;
     private final TerminationLog log;
     private final WallClock clock;
     private final Records records;
@@ -36,8 +37,9 @@ final class Examiner {
     /** @param pod the version that shows the exit */
     record Exit(ScannedPod known, Pod pod, String id, Pod.Container container, ContainerExit status) {}
 
-    Examiner(Evidence evidence, TerminationLog log, WallClock clock, Records records) {
+    Examiner(Evidence evidence, Killers killers, TerminationLog log, WallClock clock, Records records) {
         this.evidence = evidence;
+        this.killers = killers;
         this.log = log;
         this.clock = clock;
         this.records = records;
@@ -98,7 +100,7 @@ final class Examiner {
         if (isOom) {
             recordKill(exit, time, oom, incident.isEmpty() && oom != null);
         } else {
-            recordExit(exit, time, oom, wasWatched ? 0 : kills.countedBeforeFirstStart());
+            recordExit(exit, time, oom, wasWatched ? 0 : kills.countedBeforeFirstStart(), ooms);
         }
         return true;
     }
@@ -142,7 +144,8 @@ final class Examiner {
     }
 
     /** @param survived the last OOM kill in this instance */
-    private void recordExit(Exit exit, Instant time, @Nullable OomIncident survived, long earlierKills) {
+    private void recordExit(
+            Exit exit, Instant time, @Nullable OomIncident survived, long earlierKills, OomHistory ooms) {
         ScannedPod known = exit.known;
         String name = exit.container.name();
         if (wasStopped(known.last(), exit.container)) {
@@ -167,13 +170,21 @@ final class Examiner {
         String stoppedFor = earlierKills == 0 && Verdicts.hasEndedWithSandbox(exit.pod, exit.container, time)
                 ? EndedContainer.SANDBOX
                 : known.stoppedFor(exit.id, exit.status, time);
+        TerminationCause stated = EndedContainer.SANDBOX.equals(stoppedFor) ? TerminationCause.STOPPED : cause;
+        Killer killer =
+                EndedContainer.POST_START_HOOK.equals(stoppedFor) ? null : killers.find(exit, stated, time, ooms);
+        if (killer != null) {
+            EndedContainer killed = ended(exit, time).by(killer);
+            record(exit.pod, time, killer.isOomHandler() ? TerminationCause.KILLED : stated, killed, survived);
+            return;
+        }
         List<Lifecycle.Probe> probes = stoppedFor == null
                 ? Verdicts.suspects(exit.pod, exit.container, time, known.started(exit.id))
                 : List.of();
         record(
                 exit.pod,
                 time,
-                EndedContainer.SANDBOX.equals(stoppedFor) ? TerminationCause.STOPPED : cause,
+                stated,
                 ended(exit, time).with(probes, stoppedFor, null, earlierKills == 0 ? null : earlierKills),
                 survived);
     }
@@ -185,6 +196,8 @@ final class Examiner {
     private void record(
             Pod pod, Instant time, TerminationCause cause, EndedContainer container, @Nullable OomIncident survived) {
         List<EndedContainer> ended = List.of(container);
+        Killer killer = container.killer();
+        Shortage shortage = killer != null && killer.isOomHandler() ? evidence.shortage(pod.uid(), time, null) : null;
         records.add(
                 new Termination(
                         time,
@@ -195,7 +208,7 @@ final class Examiner {
                         ended,
                         survived,
                         null,
-                        null,
+                        shortage,
                         evidence.timelines(pod.uid(), ended, time)),
                 true);
     }

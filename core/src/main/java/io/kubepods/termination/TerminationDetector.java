@@ -53,12 +53,12 @@ final class TerminationDetector {
     private long expiredAt;
     private long droppedNews;
 
-    TerminationDetector(PodSource pods, Evidence evidence, TerminationLog log, WallClock clock) {
+    TerminationDetector(PodSource pods, Evidence evidence, Killers killers, TerminationLog log, WallClock clock) {
         this.pods = pods;
         this.evidence = evidence;
         this.log = log;
         this.clock = clock;
-        examiner = new Examiner(evidence, log, clock, this::record);
+        examiner = new Examiner(evidence, killers, log, clock, this::record);
         hasCgroup = evidence::hasCgroup;
         exists = hasCgroup.or(uid -> pods.find(uid) != null);
     }

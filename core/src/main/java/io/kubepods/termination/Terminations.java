@@ -20,7 +20,7 @@ public final class Terminations {
 
     public Terminations(NodeModel model, MemoryReader memories, PodSource pods) {
         evidence = new Evidence(model, memories, pods, clock);
-        detector = new TerminationDetector(pods, evidence, log, clock);
+        detector = new TerminationDetector(pods, evidence, new Killers(model, evidence, clock), log, clock);
         model.findServicesWith(evidence::serviceWorkingSets);
     }
 

@@ -37,7 +37,7 @@ class FactsCollectorTest {
             node.files.write(main, "cpu.stat", "usage_usec " + 11_000 * second + "\n");
             node.tick();
         }
-        List<Facts.Neighbour> neighbours = node.sample(model -> new FactsCollector(model, Instant.EPOCH)
+        List<Facts.Neighbour> neighbours = node.sample(model -> new FactsCollector(model, List.of(), Instant.EPOCH)
                 .of(Objects.requireNonNull(model.findPod(uid(1))))
                 .get(0)
                 .neighbours());

@@ -11,8 +11,10 @@ import io.kubepods.kernel.KernelFiles;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.node.ContainerState;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -45,8 +47,9 @@ class AllocationTest {
     private PlainNode node;
 
     @BeforeEach
-    void makeNode() {
+    void makeNode() throws IOException {
         node = new PlainNode(directory);
+        Files.writeString(node.procfs.resolve("stat"), "cpu  1 2 3 4 5 6 7 8 0 0\n");
         pods(0, PODS);
     }
 

@@ -38,6 +38,9 @@ final class AuditSentences {
     }
 
     static String verdict(PodReport.FileCheck file) {
+        if (Boolean.TRUE.equals(file.bypassed())) {
+            return "NO EFFECT: its containers are outside";
+        }
         return file.verdict()
                 .in(Audit.Verdict.class)
                 .map(known -> verdict(known, file))

@@ -1,10 +1,17 @@
 package io.kubepods.diagnosis.checks;
 
+import static io.kubepods.diagnosis.HumanUnits.bytes;
+import static io.kubepods.diagnosis.HumanUnits.count;
+import static io.kubepods.diagnosis.HumanUnits.listed;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.host.Host;
+import io.kubepods.node.Measurements;
+import java.util.ArrayList;
+import java.util.List;
 
 public final class IoWait implements Check {
     public static final Result NO_PRESSURE =
@@ -17,7 +24,8 @@ public final class IoWait implements Check {
         return new Kind(
                 "io_wait",
                 Scope.RUNNING_CONTAINER,
-                "In at least 10 % of the last minute, all tasks of the container waited for I/O. If it lacks memory for its files, that is reported instead.",
+                "In at least 10 % of the last minute, all tasks of the container waited for I/O. If it lacks memory for its files, that is reported instead."
+                        + " A pod or system service is named if it causes two thirds of the load of a busy disk that the pod uses.",
                 "Look at the latency of its volumes, and at other pods that use the same disks.");
     }
 
@@ -27,13 +35,41 @@ public final class IoWait implements Check {
         if (share == null) {
             return NO_PRESSURE;
         }
-        if (share < MUCH) {
+        if (!waits(facts.measured())) {
             return Result.FINE;
         }
-        return Result.of(Problem.titled("waited " + percent(share) + " of the time for I/O")
-                .severity(50 * share)
-                .evidence(
-                        "In that time, none of its threads could go on before a disk or a network file system had answered.")
-                .fix("Look at the latency of its volumes, and at other pods that use the same disks."));
+        String waited = "waited " + percent(share) + " of the time for I/O";
+        Host.BusyDisk disk = facts.measured().onHost().disk();
+        Problem.Builder problem = Problem.titled(waited).severity(50 * share);
+        if (disk == null) {
+            return Result.of(problem.evidence(
+                            "In that time, none of its threads could go on before a disk or a network file system had answered.")
+                    .fix("Look at the latency of its volumes, and at other pods that use the same disks."));
+        }
+        problem.evidence(traffic(disk));
+        if (disk.isOwn()) {
+            return Result.of(problem.title(waited + ", and its own pod keeps the disk " + disk.device() + " busy")
+                    .fix("Let it read and write less, or give it a faster disk."));
+        }
+        return Result.of(problem.title(waited + ", while " + disk.user() + " kept the disk " + disk.device() + " busy")
+                .fix("Slow down or move " + disk.user() + ", or give one of the two a disk of its own.")
+                .fixedBy(Problem.OPERATOR));
+    }
+
+    public static boolean waits(Measurements measured) {
+        return measured.ioWait() != null && measured.ioWait() >= MUCH;
+    }
+
+    /** "ml/backup writes 80Mi a second in 160 requests. The disk was busy 98 % of the time." */
+    public static String traffic(Host.BusyDisk disk) {
+        List<String> amounts = new ArrayList<>();
+        if (disk.readBytes() >= disk.writtenBytes() / 100) {
+            amounts.add("reads " + bytes(disk.readBytes()));
+        }
+        if (disk.writtenBytes() >= disk.readBytes() / 100) {
+            amounts.add("writes " + bytes(disk.writtenBytes()));
+        }
+        return disk.user() + " " + listed(amounts) + " a second, in " + count(disk.requests(), "request") + "."
+                + (disk.busy() == null ? "" : " The disk was busy " + percent(disk.busy()) + " of the time.");
     }
 }

@@ -69,6 +69,7 @@ public final class OomLogReader {
     private final KernelLog log;
     private final long after;
     private final Consumer<OomKill> kills;
+    private Consumer<TalosKill> talosKills = kill -> {};
     private final ErrorCounts readErrors;
     private final ErrorCounts malformed;
     private final byte[] buffer = new byte[KernelLog.LONGEST_RECORD];
@@ -145,6 +146,11 @@ public final class OomLogReader {
         return false;
     }
 
+    /** @param listener gets all such lines, also those that an earlier reader has seen */
+    public void onTalosKill(Consumer<TalosKill> listener) {
+        talosKills = listener;
+    }
+
     /** Returns the number of records read, whether written by the kernel or not. */
     long records() {
         return records;
@@ -184,6 +190,11 @@ public final class OomLogReader {
         timestampUsec = next.timestampUsec;
         if (next.isFromKernel()) {
             parse(next);
+            return;
+        }
+        TalosKill kill = TalosKill.parse(next);
+        if (kill != null) {
+            talosKills.accept(kill);
         }
     }
 

@@ -106,7 +106,8 @@ record End(Problem problem, Termination facts) {
                         List.of(),
                         each.stoppedFor(),
                         each.gracePeriodSeconds(),
-                        each.earlierOomKills()))
+                        each.earlierOomKills(),
+                        each.killer()))
                 .toList();
         Optional<TerminationCause> cause = entry.cause().in(TerminationCause.class);
         return new Termination(
@@ -235,6 +236,7 @@ record End(Problem problem, Termination facts) {
                 null,
                 List.of(),
                 stoppedFor,
+                null,
                 null,
                 null);
         return cause == null ? null : termination(time, pod.parsed().uid(), cause, List.of(container), null);

@@ -54,6 +54,8 @@ final class EndEvidence {
         Problem.Builder problem;
         if (instance == null) {
             problem = ofPod(end, events);
+        } else if (instance.killer() != null && instance.killer().isProven()) {
+            problem = end.problem().toBuilder();
         } else if (instance.stoppedFor() != null) {
             problem = ofStopped(end, instance, events);
         } else if (EXITS.contains(end.facts().cause()) && instance.gracePeriodSeconds() == null) {
@@ -67,7 +69,9 @@ final class EndEvidence {
         }
         if (same != null) {
             end.facts().containers().forEach(each -> addStatus(problem, same, each));
-            if (instance != null && EXITS.contains(end.facts().cause())) {
+            if (instance != null
+                    && instance.killer() == null
+                    && EXITS.contains(end.facts().cause())) {
                 addSharedMemory(problem, same, instance);
                 problem.fix((problem.build().fix() + logCommand(same, instance)).strip());
             }
@@ -147,6 +151,10 @@ final class EndEvidence {
                     .id("restarted")
                     .container(problem.container(), problem.containerId())
                     .evidence(planned.sentence(now));
+        }
+        if (instance.killer() != null) {
+            return problem.toBuilder()
+                    .evidence(during.withReason("SandboxChanged").sentence(now));
         }
         Event precedent = probe.precedent().orElse(null);
         if (precedent != null) {

@@ -86,6 +86,7 @@ record Probe(String type, JsonNode spec, Events failures) {
             return problem.fix("Find out why the program answers late, or raise the probe's timeoutSeconds.");
         }
         return problem.fix(cause.fix() + " A higher timeoutSeconds of the probe also helps.")
+                .fixedBy(cause.fixedBy())
                 .lacks(cause.resource())
                 .chart(cause.chart());
     }

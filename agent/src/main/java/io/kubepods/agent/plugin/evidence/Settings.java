@@ -5,6 +5,7 @@ import static io.kubepods.agent.kube.KubernetesJson.text;
 
 import io.kubepods.agent.pods.QuantityReader;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.host.CpuStolen;
 import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.QuantityText;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ final class Settings {
 
         boolean causes(Problem problem) {
             return isLower()
+                    && !CpuStolen.isCauseOf(problem)
                     && !problem.isNote()
                     && container.equals(problem.container())
                     && resource.equals(problem.resource())

@@ -4,6 +4,7 @@ import static io.kubepods.agent.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.host.CgroupDrivers;
 import io.kubepods.kubelet.Unready;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +23,9 @@ final class Startup {
     private static final Duration LONG_ADMISSION = Duration.ofMinutes(1);
     private static final int FAILED = 70;
     private static final int SLOW = 40;
+    /** runc says this with the driver systemd, if the kubelet uses cgroupfs (libcontainer/specconv/spec_linux.go). */
+    private static final String NOT_A_SLICE = "expected cgroupsPath to be of format";
+
     private static final String RETRIES = "Fix what the message names. The kubelet keeps trying.";
 
     private Startup() {}
@@ -89,6 +93,13 @@ final class Startup {
             Problem.Builder problem = PluginKind.NOT_STARTED.problem(FAILED, waited + ": " + obstacle.reason());
             // The newest one may only say that a wait has timed out.
             obstacles.all().stream().limit(2).forEach(each -> problem.evidence(each.sentence(pod.now())));
+            if (obstacle.message().contains(NOT_A_SLICE)) {
+                return problem.title(waited + ": " + CgroupDrivers.CAUSE)
+                        .fix(
+                                "The runtime uses the driver systemd, so set cgroupDriver: systemd in the kubelet's configuration.")
+                        .fixedBy(Problem.OPERATOR)
+                        .build();
+            }
             return problem.fix(RETRIES).build();
         }
         if (!container.isOverdue(pod.now())) {

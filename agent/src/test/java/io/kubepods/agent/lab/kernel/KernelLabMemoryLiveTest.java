@@ -27,6 +27,7 @@ class KernelLabMemoryLiveTest {
             held          | memory_high       | memory.high of 24Mi
             all-pods-full | node_memory_short | lab/hog
             node-full     | node_memory_short | /system.slice/backup.service
+            hog           | memory_hog        | lab/all-pods-full
             """)
     void eachShortageGetsItsVerdict(String pod, String id, String names) throws IOException {
         JsonNode problems = problems(pod);

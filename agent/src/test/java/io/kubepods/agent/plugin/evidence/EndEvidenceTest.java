@@ -66,6 +66,20 @@ class EndEvidenceTest {
                         "!Not checked");
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, oom_handler_killed", "false, probe_failed"})
+    void anEventOfAProbeOutweighsOnlyASuspectedKiller(boolean isProven, String id) {
+        String problem = SUSPECTED.replace("probe_failed", "oom_handler_killed");
+        String entry = ENTRY.replace("ended: true", "killer: {name: talos, isProven: " + isProven + "}");
+        String report =
+                "time: @0, problems: [%1$s], terminations: [{%2$s, problems: [%1$s]}]".formatted(problem, entry);
+        killedFor(GOT_500).agent(report).expect(id);
+        failed().event("Unhealthy", GOT_500, 500, 200, 20)
+                .event("Killing", KILL, 490, 200, 6)
+                .agent(report)
+                .expect("oom_handler_killed");
+    }
+
     @Test
     void onlyATimeoutKeepsTheFixOfTheSlowness() {
         suspected(killedFor(TIMED_OUT))

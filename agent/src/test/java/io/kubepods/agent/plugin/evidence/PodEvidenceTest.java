@@ -96,6 +96,16 @@ class PodEvidenceTest {
     }
 
     @Test
+    void aSandboxThatRuncRefusesShowsThatTheCgroupDriversDiffer() {
+        String message =
+                "Failed to create pod sandbox: rpc error: code = Unknown desc = failed to create containerd task: failed to create shim task:"
+                        + " OCI runtime create failed: runc create failed: expected cgroupsPath to be of format \"slice:prefix:name\" for systemd cgroups";
+        waiting(600, "reason: ContainerCreating")
+                .event("FailedCreatePodSandBox", message, 500, 5, 30)
+                .expect("not_started", "cgroup drivers", "cgroupDriver: systemd");
+    }
+
+    @Test
     void anInitContainerIsNamedInsteadOfThoseThatWaitForIt() {
         Scene scene = waiting(600, "reason: PodInitializing").set("/spec", "initContainers: [{name: migrate}]");
         scene.set("/status", "initContainerStatuses: [{name: migrate, state: {running: {startedAt: @500}}}]")

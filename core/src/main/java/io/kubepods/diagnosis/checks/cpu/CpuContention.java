@@ -7,7 +7,7 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.IoWait;
-import io.kubepods.node.LimitUse;
+import io.kubepods.diagnosis.checks.host.CpuStolen;
 import io.kubepods.node.Measurements;
 import java.util.Comparator;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class CpuContention implements Check {
         return new Kind(
                 "cpu_contention",
                 Scope.RUNNING_CONTAINER,
-                "In at least a quarter of the last minute, the container waited for CPUs that others used. Throttling does not count.",
+                "In at least a quarter of the last minute, the container waited for CPUs that others used. Throttling does not count. If steal time explains it, that is reported instead.",
                 "Raise `requests.cpu`, which decides its share of a busy node, or limit the pods that use more than they request.",
                 Set.of("listen_overflows"));
     }
@@ -37,7 +37,7 @@ public final class CpuContention implements Check {
         if (share == null) {
             return unknown(measured);
         }
-        if (!LimitUse.isCrowdedOut(share)) {
+        if (!CpuStolen.waitsForNeighbours(measured)) {
             return Result.FINE;
         }
         return Result.of(Problem.titled("waited " + percent(share) + " of the time for CPUs that others used")

@@ -4,6 +4,7 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.host.CgroupDrivers;
 import io.kubepods.kubelet.Lifecycle;
 import io.kubepods.termination.EndedContainer;
 import io.kubepods.termination.Termination;
@@ -11,6 +12,7 @@ import io.kubepods.termination.TerminationCause;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** After a failed probe the kubelet sends SIGTERM, which a program can answer with any exit code. Only Events prove that a probe has failed. */
@@ -18,6 +20,8 @@ public final class ProbeFailed implements Check {
     public static final String ID = "probe_failed";
     /** Less is unlikely to make a probe miss its timeout several times in a row. */
     private static final int SLOW = 15;
+
+    private static final Set<String> NOT_SLOW = Set.of("throttled_in_bursts", CgroupDrivers.ID);
 
     @Override
     public Kind kind() {
@@ -65,6 +69,7 @@ public final class ProbeFailed implements Check {
                 problem.suspicion("It was too slow to " + (probe.isStartup() ? "start in time" : "answer the probe")
                                 + ". Only the pod's Events can prove that.")
                         .fix(fix(probe, slow))
+                        .fixedBy(slow.fixedBy())
                         .lacks(slow.resource())
                         .chart(slow.chart()));
     }
@@ -91,7 +96,7 @@ public final class ProbeFailed implements Check {
     /** Returns the problem from before an end that can have made a probe time out. */
     public static Optional<Problem> slowness(List<Problem> before) {
         return before.stream()
-                .filter(each -> !each.id().equals("throttled_in_bursts") && each.severity() >= SLOW)
+                .filter(each -> !NOT_SLOW.contains(each.id()) && each.severity() >= SLOW)
                 .findFirst();
     }
 }

@@ -17,7 +17,7 @@ public final class MemoryHigh implements Check {
                 "The container waits for memory or rereads its files at `memory.high`, which the kubelet's MemoryQoS sets between its request"
                         + " and its limit. Above that value, the kernel slows it down instead of killing it.",
                 "Raise `limits.memory` or `requests.memory`. If the two are equal, MemoryQoS sets no `memory.high`.",
-                Set.of("io_wait", "cpu_contention", "listen_overflows"));
+                Set.of("io_wait", "disk_hog", "cpu_contention", "listen_overflows"));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.IoWait;
+import io.kubepods.node.Measurements;
 import io.kubepods.node.Reclaim;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +28,7 @@ public final class NodeMemoryShort implements Check {
                 "The container waits 10 % of the time for memory, or rereads its files, although it is not at a limit of its own or of its pod."
                         + " The machine is full, or all pods together have reached their limit.",
                 "Free memory on the node. Give pods requests that cover what they use, and reserve enough for the system.",
-                Set.of("io_wait", "cpu_contention", "listen_overflows"));
+                Set.of("io_wait", "disk_hog", "cpu_contention", "listen_overflows"));
     }
 
     @Override
@@ -65,10 +66,24 @@ public final class NodeMemoryShort implements Check {
                 && node.availableBytes() < LITTLE_AVAILABLE * node.totalBytes();
     }
 
+    /** True if the container suffers, and the node is certainly the cause. */
+    public static boolean isProven(Measurements measured, Facts.Node node) {
+        MemoryShortage shortage = MemoryShortage.of(measured);
+        return shortage != null
+                && suffers(shortage)
+                && shortage.cause() == MemoryShortage.Cause.NODE
+                && (isAtLimitOfPods(measured) || shortage.reclaimedBytes() > 0 || isFull(node));
+    }
+
+    public static boolean isAtLimitOfPods(Measurements measured) {
+        MemoryShortage shortage = MemoryShortage.of(measured);
+        return shortage != null && shortage.isOften(shortage.reclaim().hits().slices());
+    }
+
     private static Result ofNode(Facts facts, MemoryShortage shortage) {
         Reclaim reclaim = shortage.reclaim();
-        boolean isAtLimitOfPods = shortage.isOften(reclaim.hits().slices());
-        boolean isProven = isAtLimitOfPods || shortage.reclaimedBytes() > 0 || isFull(facts.node());
+        boolean isAtLimitOfPods = isAtLimitOfPods(facts.measured());
+        boolean isProven = isProven(facts.measured(), facts.node());
         if (!isProven && !shortage.isStuck()) {
             return unknown("nothing shows that the node is full");
         }

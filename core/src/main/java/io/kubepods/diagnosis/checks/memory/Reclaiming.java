@@ -30,7 +30,7 @@ public final class Reclaiming implements Check {
                 "At its own or its pod's memory limit, the container reads the same files again and again, or waits 5 % of the last minute or five minutes for memory"
                         + " with hardly any page cache left. If it only passes new files through its cache, that wait is a note.",
                 "Raise `limits.memory`, or the pod's limit if that is the one it reaches. `advise` has a value.",
-                Set.of("io_wait", "cpu_contention", "listen_overflows"));
+                Set.of("io_wait", "disk_hog", "cpu_contention", "cpu_hog", "listen_overflows"));
     }
 
     @Override

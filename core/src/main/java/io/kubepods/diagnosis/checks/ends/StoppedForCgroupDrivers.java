@@ -1,0 +1,42 @@
+package io.kubepods.diagnosis.checks.ends;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.host.CgroupDrivers;
+import io.kubepods.termination.EndedContainer;
+import io.kubepods.termination.Killer;
+import io.kubepods.termination.TerminationCause;
+import java.util.Set;
+
+/** The kubelet stops a pod if its cgroup lacks a controller (SyncPod of kubelet.go, and Validate of cm/cgroup_v2_manager_linux.go, 1.34). */
+public final class StoppedForCgroupDrivers implements Check {
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "stopped_for_cgroup_drivers",
+                Scope.END,
+                "A container outside its pod's cgroup ended after a signal, or with exit code 0. If the cgroup drivers differ, the pod's cgroup is"
+                        + " empty. systemd may then take controllers away from it, and the kubelet restarts the pod to repair that.",
+                CgroupDrivers.FIX,
+                Set.of(CgroupDrivers.ID));
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        EndedContainer container = ExitEvidence.container(
+                facts, TerminationCause.KILLED, TerminationCause.EXITED, TerminationCause.STOPPED);
+        Killer killer = container == null ? null : container.killer();
+        if (container == null || killer == null || !killer.name().equals(Killer.CGROUP_DRIVERS)) {
+            return Result.FINE;
+        }
+        Problem.Builder problem = Problem.titled(
+                        "ended" + ExitEvidence.withCode(container) + ", probably because " + CgroupDrivers.CAUSE)
+                .severity(80)
+                .evidence(CgroupDrivers.EVIDENCE)
+                .suspicion("The kubelet found the pod's empty cgroup incomplete, and stopped the pod to repair it.")
+                .fix(CgroupDrivers.FIX)
+                .fixedBy(Problem.OPERATOR);
+        return Result.of(ExitEvidence.add(problem, facts, container));
+    }
+}

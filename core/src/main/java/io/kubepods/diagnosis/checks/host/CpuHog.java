@@ -1,0 +1,86 @@
+package io.kubepods.diagnosis.checks.host;
+
+import static io.kubepods.diagnosis.HumanUnits.cores;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.PodResources;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+public final class CpuHog implements Check {
+    private static final double MIN_EXCESS_CORES = 0.25;
+    private static final Duration START = Duration.ofMinutes(1);
+
+    /** Of the CPU time that the whole node uses. */
+    private static final double MIN_SHARE = 0.25;
+
+    private static final String FIX =
+            "Raise its requests.cpu to what it uses, so that the scheduler leaves room for it, or give it a CPU limit.";
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "cpu_hog",
+                Scope.POD,
+                "Other pods wait for CPUs, and this pod uses at least twice its request. What it uses above its request is at least 250m, and a"
+                        + " quarter of what the node uses. Pods that are half as far above their own requests do not count as victims."
+                        + " It is not reported in the pod's first minute.",
+                FIX);
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        if (!facts.spec().isKnown() || isStarting(facts)) {
+            return Result.FINE;
+        }
+        double used = facts.running().stream()
+                .flatMap(each -> Stream.ofNullable(each.cpu().cores()))
+                .mapToDouble(each -> each)
+                .sum();
+        double request = Math.max(0, PodResources.of(facts.spec()).requests().cpuMillis()) / 1e3;
+        double excess = used - request;
+        if (excess < Math.max(MIN_EXCESS_CORES, request) || excess < MIN_SHARE * usedByNode(facts, used)) {
+            return Result.FINE;
+        }
+        List<String> victims = facts.neighbours().stream()
+                .filter(pod -> pod.cores() - pod.requestCores() < excess / 2)
+                .filter(pod -> pod.running().stream().anyMatch(CpuStolen::waitsForNeighbours))
+                .map(Facts.Neighbour::pod)
+                .toList();
+        if (victims.isEmpty()) {
+            return Result.FINE;
+        }
+        return Result.of(Problem.titled("uses far more CPU than it requests, while other pods wait")
+                .severity(20)
+                .evidence("It uses " + cores(used) + " and requests " + (request == 0 ? "none" : cores(request)) + ".")
+                .evidence("Waiting for CPUs: " + Victims.listed(victims) + ".")
+                .fix(FIX));
+    }
+
+    /** Many programs need much more CPU for their start than afterwards. */
+    private static boolean isStarting(Facts facts) {
+        Instant since = facts.time().minus(START);
+        List<Instant> starts = Stream.ofNullable(facts.pod())
+                .flatMap(pod -> pod.containers().values().stream())
+                .filter(each -> each.current() && each.exit() == null)
+                .flatMap(each -> Stream.ofNullable(each.startedAt()))
+                .toList();
+        return !starts.isEmpty() && starts.stream().allMatch(since::isBefore);
+    }
+
+    private static double usedByNode(Facts facts, double own) {
+        double ofPods = own
+                + facts.neighbours().stream()
+                        .mapToDouble(Facts.Neighbour::cores)
+                        .sum();
+        return facts.running().stream()
+                .flatMap(each -> Stream.ofNullable(each.onHost().steal()))
+                .map(machine -> Math.max(ofPods, machine.usedCores()))
+                .findFirst()
+                .orElse(ofPods);
+    }
+}

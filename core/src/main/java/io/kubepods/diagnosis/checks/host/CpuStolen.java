@@ -1,0 +1,86 @@
+package io.kubepods.diagnosis.checks.host;
+
+import static io.kubepods.diagnosis.HumanUnits.cores;
+import static io.kubepods.diagnosis.HumanUnits.count;
+import static io.kubepods.diagnosis.HumanUnits.percent;
+import static java.util.Objects.requireNonNullElse;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.host.Host;
+import io.kubepods.node.LimitUse;
+import io.kubepods.node.Measurements;
+import java.util.Set;
+
+/** A task counts as running while its CPU is stolen, so a container can be slow without any pressure. */
+public final class CpuStolen implements Check {
+    private static final String ID = "cpu_stolen";
+    private static final double MUCH_OF_WANTED = 0.25;
+
+    /** On a nearly idle machine, much of the little CPU time can be stolen without harm. */
+    private static final double MUCH_OF_ALL = 0.1;
+
+    private static final double IDLE_CORES = 0.01;
+    private static final String FIX =
+            "Move the node to a host with free CPUs, or to a machine type with dedicated ones."
+                    + " If it is a burstable machine, check its CPU credits. Higher requests do not help.";
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                ID,
+                Scope.RUNNING_CONTAINER,
+                "In the last minute, the hypervisor took at least 10 % of the node's CPU time, and a quarter of the time in which a CPU had work"
+                        + " (steal time). It is not reported for a container that is ready and idle.",
+                FIX,
+                Set.of("listen_overflows"));
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        Measurements measured = facts.measured();
+        Host.Steal steal = measured.onHost().steal();
+        boolean waits = LimitUse.isCrowdedOut(requireNonNullElse(measured.cpu().contention(), 0.0));
+        if (steal == null) {
+            return waits ? Result.unknown("steal time", "no value") : Result.FINE;
+        }
+        boolean isAffected = waits
+                || requireNonNullElse(measured.cpu().cores(), 0.0) >= IDLE_CORES
+                || facts.overdue() != null
+                || facts.end() != null;
+        if (!isMuch(steal) || !isAffected) {
+            return Result.FINE;
+        }
+        return Result.of(Problem.titled("slowed down because the hypervisor takes " + percent(steal.ofAll())
+                        + " of the node's CPU time")
+                .severity(60 * steal.ofWanted())
+                .evidence("The node has " + count(Math.max(1, Math.round(steal.cpus())), "CPU")
+                        + ". In the last minute it used " + cores(steal.usedCores()) + ", and lost "
+                        + cores(steal.stolenCores()) + " as steal time.")
+                .evidence(
+                        waits
+                                ? "The container waited "
+                                        + percent(measured.cpu().contention()) + " of the time for a CPU."
+                                : "")
+                .fix(FIX)
+                .fixedBy(Problem.OPERATOR)
+                .lacks(Problem.CPU));
+    }
+
+    /** True for this problem, and for an end that it came before. No request or limit helps then. */
+    public static boolean isCauseOf(Problem problem) {
+        return problem.id().equals(ID) || problem.before().stream().limit(1).anyMatch(CpuStolen::isCauseOf);
+    }
+
+    private static boolean isMuch(Host.Steal steal) {
+        return steal.ofAll() >= MUCH_OF_ALL && steal.ofWanted() >= MUCH_OF_WANTED;
+    }
+
+    /** True if the container waits for CPUs, and steal time explains less than half of that. */
+    public static boolean waitsForNeighbours(Measurements measured) {
+        double waiting = requireNonNullElse(measured.cpu().contention(), 0.0);
+        Host.Steal steal = measured.onHost().steal();
+        return LimitUse.isCrowdedOut(waiting) && (steal == null || !isMuch(steal) || waiting > 2 * steal.ofWanted());
+    }
+}

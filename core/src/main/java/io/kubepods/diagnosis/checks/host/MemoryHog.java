@@ -1,0 +1,99 @@
+package io.kubepods.diagnosis.checks.host;
+
+import static io.kubepods.diagnosis.HumanUnits.bytes;
+import static io.kubepods.diagnosis.HumanUnits.limit;
+import static java.util.Objects.requireNonNullElse;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.memory.NodeMemoryShort;
+import io.kubepods.kubelet.Pod;
+import io.kubepods.kubelet.PodResources;
+import io.kubepods.node.Measurements;
+import io.kubepods.termination.Shortage;
+import io.kubepods.termination.Termination;
+import java.util.List;
+import java.util.Objects;
+
+public final class MemoryHog implements Check {
+    private static final long MIN_EXCESS_BYTES = 32 << 20;
+
+    /** Of the memory that all pods may use. */
+    private static final double MIN_SHARE = 0.05;
+
+    private static final String FIX =
+            "Raise its requests.memory to what it uses, so that the scheduler leaves room for it,"
+                    + " or find out what fills its memory.";
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "memory_hog",
+                Scope.POD,
+                "The pod holds at least 50 % more memory than it requests, without page cache. It is the main cause of a shortage for which other"
+                        + " pods wait now, or were evicted or OOM-killed in the last ten minutes.",
+                FIX);
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        Pod pod = facts.pod();
+        Long workingSet = facts.podCgroup().workingSetBytes();
+        if (pod == null || !facts.spec().isKnown() || workingSet == null) {
+            return Result.FINE;
+        }
+        long held = workingSet - requireNonNullElse(facts.podCgroup().activeFileBytes(), 0L);
+        long request = Math.max(0, PodResources.of(facts.spec()).requests().memoryBytes());
+        long excess = held - request;
+        if (excess < Math.max(MIN_EXCESS_BYTES, request / 2) || excess < MIN_SHARE * memoryOfPods(facts.node())) {
+            return Result.FINE;
+        }
+        List<String> waiting = waiting(facts, excess);
+        List<String> ended = facts.node().shortages().stream()
+                .filter(end -> end.time().isAfter(facts.time().minus(Ends.JUST_NOW)))
+                .filter(end -> !end.podUid().equals(pod.uid()) && isCausedBy(end, pod))
+                .map(end -> end.namespace() + "/" + end.pod())
+                .distinct()
+                .toList();
+        if (waiting.isEmpty() && ended.isEmpty()) {
+            return Result.FINE;
+        }
+        return Result.of(Problem.titled("holds far more memory than it requests, and other pods lack it")
+                .severity(ended.isEmpty() ? 20 : 30)
+                .evidence("It holds " + bytes(held) + " and requests " + (request == 0 ? "none" : limit(request)) + ".")
+                .evidence(waiting.isEmpty() ? "" : "Short of memory: " + Victims.listed(waiting) + ".")
+                .evidence(ended.isEmpty() ? "" : "Evicted or OOM-killed: " + Victims.listed(ended) + ".")
+                .fix(FIX));
+    }
+
+    private static long memoryOfPods(Facts.Node node) {
+        return requireNonNullElse(node.podsLimitBytes(), requireNonNullElse(node.totalBytes(), 0L));
+    }
+
+    /** Returns nobody unless the pod is further above its request than half of the others together. */
+    private static List<String> waiting(Facts facts, long excess) {
+        long ofOthers = facts.neighbours().stream()
+                .mapToLong(pod -> Math.max(0, requireNonNullElse(pod.workingSetBytes(), 0L) - pod.requestBytes()))
+                .sum();
+        boolean isAboveServices = facts.node().services().stream().allMatch(each -> each.workingSetBytes() < excess);
+        return facts.neighbours().stream()
+                .filter(pod -> excess > ofOthers / 2)
+                .filter(pod -> pod.running().stream().anyMatch(each -> lacksMemory(each, facts, isAboveServices)))
+                .map(Facts.Neighbour::pod)
+                .toList();
+    }
+
+    private static boolean lacksMemory(Measurements other, Facts facts, boolean isAboveServices) {
+        return NodeMemoryShort.isProven(other, facts.node())
+                && (isAboveServices || NodeMemoryShort.isAtLimitOfPods(other));
+    }
+
+    private static boolean isCausedBy(Termination end, Pod pod) {
+        Shortage shortage = Objects.requireNonNull(end.shortage());
+        return !shortage.suspects().isEmpty()
+                && shortage.hasClearSuspect()
+                && shortage.suspects().get(0).name().equals(pod.namespace() + "/" + pod.name());
+    }
+}

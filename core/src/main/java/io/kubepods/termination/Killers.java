@@ -1,0 +1,61 @@
+package io.kubepods.termination;
+
+import io.kubepods.host.OomHandlers;
+import io.kubepods.kubelet.ContainerExit;
+import io.kubepods.kubelet.Lifecycle;
+import io.kubepods.node.NodeModel;
+import io.kubepods.oom.OomHistory;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether a {@link Killer} has ended a container. */
+record Killers(NodeModel model, Evidence evidence, WallClock clock) {
+    /** A node that is short of memory takes long to end a process and to note the time. */
+    private static final Duration KILL_TO_EXIT = Duration.ofSeconds(30);
+
+    /** The status has whole seconds. */
+    private static final Duration INEXACT = Duration.ofSeconds(2);
+
+    /** Returns null if nothing points to one. */
+    @Nullable
+    Killer find(Examiner.Exit exit, TerminationCause cause, Instant time, OomHistory ooms) {
+        OomHandlers handlers = model.oomHandlers();
+        String uid = exit.pod().uid();
+        Instant startedAt = exit.container().startedAt();
+        Instant earliest = time.minus(KILL_TO_EXIT);
+        Instant from = startedAt != null && startedAt.isAfter(earliest) ? startedAt : earliest;
+        if (exit.status().code() == ContainerExit.SIGKILL) {
+            if (ooms.hasTalosKilled(uid, from, time.plus(INEXACT))) {
+                return new Killer(Killer.TALOS, true);
+            }
+            evidence.cgroupsOf(uid, exit.id()).forEach(handlers::readMark);
+            if (handlers.hasOomdKilled(exit.id())) {
+                return new Killer(Killer.SYSTEMD_OOMD, true);
+            }
+            if (isTalos() && !ooms.hasLog() && clock.wasRunning(time) && hasLostSandbox(exit, time)) {
+                return new Killer(Killer.TALOS, false);
+            }
+        }
+        if (exit.status().mayBeRequested()
+                && exit.status().code() != 0
+                && handlers.mayEarlyoomHaveKilled(clock.nanos(time))) {
+            return new Killer(Killer.EARLYOOM, false);
+        }
+        boolean looksAskedToEnd = cause != TerminationCause.ERROR && cause != TerminationCause.UNKNOWN;
+        return looksAskedToEnd && evidence.wasOutsidePod(uid, exit.id())
+                ? new Killer(Killer.CGROUP_DRIVERS, false)
+                : null;
+    }
+
+    private boolean isTalos() {
+        return model.node().get(0).kernel().endsWith("-talos");
+    }
+
+    private static boolean hasLostSandbox(Examiner.Exit exit, Instant time) {
+        Lifecycle.Sandbox sandbox = exit.pod().lifecycle().sandbox();
+        return sandbox != null
+                && !sandbox.since().isBefore(time)
+                && !exit.pod().info().hasEnded();
+    }
+}
