@@ -30,6 +30,8 @@ rules:
   - {apiGroups: [apps], resources: [deployments, replicasets, statefulsets, daemonsets], verbs: [list]}
   - {apiGroups: [batch], resources: [jobs, cronjobs], verbs: [list]}
   - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], verbs: [list]}
+  - {apiGroups: [autoscaling.k8s.io], resources: [verticalpodautoscalers], verbs: [list]}
+  - {apiGroups: [keda.sh], resources: [scaledobjects], verbs: [list]}
 {{- include "kubepods-exporter.role" (list . $name .Release.Namespace $plugin.subjects) }}
   - {apiGroups: [""], resources: [pods], verbs: [list]}
   # A WebSocket needs get, and since Kubernetes 1.35 also create.

@@ -6,6 +6,7 @@ import io.kubepods.agent.plugin.cluster.Explanation;
 import io.kubepods.agent.plugin.cluster.Explanation.Replica;
 import io.kubepods.agent.plugin.evidence.Events;
 import io.kubepods.agent.plugin.evidence.PluginKind;
+import io.kubepods.agent.view.AdviceText;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.SpecText;
@@ -18,6 +19,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The text of {@code explain}.
@@ -74,7 +76,7 @@ record ExplanationText(Terminal terminal, boolean isWide, int columns, String co
         PodReport report = pod.report();
         if (report != null && !report.hasEnded()) {
             List<String> lines = new ArrayList<>(isWide ? SpecText.of(report) : List.of());
-            ExplainText.recommended(report, container).stream()
+            ExplainText.recommended(report, container, each -> block(pod, each)).stream()
                     .skip(isWide ? 0 : 1)
                     .forEach(lines::add);
             new ProblemText(columns, now, List.of()).reflowed(lines).forEach(terminal::line);
@@ -82,6 +84,18 @@ record ExplanationText(Terminal terminal, boolean isWide, int columns, String co
                 terminal.line("");
             }
         }
+    }
+
+    /** The agent knows only the pod's values. Its block could lower those of the template, or change the ratio that an autoscaler keeps. */
+    private static List<String> block(Replica pod, PodReport.Recommended advice) {
+        boolean differs = Stream.concat(pod.problems().stream(), pod.notes().stream())
+                .anyMatch(each -> each.id().equals(PluginKind.DIFFERS_FROM_TEMPLATE.id()) && advice.container().equals(each.container()));
+        if (!differs) {
+            return AdviceText.block(advice);
+        }
+        return List.of(
+                "  No values to copy, because the template has other ones than the pod.",
+                "  Run: kubectl kubepods advise " + pod.pod() + " -n " + pod.namespace());
     }
 
     private void verdict(Replica pod) {

@@ -150,7 +150,7 @@ public final class AdviceText {
         lines.forEach(line -> text.append(SafeText.of(line)).append('\n'));
     }
 
-    static List<String> block(PodReport.Recommended container) {
+    public static List<String> block(PodReport.Recommended container) {
         List<String> lines = new ArrayList<>(resources(container));
         remarks(container).forEach(remark -> lines.addAll(List.of("", "  " + remark)));
         return lines;

@@ -6,6 +6,7 @@ import io.kubepods.report.PodReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
@@ -42,6 +43,10 @@ public final class ExplainText {
      * @param only the name of a container; "" for all
      */
     public static List<String> recommended(PodReport pod, String only) {
+        return recommended(pod, only, AdviceText::block);
+    }
+
+    public static List<String> recommended(PodReport pod, String only, Function<PodReport.Recommended, List<String>> block) {
         if (pod.recommended().isEmpty()
                 && !pod.hasEnded()
                 && !pod.terminations().isEmpty()) {
@@ -52,7 +57,7 @@ public final class ExplainText {
             if (only.isEmpty() || only.equals(container.container())) {
                 lines.add("");
                 lines.add("Container " + container.container());
-                lines.addAll(AdviceText.block(container));
+                lines.addAll(block.apply(container));
             }
         }
         return lines;

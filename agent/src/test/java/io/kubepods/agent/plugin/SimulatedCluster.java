@@ -48,6 +48,7 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -72,7 +73,7 @@ public final class SimulatedCluster implements AutoCloseable {
     public static final Path TLS = Path.of("src/test/resources/tls").toAbsolutePath();
     static final String USER_TOKEN = "of-the-user";
     private static final Pattern PATH = Pattern.compile(
-            "/(?:api|apis/\\w+)/v\\d/(?:namespaces/(?<namespace>[^/]+)/)?(?<resource>\\w+)(?:/(?<name>[^/]+)/(?<part>\\w+))?");
+            "/(?:api|apis/[\\w.]+)/v\\w+/(?:namespaces/(?<namespace>[^/]+)/)?(?<resource>\\w+)(?:/(?<name>[^/]+)/(?<part>\\w+))?");
 
     public record Result(int code, String out, String errors) {
         public JsonNode json() {
@@ -97,7 +98,7 @@ public final class SimulatedCluster implements AutoCloseable {
     /** The pod of each forwarded connection. */
     public final Queue<String> asked = new ConcurrentLinkedQueue<>();
     /** Paths that match get the status 403. */
-    volatile String forbidden = "";
+    public volatile String forbidden = "";
 
     /** The user has the chart's role, so a test fails if the plugin needs more. */
     private final List<String> listable = Pattern.compile("resources: \\[(.*)], verbs: \\[list]")
@@ -228,6 +229,14 @@ public final class SimulatedCluster implements AutoCloseable {
                 + all.subList(from, to) + "}";
     }
 
+    /** A custom resource is installed if an object has its apiVersion. */
+    private List<String> resourcesOf(String apiVersion) {
+        return objects.stream()
+                .filter(each -> each.path("apiVersion").asString("").equals(apiVersion))
+                .map(each -> "{\"name\": \"" + each.path("kind").asString().toLowerCase(Locale.ROOT) + "s\"}")
+                .toList();
+    }
+
     private static boolean matches(String selector, Function<String, JsonNode> values) {
         return selector.isEmpty()
                 || Stream.of(selector.split(",", -1))
@@ -251,6 +260,9 @@ public final class SimulatedCluster implements AutoCloseable {
             Matcher path = PATH.matcher(uri.path());
             if (!request.headers().contains("Authorization", "Bearer " + USER_TOKEN, false)) {
                 answer(context, 401, "{}");
+            } else if (uri.path().matches("/apis/[^/]+/[^/]+")) {
+                List<String> resources = resourcesOf(uri.path().substring("/apis/".length()));
+                answer(context, resources.isEmpty() ? 404 : 200, "{\"resources\": " + resources + "}");
             } else if (!path.matches() || uri.path().matches(forbidden)) {
                 answer(context, 403, "{\"kind\": \"Status\", \"code\": 403}");
             } else if (path.group("part") == null) {

@@ -1,5 +1,6 @@
 package io.kubepods.agent.plugin.cluster;
 
+import static io.kubepods.agent.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -83,6 +84,18 @@ public final class Cluster implements AutoCloseable {
                                 "Cannot list " + plural + " at " + api.url() + ": " + e.getMessage() + ".", e);
             }
         } while (!next.isEmpty());
+    }
+
+    /**
+     * False if a custom resource is not installed. Every user may ask this, whereas a list is forbidden before it is found to
+     * be missing.
+     */
+    public boolean mayHave(String resource) throws IOException, InterruptedException {
+        try (InputStream body = get("/apis/" + resource.substring(0, resource.lastIndexOf('/')))) {
+            return objects(KubernetesJson.read(body), "resources").anyMatch(each -> resource.endsWith("/" + text(each, "name")));
+        } catch (ApiException e) {
+            return e.status() != 404;
+        }
     }
 
     public InputStream get(String path) throws ApiException, InterruptedException {

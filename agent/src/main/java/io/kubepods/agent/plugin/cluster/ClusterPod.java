@@ -13,6 +13,8 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -24,6 +26,7 @@ import tools.jackson.databind.JsonNode;
  * @param controller its direct owner, such as a ReplicaSet
  * @param status one word, as in {@code kubectl get pods}
  * @param message Kubernetes' words about that status, or ""
+ * @param verticalAutoscaler the VerticalPodAutoscaler that has set its resources, or ""
  */
 public record ClusterPod(
         String namespace,
@@ -35,8 +38,11 @@ public record ClusterPod(
         Workload controller,
         PodSpec spec,
         String status,
-        String message)
+        String message,
+        String verticalAutoscaler)
         implements PodName {
+    private static final Pattern VPA_UPDATE = Pattern.compile("Pod resources updated by ([\\w.-]{1,253}):");
+
     static Optional<ClusterPod> of(JsonNode json) {
         JsonNode owner = find(json.path("metadata"), "ownerReferences", "controller", "true");
         JsonNode status = json.path("status");
@@ -58,7 +64,13 @@ public record ClusterPod(
                         new Workload(text(owner, "kind"), text(owner, "name")),
                         pod.info().spec(),
                         problem.path("reason").asString(text(status, "phase")),
-                        (text(problem, "message") + lastEnds(pod)).strip()));
+                        (text(problem, "message") + lastEnds(pod)).strip(),
+                        verticalAutoscaler(json)));
+    }
+
+    private static String verticalAutoscaler(JsonNode pod) {
+        Matcher update = VPA_UPDATE.matcher(text(pod.at("/metadata/annotations"), "vpaUpdates"));
+        return update.lookingAt() ? update.group(1) : "";
     }
 
     private static String lastEnds(Pod pod) {

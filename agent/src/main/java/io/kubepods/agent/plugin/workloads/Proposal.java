@@ -15,7 +15,15 @@ final class Proposal {
     final Resource resource;
     final boolean isLimit;
     final long now;
+    /** The highest of all replicas and days; absent if it is unknown. */
+    final long need;
+    /** True if a replica lacks the resource now. */
+    final boolean isShort;
+    /** The lowest value in the active pods. A webhook or an autoscaler may have replaced the template's. */
+    long inPods;
+
     long value;
+    private boolean isLowElsewhere;
     private long wanted;
     private Why reason = Why.NOT_SET;
 
@@ -32,10 +40,12 @@ final class Proposal {
         WorkloadNeeds.Need recent =
                 needs.recent.getOrDefault(name(), new WorkloadNeeds.Need(ABSENT, false, Why.NOT_SET));
         long history = needs.history.getOrDefault(name(), ABSENT);
-        long need = Math.max(history, recent.amount());
+        need = Math.max(history, recent.amount());
         boolean hasADay = needs.observedForADay.contains(resource);
         Why doubt = needs.recentDoubts.getOrDefault(name(), againstLowering);
         Why shortage = needs.shortages.get(name());
+        isShort = shortage != null;
+        inPods = now;
         Why withheld = needs.withheld.get(name());
         if (now == ABSENT && (isLimit || (!recent.isRaise() && history == ABSENT))) {
             keep(Why.NOT_SET);
@@ -50,7 +60,7 @@ final class Proposal {
         } else if (withheld != null) {
             keep(withheld);
         } else {
-            keep(withoutHistory(need, hasADay));
+            keep(withoutHistory(hasADay));
         }
         if (isLoweredMemoryLimit()) {
             lowerByHalfAtMost(needs.memoryLimitOfDay);
@@ -70,7 +80,7 @@ final class Proposal {
         atLeast(Math.min(now, half), new Why("at_most_half", text));
     }
 
-    private Why withoutHistory(long need, boolean hasADay) {
+    private Why withoutHistory(boolean hasADay) {
         if (hasADay) {
             return new Why(
                     "recently_raised",
@@ -90,6 +100,17 @@ final class Proposal {
 
     void keep(Why why) {
         set(now, why);
+    }
+
+    boolean isLowInPods() {
+        return inPods != ABSENT && need > inPods;
+    }
+
+    /** Keeps the template's value, because it does not reach the pods. */
+    void setElsewhere(boolean isTooLow, Why why) {
+        keep(why);
+        wanted = isTooLow ? need : now;
+        isLowElsewhere = isTooLow;
     }
 
     private void set(long amount, Why why) {
@@ -115,7 +136,7 @@ final class Proposal {
     }
 
     double risk() {
-        return resource.risk(isLimit, now, wanted);
+        return resource.risk(isLimit, isLowElsewhere ? inPods : now, wanted);
     }
 
     WorkloadAdvice.Setting result() {
@@ -129,7 +150,7 @@ final class Proposal {
                 reason.code());
     }
 
-    private @Nullable String quantity(long amount) {
+    @Nullable String quantity(long amount) {
         return amount == ABSENT
                 ? null
                 : resource == Resource.CPU ? QuantityText.milliCpu(amount) : QuantityText.bytes(amount);

@@ -99,7 +99,7 @@ public final class WorkloadAdvisor {
                 "",
                 object -> ranges.computeIfAbsent(namespaceOf(object), key -> new LimitRanges())
                         .add(object));
-        readAutoscalers();
+        Autoscalers autoscalers = new Autoscalers(cluster, namespace, notes);
         Map<String, Cluster.Node> nodes = nodes();
         Agents.Coverage coverage = askAgents(agents);
         return new WorkloadAdvice.Report(
@@ -109,6 +109,7 @@ public final class WorkloadAdvisor {
                         .map(needs -> new WorkloadSizer(
                                         needs,
                                         ranges.getOrDefault(needs.namespace, new LimitRanges()),
+                                        autoscalers,
                                         needs.nodeSize(nodes),
                                         coverage.unanswered().keySet())
                                 .result())
@@ -116,22 +117,6 @@ public final class WorkloadAdvisor {
                                 .thenComparingDouble(WorkloadAdvice::savings)
                                 .reversed())
                         .toList());
-    }
-
-    /** An operator's object may be scaled instead of the workload that it owns. */
-    private void readAutoscalers() throws IOException, InterruptedException {
-        Map<String, List<JsonNode>> byTarget = new HashMap<>();
-        cluster.list("autoscaling/v2/horizontalpodautoscalers", namespace, "", "", autoscaler -> {
-            JsonNode scaled = autoscaler.at("/spec/scaleTargetRef");
-            String path = namespaceOf(autoscaler) + "/" + text(scaled, "kind") + "/" + text(scaled, "name");
-            byTarget.computeIfAbsent(path, key -> new ArrayList<>()).add(autoscaler);
-        });
-        for (WorkloadNeeds needs : workloads.values()) {
-            String owner = needs.manifest == null ? "" : needs.manifest.owner();
-            for (String target : List.of(needs.workload.kind() + "/" + needs.workload.name(), owner)) {
-                needs.autoscalers.addAll(byTarget.getOrDefault(needs.namespace + "/" + target, List.of()));
-            }
-        }
     }
 
     /** Returns false if the store may belong to another cluster. */

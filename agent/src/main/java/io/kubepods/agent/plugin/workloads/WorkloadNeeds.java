@@ -27,8 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -107,8 +109,6 @@ final class WorkloadNeeds {
     final String namespace;
     final Workload workload;
     final List<ClusterPod> pods = new ArrayList<>();
-    /** HorizontalPodAutoscalers that scale it or its owner. */
-    final List<JsonNode> autoscalers = new ArrayList<>();
 
     @Nullable
     Manifest manifest;
@@ -144,18 +144,12 @@ final class WorkloadNeeds {
                 Duration.ofMinutes(Objects.requireNonNullElse(replica.observedMinutes(), 0))));
     }
 
-    /** The name of an autoscaler whose target is a percentage of this request. A target with an absolute value does not depend on it. */
-    Optional<String> autoscaler(String container, Resource resource) {
-        return autoscalers.stream()
-                .filter(each -> objects(each.path("spec"), "metrics").anyMatch(metric -> {
-                    JsonNode source =
-                            metric.has("resource") ? metric.path("resource") : metric.path("containerResource");
-                    return text(source, "name").equals(Manifest.key(resource))
-                            && source.path("target").has("averageUtilization")
-                            && source.path("container").asString(container).equals(container);
-                }))
-                .map(each -> text(each.path("metadata"), "name"))
-                .findFirst();
+    /** Empty if no active pod has the value. */
+    OptionalLong lowestInPods(String container, ToLongFunction<Resources> value) {
+        return activePods().stream()
+                .mapToLong(pod -> value.applyAsLong(resources(pod.spec(), container)))
+                .filter(amount -> amount != Quantities.ABSENT)
+                .min();
     }
 
     /** The size of the nodes that it runs on, because it may be bound to them. A DaemonSet must fit the smallest. */

@@ -14,6 +14,7 @@ import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.ResourceAmounts;
 import io.kubepods.kubelet.Resources;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,17 +39,20 @@ final class WorkloadSizer {
 
     private final WorkloadNeeds needs;
     private final LimitRanges ranges;
+    private final Autoscalers autoscalers;
     private final Quantities nodeSize;
     private final PodSpec spec;
     private final QosClass qos;
     private final boolean hasSilentNode;
     private final List<Pair> pairs = new ArrayList<>();
+    private final List<String> autoscalerFixes = new ArrayList<>();
 
     /** @param nodeSize absent if it is unknown */
-    WorkloadSizer(WorkloadNeeds needs, LimitRanges ranges, Quantities nodeSize, Set<String> silentNodes) {
+    WorkloadSizer(WorkloadNeeds needs, LimitRanges ranges, Autoscalers autoscalers, Quantities nodeSize, Set<String> silentNodes) {
         hasSilentNode = needs.activePods().stream().anyMatch(pod -> silentNodes.contains(pod.node()));
         this.needs = needs;
         this.ranges = ranges;
+        this.autoscalers = autoscalers;
         this.nodeSize = nodeSize;
         PodSpec existing = needs.newestPod().map(ClusterPod::spec).orElse(PodSpec.NONE);
         spec = withoutEmptyPodLevel(needs.manifest == null ? existing : needs.manifest.nextPod(existing, ranges));
@@ -88,7 +92,14 @@ final class WorkloadSizer {
         Why doubt = againstLowering(name, resource);
         Proposal request = new Proposal(resource, false, now, needs.container(name), doubt);
         Proposal limit = new Proposal(resource, true, now, needs.container(name), doubt);
+        request.inPods = needs.lowestInPods(name, resource::request).orElse(request.now);
+        limit.inPods = needs.lowestInPods(name, resource::limit).orElse(limit.now);
         Pair pair = new Pair(name, resource, request, limit);
+        Optional<VerticalAutoscaler> vertical = vertical(name, resource);
+        vertical.flatMap(each -> each.takeOver(name, request, limit)).ifPresent(autoscalerFixes::add);
+        if (vertical.filter(VerticalAutoscaler::setsLimit).isPresent()) {
+            return pair;
+        }
         if (request.now == ABSENT && resource.isSetIn(spec.podLevel())) {
             request.keep(Why.NOT_SET);
         }
@@ -102,6 +113,7 @@ final class WorkloadSizer {
                     "zero_limit", resource.limitName + " is 0, which allows no request; remove that limit first"));
         } else {
             constrain(pair);
+            respectLimitOfPods(pair);
         }
         // The limit is a webhook's, or was just removed from the template. A request above it would be rejected.
         if (isOnlyInPods(pair) && request.value <= limit.now) {
@@ -110,6 +122,33 @@ final class WorkloadSizer {
                     new Why("injected_limit", "the template does not have this limit; change it where it is added"));
         }
         return pair;
+    }
+
+    /** By default it changes neither init containers nor the pod's own resources. */
+    private Optional<VerticalAutoscaler> vertical(String name, Resource resource) {
+        boolean isRegular = spec.containers().stream().anyMatch(each -> each.name().equals(name));
+        return isRegular ? autoscalers.vertical(needs, name, resource) : Optional.empty();
+    }
+
+    /** If a webhook lowers the limit of each new pod, the API server rejects pods with a request above that. */
+    private void respectLimitOfPods(Pair pair) {
+        long newest = needs.activePods().stream()
+                .max(Comparator.comparing(ClusterPod::created))
+                .map(pod -> pair.resource.limit(resources(pod.spec(), pair.container)))
+                .orElse(ABSENT);
+        if (newest == ABSENT || newest >= pair.limit.now) {
+            return;
+        }
+        Why why = new Why(
+                "lower_in_pods",
+                "the pods have a limit of " + pair.limit.quantity(newest)
+                        + "; unless a rollout is under way, change it where it is set, such as in a webhook");
+        if (pair.request.value > Math.max(newest, pair.request.now)) {
+            pair.request.force(pair.request.now, why);
+        }
+        if (pair.limit.isShort && pair.limit.isLowInPods()) {
+            pair.limit.setElsewhere(true, why);
+        }
     }
 
     /** Returns a reason that the history does not know. */
@@ -139,9 +178,9 @@ final class WorkloadSizer {
         Resource resource = pair.resource;
         boolean isEqual = limit.now != ABSENT && request.now == limit.now;
         boolean mustBeEqual = isEqual && qos == QosClass.GUARANTEED;
-        Optional<Why> scaled = needs.autoscaler(pair.container, resource)
-                .map(name -> new Why(
-                        "autoscaler", "the HorizontalPodAutoscaler " + name + " scales by " + resource.requestName));
+        Optional<Why> fixedRatio = autoscalers.unknownVertical().filter(why -> limit.now != ABSENT && !isEqual);
+        fixedRatio.ifPresent(why -> limit.atLeast(limit.now, why));
+        Optional<Why> scaled = autoscalers.scalingBy(needs, pair.container, resource).or(() -> fixedRatio);
         if (scaled.isPresent()) {
             request.force(request.now, scaled.get());
             limit.force(mustBeEqual ? limit.now : limit.value, scaled.get().and("a Guaranteed pod's limit equals it"));
@@ -289,7 +328,7 @@ final class WorkloadSizer {
     }
 
     private List<String> notes() {
-        List<String> notes = new ArrayList<>();
+        List<String> notes = new ArrayList<>(autoscalerFixes);
         if (needs.manifest != null && !needs.manifest.owner().isEmpty()) {
             notes.add(needs.manifest.owner() + " controls it and may undo a patch. Change the values there.");
         }
@@ -300,6 +339,7 @@ final class WorkloadSizer {
         needs.activePods().stream()
                 .filter(pod -> spec.allContainers()
                         .anyMatch(each -> Stream.of(Resource.values())
+                                .filter(resource -> vertical(each.name(), resource).isEmpty())
                                 .anyMatch(resource -> hasMore(pod.spec(), spec, each.name(), resource))))
                 .findFirst()
                 .ifPresent(pod -> notes.add("Pod " + pod.pod()

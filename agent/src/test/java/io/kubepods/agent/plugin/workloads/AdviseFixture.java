@@ -53,19 +53,20 @@ abstract class AdviseFixture {
         return cluster.run("advise deploy/web -o patch").exits(0);
     }
 
-    void addReplica(String node, String spec, String container, String recommended, String change) throws IOException {
+    ObjectNode addReplica(String node, String spec, String container, String recommended, String change) throws IOException {
         List<String> settings = new ArrayList<>();
         forEach(
                 recommended,
                 (setting, value) -> settings.add(
                         "{setting: %s, recommended: '%s', change: %s, reason: why}".formatted(setting, value, change)));
-        cluster.addPod("web", "web-" + node, node, spec);
+        ObjectNode pod = cluster.addPod("web", "web-" + node, node, spec);
         cluster.addAgent(
                 node,
                 Map.of(
                         "/api/v1/advice",
                         "containers: [{namespace: shop, pod: web-%s, container: %s, observedMinutes: 40, settings: %s}]"
                                 .formatted(node, container, settings)));
+        return pod;
     }
 
     static JsonNode container(String name, String values) {
