@@ -166,7 +166,7 @@ plugin:
   rbac: true
   # Who gets these roles, as in a RoleBinding: [{kind: Group, name: on-call}]
   subjects: []
-  # Lets them query this Service, for advise: monitoring/prometheus-operated:9090
+  # The Service from which advise reads the history. Lets them query it: monitoring/prometheus-operated:9090
   # It allows every GET request. VictoriaMetrics needs -deleteAuthKey, or they can delete series.
   prometheus: ""
 

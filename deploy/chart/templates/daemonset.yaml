@@ -9,6 +9,10 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "kubepods-exporter.labels" (list .) | nindent 4 }}
+  {{- with .Values.plugin.prometheus }}
+  annotations:
+    kubepods-exporter/prometheus: {{ quote . }}
+  {{- end }}
 spec:
   selector:
     matchLabels:

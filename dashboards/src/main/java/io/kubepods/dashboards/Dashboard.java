@@ -42,7 +42,7 @@ public record Dashboard(
     public static Stream<Query> lastValues() {
         return Stream.concat(
                         Stream.of(Needs.values()).flatMap(Needs::lastValues),
-                        Stream.of(Needs.MEMORY.highestLimitOfDay()))
+                        Stream.of(Needs.MEMORY.highestLimitOfDay(), Needs.lastPods()))
                 .map(query -> Query.line(query.name(), WorkloadsDashboard.DASHBOARD.expand(query.expression())));
     }
 

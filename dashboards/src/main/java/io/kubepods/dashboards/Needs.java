@@ -123,6 +123,10 @@ enum Needs {
                 Query.line("day:" + resource, observedForADay()));
     }
 
+    static Query lastPods() {
+        return Query.line("last:pods", "last_over_time(" + PODS + "[1h])");
+    }
+
     Query highestLimitOfDay() {
         return Query.line("day:limits." + resource, "max_over_time(" + name(CONTAINER, "limit") + ":last2h{@}[1d])");
     }

@@ -40,8 +40,10 @@ import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakerFactory;
 import io.netty.handler.ssl.SslHandler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -50,9 +52,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -74,6 +79,8 @@ public final class SimulatedCluster implements AutoCloseable {
     static final String USER_TOKEN = "of-the-user";
     private static final Pattern PATH = Pattern.compile(
             "/(?:api|apis/[\\w.]+)/v\\w+/(?:namespaces/(?<namespace>[^/]+)/)?(?<resource>\\w+)(?:/(?<name>[^/]+)/(?<part>\\w+))?");
+
+    private static final Pattern PROXY = Pattern.compile("/api/v1/namespaces/([^/]+)/services/([^/]+)/proxy/api/v1/query");
 
     public record Result(int code, String out, String errors) {
         public JsonNode json() {
@@ -97,6 +104,8 @@ public final class SimulatedCluster implements AutoCloseable {
     public final Map<String, String> environment = new HashMap<>();
     /** The pod of each forwarded connection. */
     public final Queue<String> asked = new ConcurrentLinkedQueue<>();
+    /** The URLs behind each Service, by NAMESPACE/NAME:PORT. Requests reach them in turn. */
+    public final Map<String, List<String>> services = new ConcurrentHashMap<>();
     /** Paths that match get the status 403. */
     public volatile String forbidden = "";
 
@@ -108,6 +117,7 @@ public final class SimulatedCluster implements AutoCloseable {
             .toList();
 
     private final Queue<JsonNode> objects = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger proxiedRequests = new AtomicInteger();
     private final List<HttpServer> servers = new ArrayList<>();
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
 
@@ -129,7 +139,7 @@ public final class SimulatedCluster implements AutoCloseable {
                         channel.pipeline()
                                 .addLast(
                                         new SslHandler(engine),
-                                        new HttpServerCodec(),
+                                        new HttpServerCodec(1 << 16, 1 << 16, 1 << 16),
                                         new HttpObjectAggregator(1 << 20),
                                         new Api());
                     }
@@ -229,6 +239,15 @@ public final class SimulatedCluster implements AutoCloseable {
                 + all.subList(from, to) + "}";
     }
 
+    /** A Service's URL ends with ? or &. */
+    private String proxied(String service, String query) throws IOException {
+        List<String> urls = Objects.requireNonNull(services.get(service), service);
+        String url = urls.get(proxiedRequests.getAndIncrement() % urls.size());
+        try (InputStream answer = URI.create(url + query).toURL().openStream()) {
+            return new String(answer.readAllBytes(), UTF_8);
+        }
+    }
+
     /** A custom resource is installed if an object has its apiVersion. */
     private List<String> resourcesOf(String apiVersion) {
         return objects.stream()
@@ -253,13 +272,16 @@ public final class SimulatedCluster implements AutoCloseable {
 
     private final class Api extends SimpleChannelInboundHandler<FullHttpRequest> {
         @Override
-        protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
+        protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) throws IOException {
             QueryStringDecoder uri = new QueryStringDecoder(request.uri());
             UnaryOperator<String> query =
                     name -> String.join("", uri.parameters().getOrDefault(name, List.of()));
             Matcher path = PATH.matcher(uri.path());
+            Matcher proxy = PROXY.matcher(uri.path());
             if (!request.headers().contains("Authorization", "Bearer " + USER_TOKEN, false)) {
                 answer(context, 401, "{}");
+            } else if (proxy.matches()) {
+                answer(context, 200, proxied(proxy.group(1) + "/" + proxy.group(2), uri.rawQuery()));
             } else if (uri.path().matches("/apis/[^/]+/[^/]+")) {
                 List<String> resources = resourcesOf(uri.path().substring("/apis/".length()));
                 answer(context, resources.isEmpty() ? 404 : 200, "{\"resources\": " + resources + "}");

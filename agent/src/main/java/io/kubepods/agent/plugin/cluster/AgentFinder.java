@@ -22,16 +22,21 @@ public final class AgentFinder {
             "app.kubernetes.io/name=" + USUAL_NAME,
             "kubepods-exporter/agent=true,app.kubernetes.io/name!=" + USUAL_NAME);
 
-    /** @param reader the service account whose tokens the agent accepts */
     record AgentPod(
             String namespace,
             String name,
             String uid,
             int port,
             boolean hasTls,
-            String reader,
+            String daemonSet,
+            String created,
             boolean isRunning,
-            boolean isReady) {}
+            boolean isReady) {
+        /** The service account whose tokens the agent accepts. */
+        String reader() {
+            return daemonSet + "-plugin";
+        }
+    }
 
     @Option(names = "--agent-namespace", paramLabel = "NAME", description = "Look for agents only in this namespace.")
     private String namespace = "";
@@ -111,7 +116,8 @@ public final class AgentFinder {
                 text(metadata, "uid"),
                 container.at("/ports/0/containerPort").asInt(USUAL_PORT),
                 probe.has("tcpSocket") || text(probe.path("httpGet"), "scheme").equals("HTTPS"),
-                metadata.at("/ownerReferences/0/name").asString(USUAL_NAME) + "-plugin",
+                metadata.at("/ownerReferences/0/name").asString(USUAL_NAME),
+                text(metadata, "creationTimestamp"),
                 text(status, "phase").equals("Running"),
                 text(KubernetesJson.find(status, "conditions", "type", "Ready"), "status")
                         .equals("True"));

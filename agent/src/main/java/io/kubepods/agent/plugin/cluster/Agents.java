@@ -161,8 +161,13 @@ public final class Agents {
         return new Coverage(nodes.size(), unanswered, List.of());
     }
 
-    public List<String> podUids() throws IOException, InterruptedException {
-        return finder.find(cluster, "").values().stream().map(AgentPod::uid).toList();
+    /** An agent's pod. */
+    public record Member(String namespace, String daemonSet, String uid, String created, boolean isReady) {}
+
+    public List<Member> members() throws IOException, InterruptedException {
+        return finder.find(cluster, "").values().stream()
+                .map(pod -> new Member(pod.namespace(), pod.daemonSet(), pod.uid(), pod.created(), pod.isReady()))
+                .toList();
     }
 
     public Connection connect(String node) throws IOException, InterruptedException {

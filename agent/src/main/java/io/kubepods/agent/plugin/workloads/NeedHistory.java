@@ -4,12 +4,14 @@ import static io.kubepods.agent.kube.KubernetesJson.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kubepods.advice.Resource;
+import io.kubepods.agent.plugin.cluster.Agents;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -50,7 +52,8 @@ final class NeedHistory {
                 .toList();
     }
 
-    static void read(Prometheus.Store store, String cluster, Duration range, List<WorkloadNeeds> workloads)
+    /** Returns why the store has only a part of the history, if its answers show that. */
+    static Optional<String> read(Prometheus.Store store, String cluster, Duration range, List<WorkloadNeeds> workloads, List<Agents.Member> agents)
             throws IOException, InterruptedException {
         Map<List<String>, WorkloadNeeds> byName = workloads.stream()
                 .collect(Collectors.toMap(
@@ -59,6 +62,7 @@ final class NeedHistory {
         boolean isOneNamespace = workloads.stream().allMatch(each -> each.namespace.equals(first.namespace));
         String scope = (isOneNamespace ? matcher("namespace", first.namespace) : "namespace!=\"\"")
                 + (workloads.size() == 1 ? ", " + matcher("workload", first.workload.name()) : "");
+        Completeness completeness = new Completeness(agents, matcher("cluster", cluster), scope, range);
 
         for (String line : queries()) {
             String[] column = line.split(" ", 2);
@@ -66,21 +70,24 @@ final class NeedHistory {
                     .replace("$__range", range.toSeconds() + "s")
                     .replace("cluster=~\"$cluster\"", matcher("cluster", cluster))
                     .replace("namespace=~\"$namespace\"", scope);
-            for (JsonNode series : store.query(query)) {
+            for (JsonNode series : completeness.query(store, query)) {
                 JsonNode labels = series.path("metric");
 
                 WorkloadNeeds workload = byName.get(
                         List.of(text(labels, "namespace"), text(labels, "workload_kind"), text(labels, "workload")));
                 double value = series.at("/value/1").asDouble(0);
                 if (workload != null && value > 0 && Double.isFinite(value)) {
-                    add(workload.container(text(labels, "container")), column[0], labels, value);
+                    add(workload, column[0], labels, value);
                 }
             }
         }
+        return completeness.problem();
     }
 
-    private static void add(WorkloadNeeds.Container container, String column, JsonNode labels, double value) {
+    private static void add(WorkloadNeeds workload, String column, JsonNode labels, double value) {
+        WorkloadNeeds.Container container = workload.container(text(labels, "container"));
         switch (column) {
+            case "last:pods" -> workload.podsInHistory = Math.round(value);
             case "Observed" -> container.observedInHistory = Duration.ofSeconds(Math.round(value));
             case "day:cpu" -> container.observedForADay.add(Resource.CPU);
             case "day:memory" -> container.observedForADay.add(Resource.MEMORY);

@@ -9,6 +9,7 @@ import io.kubepods.agent.kube.ClientTls;
 import io.kubepods.agent.kube.ErrorMessages;
 import io.kubepods.agent.kube.KubernetesJson;
 import io.kubepods.agent.kube.ProxySetting;
+import io.kubepods.agent.plugin.cluster.Agents;
 import io.kubepods.agent.plugin.cluster.Cluster;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,15 +45,12 @@ import tools.jackson.databind.json.JsonMapper;
 /** A Prometheus or a compatible store, and the flags that say where it is. */
 public final class Prometheus {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final Pattern SERVICE = Pattern.compile("([a-z0-9-]+)/([a-z0-9-]+:[a-z0-9-]+)(/[\\w/-]*)?");
-    /** The Services of the Prometheus Operator, of the chart prometheus, and of VictoriaMetrics. */
-    private static final List<String> SELECTORS = List.of(
-            "operated-prometheus=true", "app.kubernetes.io/name in (prometheus,vmsingle,victoria-metrics-single)");
+    static final Pattern SERVICE = Pattern.compile("([a-z0-9-]+)/([a-z0-9-]+:[a-z0-9-]+)(/[\\w/-]*)?");
 
     @Option(
             names = "--prometheus",
             paramLabel = "ADDRESS",
-            description = "Where the history is: a URL, NAMESPACE/SERVICE:PORT, or none. Default: look for a Service.")
+            description = "Where the history is: a URL, NAMESPACE/SERVICE:PORT, or none. Default: the chart's plugin.prometheus, or a Service next to the agents.")
     private String address = "";
 
     @Option(
@@ -82,11 +80,14 @@ public final class Prometheus {
         JsonNode query(String expression) throws IOException, InterruptedException;
     }
 
+    /** @param problem why it may have only a part of the history */
+    record Source(Store store, Optional<String> problem) {}
+
     /** @param notes gets a sentence about the store that was found, or about why there is none */
-    Optional<Store> connect(Cluster cluster, UnaryOperator<String> environment, List<String> notes)
+    Optional<Source> connect(Cluster cluster, List<Agents.Member> agents, UnaryOperator<String> environment, List<String> notes)
             throws IOException, InterruptedException {
         if (address.matches("https?://.*")) {
-            return Optional.of(atUrl(environment));
+            return Optional.of(new Source(atUrl(environment), Optional.empty()));
         }
         if (tokenFile != null || !headers.isEmpty() || authority != null) {
             throw new IllegalArgumentException(
@@ -95,27 +96,16 @@ public final class Prometheus {
         try {
             return address.equals("none")
                     ? Optional.empty()
-                    : address.isEmpty() ? search(cluster, notes) : Optional.of(atService(cluster, address));
+                    : address.isEmpty() ? search(cluster, agents, notes) : Optional.of(checked(cluster, address));
         } catch (Cluster.ForbiddenException e) {
             notes.add("Cannot look for Prometheus. " + e.getMessage());
             return Optional.empty();
         }
     }
 
-    /** Any tenant can label a Service, so it does not choose between namespaces. */
-    private static Optional<Store> search(Cluster cluster, List<String> notes)
+    private static Optional<Source> search(Cluster cluster, List<Agents.Member> agents, List<String> notes)
             throws IOException, InterruptedException {
-        Set<String> services = new LinkedHashSet<>();
-        for (String labels : SELECTORS) {
-            cluster.list(
-                    "services",
-                    "",
-                    labels,
-                    "",
-                    service -> services.add(
-                            text(service.path("metadata"), "namespace") + "/" + text(service.path("metadata"), "name")
-                                    + ":" + service.at("/spec/ports/0/port").asInt(80)));
-        }
+        Set<String> services = StoreServices.trusted(cluster, agents, notes);
         Map<String, String> byNamespace = new TreeMap<>();
         List<String> problems = new ArrayList<>();
         for (String service : services) {
@@ -133,10 +123,16 @@ public final class Prometheus {
         String found = String.join(", ", byNamespace.values());
         if (byNamespace.size() == 1) {
             notes.add("The history is from the Service " + found + ".");
-            return Optional.of(atService(cluster, found));
+            return Optional.of(checked(cluster, found));
         }
         notes.addAll(found.isEmpty() ? problems : List.of("Several Services have a history: " + found + "."));
         return Optional.empty();
+    }
+
+    private static Source checked(Cluster cluster, String service) throws IOException, InterruptedException {
+        Store store = atService(cluster, service);
+        String[] parts = service.split("[/:]", -1);
+        return new Source(store, StoreServices.problem(cluster, parts[0], parts[1]));
     }
 
     private static Store atService(Cluster cluster, String service) {

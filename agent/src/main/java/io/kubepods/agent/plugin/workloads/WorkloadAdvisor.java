@@ -87,9 +87,10 @@ public final class WorkloadAdvisor {
     public WorkloadAdvice.Report advise(
             Agents agents, Prometheus prometheus, Duration range, UnaryOperator<String> environment)
             throws IOException, InterruptedException {
-        Optional<Prometheus.Store> store = prometheus.connect(cluster, environment, notes);
-        boolean hasHistory = store.isPresent()
-                && (workloads.isEmpty() || readHistory(store.get(), prometheus.clusterLabel, range, agents));
+        List<Agents.Member> members = members(agents);
+        Optional<Prometheus.Source> source = prometheus.connect(cluster, members, environment, notes);
+        boolean hasHistory = source.isPresent()
+                && (workloads.isEmpty() || readHistory(source.get(), prometheus.clusterLabel, range, members));
 
         Map<String, LimitRanges> ranges = new HashMap<>();
         cluster.list(
@@ -119,22 +120,41 @@ public final class WorkloadAdvisor {
                         .toList());
     }
 
-    /** Returns false if the store may belong to another cluster. */
-    private boolean readHistory(Prometheus.Store store, @Nullable String chosenLabel, Duration range, Agents agents)
+    /** Workloads without pods need no agent. For the others, {@link #askAgents} reports the error. */
+    private static List<Agents.Member> members(Agents agents) throws InterruptedException {
+        try {
+            return agents.members();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    /** Returns false if the store may belong to another cluster, or has only a part of the history. */
+    private boolean readHistory(Prometheus.Source source, @Nullable String chosenLabel, Duration range, List<Agents.Member> agents)
             throws IOException, InterruptedException {
+        Prometheus.Store store = source.store();
         String label = chosenLabel == null ? NeedHistory.clusterOf(runningPodUids(agents), store) : chosenLabel;
         if (label == null) {
             notes.add(
                     "Prometheus does not know the running pods, so its history is not used. It must scrape the profile lean or full."
                             + " If you are sure that it belongs to this cluster, add --prometheus-cluster=''.");
+            source.problem().ifPresent(notes::add);
             return false;
         }
 
+        Optional<String> inAnswers;
         try {
-            NeedHistory.read(store, label, range, List.copyOf(workloads.values()));
+            inAnswers = NeedHistory.read(store, label, range, List.copyOf(workloads.values()), agents);
         } catch (IOException e) {
             throw new IOException(
                     e.getMessage() + " Try one namespace, another --prometheus URL, or --prometheus none.", e);
+        }
+        Optional<String> problem = source.problem().or(() -> inAnswers);
+        if (problem.isPresent()) {
+            workloads.values().forEach(each -> each.isStorePartial = true);
+            notes.add("Nothing is lowered, because the history may be incomplete. " + problem.get()
+                    + " Use --prometheus with one store that has all nodes.");
+            return false;
         }
         if (workloads.values().stream().noneMatch(WorkloadNeeds::hasHistory)) {
             notes.add(
@@ -143,12 +163,12 @@ public final class WorkloadAdvisor {
         return true;
     }
 
-    private List<String> runningPodUids(Agents agents) throws IOException, InterruptedException {
+    private List<String> runningPodUids(List<Agents.Member> agents) {
         List<String> own = pods.stream()
                 .filter(pod -> pod.status().equals("Running"))
                 .map(ClusterPod::uid)
                 .toList();
-        return own.isEmpty() ? agents.podUids() : own;
+        return own.isEmpty() ? agents.stream().map(Agents.Member::uid).toList() : own;
     }
 
     private Agents.Coverage askAgents(Agents agents) throws IOException, InterruptedException {

@@ -113,6 +113,11 @@ final class WorkloadNeeds {
     @Nullable
     Manifest manifest;
 
+    /** True if the store may lack a part of every workload's history. */
+    boolean isStorePartial;
+    /** How many pods the store knows now. */
+    long podsInHistory;
+
     private final Map<String, Container> containers = new HashMap<>();
 
     WorkloadNeeds(String namespace, Workload workload) {
@@ -184,6 +189,13 @@ final class WorkloadNeeds {
     boolean isAboveRecorded(String container, String setting, long amount) {
         Long recorded = container(container).lastRecorded.get(setting);
         return recorded != null && amount > 1.001 * recorded + 1;
+    }
+
+    boolean isHistoryPartial() {
+        long running = activePods().stream()
+                .filter(pod -> pod.status().equals("Running") && Completeness.shouldBeKnown(pod.created()))
+                .count();
+        return isStorePartial || podsInHistory < running;
     }
 
     boolean hasHistory() {

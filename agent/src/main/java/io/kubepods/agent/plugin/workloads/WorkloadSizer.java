@@ -161,8 +161,11 @@ final class WorkloadSizer {
                 || needs.isAboveRecorded(POD, resource.requestName, podRequest)) {
             return new Why("history_before_raise", "not lowered, because the history is from before a raise");
         }
-        return hasSilentNode
-                ? new Why("agent_silent", "not lowered, because the agent of a replica did not answer")
+        if (hasSilentNode) {
+            return new Why("agent_silent", "not lowered, because the agent of a replica did not answer");
+        }
+        return needs.isHistoryPartial()
+                ? new Why("partial_history", "not lowered, because the history may lack replicas")
                 : null;
     }
 

@@ -1,5 +1,9 @@
 package io.kubepods.agent.lab.prometheus;
 
+import static io.kubepods.agent.lab.prometheus.RecordedWeek.BEGIN;
+import static io.kubepods.agent.lab.prometheus.RecordedWeek.WEEK;
+import static io.kubepods.agent.lab.prometheus.RecordedWeek.query;
+import static io.kubepods.agent.lab.prometheus.RecordedWeek.sample;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -45,9 +49,7 @@ class PrometheusWeekLiveTest {
     private static final int WORKLOADS = 50;
     private static final String MANIFESTS = "Requests to write into the manifests";
     private static final int NODES = 20;
-    private static final int WEEK = 7 * 86_400;
     private static final int SCRAPE_SECONDS = 3_600;
-    private static final long BEGIN = 1_767_225_600L;
     private static final long MIB = 1 << 20;
     private static final double UNLIMITED = Double.POSITIVE_INFINITY;
 
@@ -122,7 +124,7 @@ class PrometheusWeekLiveTest {
         StringBuilder metrics = new StringBuilder();
         Result before = live(workloads, metrics);
         List<Workload> changed = new ArrayList<>();
-        try (RunningPrometheus prometheus = withRules(metrics)) {
+        try (RunningPrometheus prometheus = new RecordedWeek(directory).withRules(metrics)) {
             assertThatThePluginAgrees(prometheus, workloads);
             Map<String, Double> cpuRequest = column(prometheus, MANIFESTS, "requests.cpu", "7d");
             Map<String, Double> cpuLimit = column(prometheus, MANIFESTS, "limits.cpu", "7d");
@@ -176,7 +178,7 @@ class PrometheusWeekLiveTest {
             sample(metrics, "container_memory_limit" + of + "\"withheld-0\"", 4_000, time);
             sample(metrics, "container_memory_limit" + of + "\"unsureLimited-0\"", 512, time);
         }
-        try (RunningPrometheus prometheus = withRules(metrics)) {
+        try (RunningPrometheus prometheus = new RecordedWeek(directory).withRules(metrics)) {
             assertEquals(
                     Map.of("daily", 900.0, "nightly", 200.0, "argo", 200.0, "hungry", 5_000.0, "killed", 640.0),
                     column(prometheus, MANIFESTS, "requests.memory", "7d"));
@@ -224,7 +226,8 @@ class PrometheusWeekLiveTest {
                 .collect(Collectors.joining("|"));
         String hourlySamples = "(?m)^[\\w:]+\\dh\\{.* (" + missed + ")\n";
 
-        try (RunningPrometheus prometheus = load(allRecorded(metrics).replaceAll(hourlySamples, ""))) {
+        RecordedWeek week = new RecordedWeek(directory);
+        try (RunningPrometheus prometheus = week.load(week.allRecorded(metrics).replaceAll(hourlySamples, ""))) {
             assertEquals(
                     Map.of("earlier", 900.0, "recent", 800.0), column(prometheus, MANIFESTS, "requests.memory", "7d"));
         }
@@ -235,7 +238,7 @@ class PrometheusWeekLiveTest {
         StringBuilder metrics = new StringBuilder();
         replica(metrics, "Deployment", "web-0", 300, hour -> true);
 
-        try (RunningPrometheus prometheus = withRules(metrics);
+        try (RunningPrometheus prometheus = new RecordedWeek(directory).withRules(metrics);
                 SimulatedCluster cluster = new SimulatedCluster(directory)) {
             String spec = "containers: [{name: c, resources: {requests: {memory: 4k}}}]";
             cluster.addDeployment("web", spec);
@@ -368,76 +371,6 @@ class PrometheusWeekLiveTest {
             sample(out, start + "recommended_" + end, setting.need() / unit, time);
             sample(out, start + end, setting.isLimit() ? setting.now() / unit : -1, time);
         }
-    }
-
-    /** A negative value is absent. */
-    private static void sample(StringBuilder out, String series, double value, long time) {
-        out.append(value < 0 ? "" : "kubepods_" + series + "} " + value + " " + time + "\n");
-    }
-
-    private static void run(String... command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, process.waitFor(), said);
-    }
-
-    private RunningPrometheus withRules(CharSequence metrics) throws IOException, InterruptedException {
-        return load(allRecorded(metrics));
-    }
-
-    /** Evaluates the rules three times, because some use the results of others. */
-    private String allRecorded(CharSequence metrics) throws IOException, InterruptedException {
-        return recorded(metrics + recorded(metrics + recorded(metrics.toString())));
-    }
-
-    private RunningPrometheus load(String metrics) throws IOException, InterruptedException {
-        Path own = Files.createTempDirectory(directory, "prometheus");
-        Path file = Files.writeString(own.resolve("week.txt"), metrics + "# EOF\n");
-        run(
-                "promtool",
-                "tsdb",
-                "create-blocks-from",
-                "--max-block-duration=500h",
-                "openmetrics",
-                file.toString(),
-                own + "/data");
-        return new RunningPrometheus(
-                own, "global: {}\n", "--storage.tsdb.retention.time=100y", "--query.lookback-delta=59m59s999ms");
-    }
-
-    private String recorded(String metrics) throws IOException, InterruptedException {
-        StringBuilder out = new StringBuilder();
-        try (RunningPrometheus prometheus = load(metrics)) {
-            for (JsonNode rule : Rules.all()) {
-                String name = rule.path("record").asString("");
-                if (!name.startsWith("workload")) {
-                    continue;
-                }
-                String range = "query_range?step=1h&start=" + BEGIN + "&end=" + (BEGIN + WEEK - 1);
-                for (JsonNode series :
-                        query(prometheus, range, rule.path("expr").asString())) {
-                    String labels = series.path("metric")
-                            .propertyStream()
-                            .filter(label -> !label.getKey().equals("__name__"))
-                            .map(label -> label.getKey() + "=" + label.getValue())
-                            .collect(Collectors.joining(","));
-                    series.path("values")
-                            .forEach(at -> out.append(
-                                    name + "{" + labels + "} " + at.get(1).asString() + " " + at.get(0) + "\n"));
-                }
-            }
-        }
-        return out.toString();
-    }
-
-    private static JsonNode query(RunningPrometheus prometheus, String path, String expression)
-            throws IOException, InterruptedException {
-        prometheus.await("1", "vector(1)");
-        JsonNode answer = new ObjectMapper()
-                .readTree(prometheus.get(
-                        "/api/v1/" + path + "&query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8)));
-        assertEquals("success", answer.path("status").asString(), answer::toString);
-        return answer.at("/data/result");
     }
 
     /** A column of the dashboard at the end of the week, by workload. */
