@@ -113,6 +113,12 @@ await has_tls_agent
 ask_all protected
 oncall=$KUBECONFIG ask forbidden top -A --as system:kube-scheduler
 
+mkdir -p /run/overlay/sizes
+KUBECONFIG=$oncall kubectl kubepods advise -o kustomize >/run/overlay/sizes/kustomization.yaml
+kubectl --namespace lab get deploy/cart -o json | jq '{apiVersion, kind, metadata: {name: .metadata.name}, spec}' >/run/overlay/cart.json
+echo '{namespace: lab, resources: [cart.json], components: [sizes]}' >/run/overlay/kustomization.yaml
+kubectl kustomize /run/overlay | kubectl replace --dry-run=server --validate=false -f - -o json | jq -c '[.spec.template.spec.containers[].resources.limits.memory]' >"$out/kustomized"
+
 kubectl --namespace lab patch deploy/cart --patch "$(KUBECONFIG=$oncall kubectl kubepods advise deploy/cart -o patch)"
 kubectl --namespace lab rollout status deploy/cart --timeout 5m >"$out/rollout"
 await cart_is '.ready and .restartCount == 0'

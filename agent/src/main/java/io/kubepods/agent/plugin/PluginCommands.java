@@ -54,7 +54,8 @@ final class PluginCommands {
         WIDE,
         JSON,
         YAML,
-        PATCH
+        PATCH,
+        KUSTOMIZE
     }
 
     static final class Scope {
@@ -79,7 +80,7 @@ final class PluginCommands {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
-            description = "wide, json or yaml; for advise also patch.")
+            description = "wide, json or yaml; for advise also patch or kustomize.")
     private Format format = Format.TEXT;
 
     @Mixin
@@ -228,7 +229,7 @@ final class PluginCommands {
             mixinStandardHelpOptions = true,
             description = "Recommend requests and limits by workload.",
             footerHeading = EXAMPLES,
-            footer = {"  kubectl kubepods advise -n shop", "  kubectl kubepods advise deploy/cart -o patch"})
+            footer = {"  kubectl kubepods advise -n shop", "  kubectl kubepods advise deploy/cart -o patch", "  kubectl kubepods advise -n shop -o kustomize >sizes/kustomization.yaml"})
     int advise(
             @Parameters(
                             paramLabel = "KIND/NAME",
@@ -256,12 +257,19 @@ final class PluginCommands {
                     "A name cannot be combined with -A, -l or --node. Use -n for its namespace.");
         }
         Selection selection = selection(scope);
+        if (format == Format.KUSTOMIZE && selection.namespace().isEmpty()) {
+            throw new IllegalArgumentException("-o kustomize is for one namespace. Name it with -n, and leave out -A.");
+        }
         try (Cluster cluster = kubectl.connect()) {
             WorkloadAdvice.Report report = new WorkloadAdvisor(cluster, selection, target)
-                    .advise(agents(cluster), prometheus, history, kubectl::variable);
+                    .advise(agents(cluster), prometheus, history, kubectl::variable, format == Format.KUSTOMIZE);
             checkIfEmpty(report.workloads(), cluster, selection);
             if (format == Format.PATCH) {
                 return patch(report);
+            }
+            if (format == Format.KUSTOMIZE) {
+                new KustomizeText(terminal).print(report, text().gaps(report.coverage()));
+                return exitCode(report.coverage());
             }
             return print(report, report.coverage(), () -> {
                 new WorkloadText(terminal, target != null || format == Format.WIDE)
@@ -341,8 +349,8 @@ final class PluginCommands {
     }
 
     private Cluster connect() throws IOException {
-        if (format == Format.PATCH) {
-            throw new IllegalArgumentException("Only advise has -o patch. Use wide, json or yaml.");
+        if (format == Format.PATCH || format == Format.KUSTOMIZE) {
+            throw new IllegalArgumentException("Only advise has -o patch and -o kustomize. Use wide, json or yaml.");
         }
         return kubectl.connect();
     }

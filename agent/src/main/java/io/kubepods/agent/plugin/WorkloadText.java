@@ -93,7 +93,7 @@ record WorkloadText(Terminal terminal, boolean showsAll) {
         return showsAll || setting.isChanged() || setting.blocked() != null;
     }
 
-    private static String reason(Setting setting) {
+    static String reason(Setting setting) {
         return (setting.blocked() == null ? "" : "it needs " + setting.blocked() + ", but ") + setting.reason();
     }
 
@@ -105,7 +105,7 @@ record WorkloadText(Terminal terminal, boolean showsAll) {
         return workload.kind() + "/" + workload.name();
     }
 
-    private static String name(Container container) {
+    static String name(Container container) {
         return container.container().isEmpty() ? "The pod's spec.resources" : "Container " + container.container();
     }
 }

@@ -13,10 +13,13 @@ import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.Resize;
 import io.kubepods.kubelet.ResourceAmounts;
 import io.kubepods.kubelet.Resources;
+import io.kubepods.kubelet.Workload;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -28,8 +31,15 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param path of the pod's spec in the object, as a JSON pointer
  * @param owner the object that controls it, or ""
+ * @param inComponent the containers that an earlier Kustomize component has patched
  */
-record Manifest(String path, PodSpec template, String owner) {
+record Manifest(String path, PodSpec template, String owner, List<String> inComponent) {
+    /** A component replaces the earlier one. It must repeat its values, or the containers would return to those of the base. */
+    private static final String IN_COMPONENT = "kubepods-exporter/sized";
+
+    /** Stands for the pod's own resources in that annotation. No container can have this name. */
+    private static final String POD_LEVEL = "spec.resources";
+
     /** The kinds whose template can be patched. That of a Job cannot. */
     static final Map<String, String> RESOURCES = Map.of(
             "Deployment",
@@ -47,7 +57,8 @@ record Manifest(String path, PodSpec template, String owner) {
         return new Manifest(
                 template + "/spec",
                 PodSpecReader.read(object.at(template), false),
-                owner.isMissingNode() ? "" : text(owner, "kind") + "/" + text(owner, "name"));
+                owner.isMissingNode() ? "" : text(owner, "kind") + "/" + text(owner, "name"),
+                List.of(text(object.at("/metadata/annotations"), IN_COMPONENT).split(",", -1)));
     }
 
     static String key(Resource resource) {
@@ -108,20 +119,41 @@ record Manifest(String path, PodSpec template, String owner) {
      */
     JsonNode patch(List<WorkloadAdvice.Container> containers) {
         ObjectNode patch = JsonMapper.shared().createObjectNode();
-        for (WorkloadAdvice.Container container : containers) {
-            if (container.settings().stream().anyMatch(WorkloadAdvice.Setting::isChanged)) {
-                ObjectNode resources =
-                        entry(patch.withObject(path), container.container()).putObject("resources");
-                for (WorkloadAdvice.Setting setting : container.settings()) {
-                    String[] name = setting.setting().split("\\.", -1);
-                    if (setting.recommended() != null
-                            && (setting.isChanged() || !lacksLimit(container.container(), setting.setting()))) {
-                        resources.withObjectProperty(name[0]).put(name[1], setting.recommended());
-                    }
-                }
-            }
+        containers.stream().filter(WorkloadAdvice.Container::isChanged).forEach(each -> write(each, patch));
+        return patch;
+    }
+
+    /** The same patch as a whole object, with the values of the earlier component. Empty if there are no values. */
+    JsonNode componentPatch(Workload workload, List<WorkloadAdvice.Container> containers) {
+        List<WorkloadAdvice.Container> sized = containers.stream()
+                .filter(each -> each.isChanged() || (has(each.container()) && inComponent.contains(nameInAnnotation(each))))
+                .toList();
+        ObjectNode patch = JsonMapper.shared().createObjectNode();
+        if (!sized.isEmpty()) {
+            String resource = Objects.requireNonNull(RESOURCES.get(workload.kind()));
+            patch.put("apiVersion", resource.substring(0, resource.lastIndexOf('/')))
+                    .put("kind", workload.kind())
+                    .putObject("metadata")
+                    .put("name", workload.name())
+                    .putObject("annotations")
+                    .put(IN_COMPONENT, sized.stream().map(Manifest::nameInAnnotation).collect(Collectors.joining(",")));
+            sized.forEach(each -> write(each, patch));
         }
         return patch;
+    }
+
+    private static String nameInAnnotation(WorkloadAdvice.Container container) {
+        return container.container().equals(WorkloadNeeds.POD) ? POD_LEVEL : container.container();
+    }
+
+    private void write(WorkloadAdvice.Container container, ObjectNode patch) {
+        ObjectNode resources = entry(patch.withObject(path), container.container()).putObject("resources");
+        for (WorkloadAdvice.Setting setting : container.settings()) {
+            String[] name = setting.setting().split("\\.", -1);
+            if (setting.recommended() != null && (setting.isChanged() || !lacksLimit(container.container(), setting.setting()))) {
+                resources.withObjectProperty(name[0]).put(name[1], setting.recommended());
+            }
+        }
     }
 
     private boolean lacksLimit(String container, String setting) {

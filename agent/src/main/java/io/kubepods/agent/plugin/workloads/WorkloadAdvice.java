@@ -26,7 +26,11 @@ public record WorkloadAdvice(
         List<String> notes,
         @Nullable JsonNode patch) {
     /** @param container "" for the pod's own resources */
-    public record Container(String container, long observedMinutes, List<Setting> settings, List<String> notes) {}
+    public record Container(String container, long observedMinutes, List<Setting> settings, List<String> notes) {
+        boolean isChanged() {
+            return settings.stream().anyMatch(Setting::isChanged);
+        }
+    }
 
     /** @param blocked the value that it should have, if something prevents that */
     public record Setting(

@@ -84,8 +84,9 @@ public final class WorkloadAdvisor {
         return text(object.path("metadata"), "namespace");
     }
 
+    /** @param isForComponent true for the patches of a Kustomize component */
     public WorkloadAdvice.Report advise(
-            Agents agents, Prometheus prometheus, Duration range, UnaryOperator<String> environment)
+            Agents agents, Prometheus prometheus, Duration range, UnaryOperator<String> environment, boolean isForComponent)
             throws IOException, InterruptedException {
         List<Agents.Member> members = members(agents);
         Optional<Prometheus.Source> source = prometheus.connect(cluster, members, environment, notes);
@@ -113,7 +114,7 @@ public final class WorkloadAdvisor {
                                         autoscalers,
                                         needs.nodeSize(nodes),
                                         coverage.unanswered().keySet())
-                                .result())
+                                .result(isForComponent))
                         .sorted(Comparator.comparingDouble(WorkloadAdvice::risk)
                                 .thenComparingDouble(WorkloadAdvice::savings)
                                 .reversed())

@@ -22,6 +22,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Fits the highest needs of a workload to what an agent does not know: the template, autoscalers and LimitRanges. The needs are round already.
@@ -307,13 +308,17 @@ final class WorkloadSizer {
         return pairs.stream().filter(pair -> pair.container.equals(name));
     }
 
-    WorkloadAdvice result() {
+    WorkloadAdvice result(boolean isForComponent) {
         List<WorkloadAdvice.Container> containers = names().map(this::container).toList();
         int pods = needs.activePods().size();
         ToLongFunction<Resource> freed = resource -> pods
                 * (Math.max(0, resource.in(PodResources.of(spec).requests()))
                         - Math.max(0, resource.in(PodResources.of(next()).requests())));
         Manifest manifest = needs.manifest;
+        JsonNode patch = null;
+        if (manifest != null) {
+            patch = isForComponent ? manifest.componentPatch(needs.workload, containers) : manifest.patch(containers);
+        }
         return new WorkloadAdvice(
                 needs.namespace,
                 needs.workload.kind(),
@@ -327,7 +332,7 @@ final class WorkloadSizer {
                 freed.applyAsLong(Resource.MEMORY),
                 containers,
                 notes(),
-                manifest == null ? null : manifest.patch(containers));
+                patch);
     }
 
     private List<String> notes() {

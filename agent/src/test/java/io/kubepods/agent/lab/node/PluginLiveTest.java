@@ -56,6 +56,11 @@ class PluginLiveTest {
     }
 
     @Test
+    void theApiServerAcceptsTheBuildOfAComponent() throws IOException {
+        assertEquals("[null,\"120Mi\"]\n", lab.text("kustomized"));
+    }
+
+    @Test
     void kubectlCompletesNames() throws IOException {
         assertHas("completion", "^deploy/cart\n:4");
     }
