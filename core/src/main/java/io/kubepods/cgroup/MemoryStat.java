@@ -48,6 +48,8 @@ public enum MemoryStat {
     /** All page faults, the major ones among them. */
     PGFAULT,
     PGMAJFAULT,
+    /** The page faults that got a transparent huge page. */
+    THP_FAULT_ALLOC,
 
     // These are only recognised, so that they do not count as unknown.
     WORKINGSET_ACTIVATE_ANON,
@@ -79,7 +81,6 @@ public enum MemoryStat {
     ZSWPIN,
     ZSWPOUT,
     ZSWPWB,
-    THP_FAULT_ALLOC,
     THP_COLLAPSE_ALLOC,
     THP_SWPOUT,
     THP_SWPOUT_FALLBACK,

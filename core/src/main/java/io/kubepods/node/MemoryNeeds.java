@@ -4,9 +4,11 @@ import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupReader;
 import io.kubepods.cgroup.CgroupSample;
+import io.kubepods.cgroup.IoStat;
 import io.kubepods.cgroup.MemoryStat;
 import io.kubepods.cgroup.Value;
 import io.kubepods.kernel.PosixFiles;
+import io.kubepods.usage.MemoryAdvice;
 import io.kubepods.usage.MemoryUse;
 
 /** Turns a container's memory files into the samples that recommendations are made of. {@link MemoryReader} decides when they are read. */
@@ -20,6 +22,7 @@ final class MemoryNeeds {
     };
 
     private static final CgroupFile[] SWAP_PEAK = {CgroupFile.MEMORY_SWAP_PEAK};
+    private static final CgroupFile[] DISKS = {CgroupFile.IO_STAT};
 
     private final CgroupReader reader;
     private final long pageSize = PosixFiles.pageSize();
@@ -57,11 +60,25 @@ final class MemoryNeeds {
         use.refaulted = pageSize
                 * (stat(sample, MemoryStat.WORKINGSET_REFAULT_FILE) + stat(sample, MemoryStat.WORKINGSET_REFAULT));
         use.reclaimed = pageSize * stat(sample, MemoryStat.PGSTEAL);
+        long hugePageSize = pageSize * (pageSize / Long.BYTES); // what one page of the page table maps
+        use.faulted = pageSize * stat(sample, MemoryStat.PGFAULT) + hugePageSize * stat(sample, MemoryStat.THP_FAULT_ALLOC);
+        use.written = use.coldCache > MemoryAdvice.FEW_BYTES ? written(container, now) : 0;
         use.stalledMicros = sample.pressure(CgroupFile.MEMORY_PRESSURE).someMicros();
         Cgroup pod = container.pod().cgroup();
         use.limitHits = (pod == null ? 0 : pod.sample().limitHits())
                 + container.cgroup().sample().limitHits();
         container.advice().memory().sample(now, use, container.cgroup().isSeenFromBirth());
+    }
+
+    /** The highest value of all disks, because a write to a logical volume also counts for the disk below it. */
+    private long written(ContainerState container, long now) {
+        long most = 0;
+        if (reader.readInto(own, container.cgroup(), DISKS, now)) {
+            for (int i = 0; i < own.ioStat().size(); i++) {
+                most = Math.max(most, own.ioStat().value(i, IoStat.Key.WBYTES));
+            }
+        }
+        return most;
     }
 
     private static long stat(CgroupSample sample, MemoryStat key) {

@@ -45,6 +45,7 @@ public final class MemoryAdvice {
 
     private final HighestOfHour withoutCache = new HighestOfHour(Advice.WINDOW.toNanos());
     private final MinutesOfHour refaulting = new MinutesOfHour();
+    private final ReplacedFiles replaced = new ReplacedFiles();
 
     private boolean hasBegun;
     private long firstTime;
@@ -84,6 +85,7 @@ public final class MemoryAdvice {
     public void sample(long now, MemoryUse use, boolean isSeenFromBirth) {
         boolean isFirst = lastPeak == Value.ABSENT;
         long need = Math.max(0, use.usage - use.coldCache) + use.swapped;
+        replaced.sample(use, need);
         if (isFirst && !isSeenFromBirth) {
             unseenPeak = use.peak == Value.ABSENT ? Value.ABSENT : use.peak + Math.max(use.swapped, use.swapPeak);
             peakNeed = Math.max(0, use.peak) - use.coldCache - use.reclaimed;
@@ -97,7 +99,7 @@ public final class MemoryAdvice {
         }
         between(now, need, use.usage - use.cache + use.swapped);
         hasPeakFile = use.peak != Value.ABSENT;
-        possiblePeak = Math.max(possiblePeak, hasPeakFile ? use.peak - use.coldCache : 0);
+        possiblePeak = Math.max(possiblePeak, hasPeakFile ? replaced.without(use.peak - use.coldCache) : 0);
         lastCache = use.cache;
         lastShmem = use.shmem;
         lastSwapPeak = use.swapPeak;
@@ -130,12 +132,12 @@ public final class MemoryAdvice {
         boolean isOver = use.peak - use.usage > LITTLE * use.peak;
         long coldAtPeak = wasAtLimit ? Math.max(0, lastCold - reclaimed) : lastCold;
         long cold = isOver ? Math.min(coldAtPeak, use.coldCache) : use.coldCache;
-        peakNeed = Math.max(peakNeed, use.peak - cold + (wasAtLimit ? use.swapped : -reclaimed));
+        peakNeed = Math.max(peakNeed, replaced.without(use.peak - cold + (wasAtLimit ? use.swapped : -reclaimed)));
         if (use.peak - use.usage > Math.max(FEW_BYTES, LITTLE * (use.usage - use.coldCache))) {
-            possiblePeak = Math.max(possiblePeak, use.peak - lastCold);
+            possiblePeak = Math.max(possiblePeak, replaced.without(use.peak - lastCold));
         }
         if (!wasAtLimit) {
-            peakWithoutCache = Math.max(peakWithoutCache, use.peak - use.cache - reclaimed);
+            peakWithoutCache = Math.max(peakWithoutCache, replaced.without(use.peak - use.cache - reclaimed));
         }
     }
 

@@ -22,6 +22,10 @@ public final class MemoryUse {
     public long refaulted;
     /** Memory reclaimed since the container was created. */
     public long reclaimed;
+    /** The most memory that page faults can have added since the container was created. */
+    public long faulted;
+    /** Written to a disk since the container was created; 0 if it is unknown, or if there is too little cache for it to matter. */
+    public long written;
     /** Time in which tasks waited for memory, in microseconds; {@link Value#ABSENT} if unknown. */
     public long stalledMicros;
     /**

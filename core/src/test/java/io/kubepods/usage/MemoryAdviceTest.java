@@ -91,6 +91,37 @@ class MemoryAdviceTest {
         assertNeeds(100, 300);
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "a new snapshot replaces the old one,       115, 2,   165",
+        "the child process has copied pages,        115, 40,  203",
+        "memory was allocated while it wrote a log, 115, 115, 278",
+        "a file in tmpfs is neither written nor faulted, 0, 0, 278"
+    })
+    void aReplacedFileIsNoPeak(String name, long written, long faulted, long expected) {
+        sample(0, 163, 0);
+        use.written = 115 * MIB;
+        sample(400, 163, 115);
+        use.peak = 393 * MIB;
+        use.written += written * MIB;
+        use.faulted += faulted * MIB;
+        sample(415, 163, 115);
+        sample(430, 163, 115);
+        assertNeeds(163, expected);
+    }
+
+    @Test
+    void aSampleMaySeeBothSnapshotsAndALaterPeakMayHideBelowThem() {
+        sample(0, 163, 0);
+        use.written = 230 * MIB;
+        sample(400, 163, 230);
+        sample(415, 163, 115);
+        assertNeeds(163, 163);
+        use.faulted += 100 * MIB;
+        sample(430, 163, 115);
+        assertNeeds(163, 263);
+    }
+
     @Test
     void aPeakThatPushesCacheOutCounts() {
         sample(0, 100, 900);

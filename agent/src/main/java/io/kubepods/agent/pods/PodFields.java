@@ -93,10 +93,11 @@ final class PodFields {
 
     private static final Fields OWNER =
             object().with(WORD, "kind", "controller").with(NAME, "name");
+    static final JsonFilter CONTROLLER = first(OWNER, "controller", "true");
     private static final Fields METADATA = object().with(NAME, "uid", "namespace", "name", "resourceVersion")
             .with(WORD, "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "generation")
             .with(value(MAX_TOKEN), "continue")
-            .with(first(OWNER, "controller", "true"), "ownerReferences")
+            .with(CONTROLLER, "ownerReferences")
             .with(first(object().with(WORD, "subresource"), "subresource", "resize"), "managedFields");
 
     private static final Fields NODE_AMOUNTS =
@@ -114,7 +115,8 @@ final class PodFields {
     static Fields of(Set<String> labels) {
         Fields ofWorkload = object().with(NAME, WorkloadReader.keys());
         Fields annotations = ofWorkload
-                .with(NAME, PodReader.CONFIG_MIRROR, PodReader.CONFIG_SOURCE)
+                .with(NAME, PodReader.CONFIG_MIRROR, PodReader.CONFIG_SOURCE, VirtualPod.NAMESPACE)
+                .with(value(PodLimits.ALL_ANNOTATIONS), VirtualPod.OWNERS, VirtualPod.LABELS)
                 .withOthers(
                         value(PodLimits.ALL_ANNOTATIONS),
                         PodLimits.ANNOTATIONS,

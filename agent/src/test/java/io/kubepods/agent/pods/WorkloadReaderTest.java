@@ -3,6 +3,7 @@ package io.kubepods.agent.pods;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.kubelet.Workload;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,6 +65,32 @@ class WorkloadReaderTest {
                 ownerReferences: [{kind: %s, name: %s, controller: true}]
                 %s
                 """.formatted(kind, name, more)), false, "worker-1");
+        assertEquals(expected, workload.kind() + "/" + workload.name());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # on the host | owner in the virtual cluster                              | expected
+            Service       | [{"kind":"ReplicaSet","name":"web-5d8","controller":true}] | Deployment/web-x-shop-x-tenant-a
+            Service       | [{"kind":"ReplicaSet","name":"api-5d8","controller":true}] | Deployment/api-x-shop-x-tenant-a
+            Service       | [{"kind":"Job","name":"dump-29604480","controller":true}]  | CronJob/dump-x-shop-x-tenant-a
+            ''            | [{"kind":"StatefulSet","name":"db","controller":true}]     | StatefulSet/db-x-shop
+            Service       | ''                                                         | /
+            Service       | [{"kind":                                                  | /
+            Service       | 7                                                          | /
+            DaemonSet     | [{"kind":"StatefulSet","name":"db","controller":true}]     | DaemonSet/tenant-a
+            """)
+    void aPodOfAVirtualClusterHasItsOriginalOwner(String onHost, String owners, String expected) {
+        JsonNode json = metadata("""
+                metadata:
+                  {namespace: tenants, name: p, uid: u, ownerReferences: [%s], annotations: {
+                    vcluster.loft.sh/namespace: shop,
+                    vcluster.loft.sh/labels: "app=\\"%s\\"\\npod-template-hash=\\"5d8\\"",
+                    vcluster.loft.sh/owner-references: '%s'}}
+                """.formatted(onHost.isEmpty() ? "" : "{kind: " + onHost + ", name: tenant-a, controller: true}", "long".repeat(100), owners));
+
+        Workload workload = PodReader.read(json, Set.of()).orElseThrow().workload();
+
         assertEquals(expected, workload.kind() + "/" + workload.name());
     }
 

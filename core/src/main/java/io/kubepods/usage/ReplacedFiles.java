@@ -1,0 +1,41 @@
+package io.kubepods.usage;
+
+/**
+ * Tells the page cache of a replaced file from a peak. Redis writes a new snapshot before it deletes the old one, so memory.peak includes both, and
+ * the next sample has only one.
+ *
+ * <p>The missing part counts as a file only if the container has written it to a disk, and if its page faults cannot explain it.
+ */
+final class ReplacedFiles {
+    private long lastNeed;
+    private long lastCold;
+    private long lastPeak;
+    private long lastReclaimed;
+    private long lastFaulted;
+    private long lastWritten;
+
+    /** The part of memory.peak that was the cache of files that are deleted now. */
+    private long inPeak;
+    /** The highest need that is possible since the sample before the last one. */
+    private long highestNeed;
+
+    void sample(MemoryUse use, long need) {
+        long written = Math.max(0, use.written - lastWritten);
+        long deleted = lastCold + written - (use.reclaimed - lastReclaimed) - use.coldCache;
+        long replaced = use.written == 0 ? 0 : Math.max(0, Math.min(deleted, use.coldCache));
+        inPeak = use.peak > lastPeak ? replaced : Math.max(inPeak, replaced);
+        long byFaults = Math.max(lastNeed, need) + Math.max(0, use.faulted - lastFaulted);
+        highestNeed = Math.max(byFaults, use.peak + use.swapped - use.coldCache - inPeak);
+        lastNeed = need;
+        lastCold = use.coldCache;
+        lastPeak = use.peak;
+        lastReclaimed = use.reclaimed;
+        lastFaulted = use.faulted;
+        lastWritten = Math.max(lastWritten, use.written);
+    }
+
+    /** Corrects a need that was derived from the last sample's memory.peak. */
+    long without(long need) {
+        return inPeak > 0 ? Math.min(need, highestNeed) : need;
+    }
+}
