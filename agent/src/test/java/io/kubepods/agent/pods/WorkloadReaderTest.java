@@ -75,9 +75,9 @@ class WorkloadReaderTest {
             Service       | [{"kind":"ReplicaSet","name":"api-5d8","controller":true}] | Deployment/api-x-shop-x-tenant-a
             Service       | [{"kind":"Job","name":"dump-29604480","controller":true}]  | CronJob/dump-x-shop-x-tenant-a
             ''            | [{"kind":"StatefulSet","name":"db","controller":true}]     | StatefulSet/db-x-shop
-            Service       | ''                                                         | /
-            Service       | [{"kind":                                                  | /
-            Service       | 7                                                          | /
+            Service       | ''                                                         | Pod/p
+            Service       | [{"kind":                                                  | Pod/p
+            Service       | 7                                                          | Pod/p
             DaemonSet     | [{"kind":"StatefulSet","name":"db","controller":true}]     | DaemonSet/tenant-a
             """)
     void aPodOfAVirtualClusterHasItsOriginalOwner(String onHost, String owners, String expected) {

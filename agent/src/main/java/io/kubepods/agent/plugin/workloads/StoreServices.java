@@ -5,7 +5,6 @@ import static io.kubepods.agent.kube.KubernetesJson.text;
 import io.kubepods.agent.plugin.cluster.Agents;
 import io.kubepods.agent.plugin.cluster.Cluster;
 import io.kubepods.agent.pods.PodReader;
-import io.kubepods.kubelet.Workload;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -71,7 +70,7 @@ final class StoreServices {
                 cluster.list("pods", namespace, String.join(",", selector), "", json -> PodReader.read(json, Set.of())
                         .filter(pod -> !pod.info().hasEnded())
                         .ifPresent(pod -> stores.add(List.of(
-                                pod.workload().equals(Workload.NONE) ? pod.name() : pod.workload(),
+                                pod.workload(),
                                 text(json.at("/metadata/labels"), "operator.prometheus.io/shard")))));
             }
         } catch (Cluster.ForbiddenException e) {
