@@ -61,7 +61,8 @@ final class MemoryNeeds {
                 * (stat(sample, MemoryStat.WORKINGSET_REFAULT_FILE) + stat(sample, MemoryStat.WORKINGSET_REFAULT));
         use.reclaimed = pageSize * stat(sample, MemoryStat.PGSTEAL);
         long hugePageSize = pageSize * (pageSize / Long.BYTES); // what one page of the page table maps
-        use.faulted = pageSize * stat(sample, MemoryStat.PGFAULT) + hugePageSize * stat(sample, MemoryStat.THP_FAULT_ALLOC);
+        use.faulted =
+                pageSize * stat(sample, MemoryStat.PGFAULT) + hugePageSize * stat(sample, MemoryStat.THP_FAULT_ALLOC);
         use.written = use.coldCache > MemoryAdvice.FEW_BYTES ? written(container, now) : 0;
         use.stalledMicros = sample.pressure(CgroupFile.MEMORY_PRESSURE).someMicros();
         Cgroup pod = container.pod().cgroup();

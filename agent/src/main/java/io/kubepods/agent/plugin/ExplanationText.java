@@ -89,7 +89,8 @@ record ExplanationText(Terminal terminal, boolean isWide, int columns, String co
     /** The agent knows only the pod's values. Its block could lower those of the template, or change the ratio that an autoscaler keeps. */
     private static List<String> block(Replica pod, PodReport.Recommended advice) {
         boolean differs = Stream.concat(pod.problems().stream(), pod.notes().stream())
-                .anyMatch(each -> each.id().equals(PluginKind.DIFFERS_FROM_TEMPLATE.id()) && advice.container().equals(each.container()));
+                .anyMatch(each -> each.id().equals(PluginKind.DIFFERS_FROM_TEMPLATE.id())
+                        && advice.container().equals(each.container()));
         if (!differs) {
             return AdviceText.block(advice);
         }

@@ -44,7 +44,8 @@ record KustomizeText(Terminal terminal) {
             return;
         }
         terminal.line("");
-        comment(WorkloadText.name(workload) + (workload.patch() == null ? " cannot be patched. Change it by hand." : ""));
+        comment(WorkloadText.name(workload)
+                + (workload.patch() == null ? " cannot be patched. Change it by hand." : ""));
         reasons.forEach(reason -> comment("  " + reason));
         workload.notes().forEach(note -> comment("  " + note));
         if (reasons.isEmpty()) {
@@ -59,9 +60,12 @@ record KustomizeText(Terminal terminal) {
         List<String> reasons = new ArrayList<>();
         for (Container container : workload.containers()) {
             for (Setting setting : container.settings()) {
-                String change = setting.isChanged() ? " from " + Objects.toString(setting.now(), "none") + " to " + setting.recommended() : " stays";
+                String change = setting.isChanged()
+                        ? " from " + Objects.toString(setting.now(), "none") + " to " + setting.recommended()
+                        : " stays";
                 if (setting.isChanged() || setting.blocked() != null) {
-                    reasons.add(WorkloadText.name(container) + ", " + setting.setting() + change + ": " + WorkloadText.reason(setting) + ".");
+                    reasons.add(WorkloadText.name(container) + ", " + setting.setting() + change + ": "
+                            + WorkloadText.reason(setting) + ".");
                 }
             }
         }

@@ -229,7 +229,11 @@ final class PluginCommands {
             mixinStandardHelpOptions = true,
             description = "Recommend requests and limits by workload.",
             footerHeading = EXAMPLES,
-            footer = {"  kubectl kubepods advise -n shop", "  kubectl kubepods advise deploy/cart -o patch", "  kubectl kubepods advise -n shop -o kustomize >sizes/kustomization.yaml"})
+            footer = {
+                "  kubectl kubepods advise -n shop",
+                "  kubectl kubepods advise deploy/cart -o patch",
+                "  kubectl kubepods advise -n shop -o kustomize >sizes/kustomization.yaml"
+            })
     int advise(
             @Parameters(
                             paramLabel = "KIND/NAME",

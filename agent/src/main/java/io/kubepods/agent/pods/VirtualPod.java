@@ -27,7 +27,8 @@ final class VirtualPod {
     /** If vcluster gives each virtual namespace one on the host, its pods have no owner. */
     static boolean isOne(JsonNode metadata) {
         String controller = text(controller(metadata), "kind");
-        return !text(metadata.path("annotations"), NAMESPACE).isEmpty() && (controller.isEmpty() || controller.equals("Service"));
+        return !text(metadata.path("annotations"), NAMESPACE).isEmpty()
+                && (controller.isEmpty() || controller.equals("Service"));
     }
 
     /** The metadata that the pod has in the virtual cluster. */
@@ -38,8 +39,11 @@ final class VirtualPod {
         ObjectNode labels = original.putObject("labels");
         metadata.path("labels").forEachEntry(labels::set);
         // Older versions rename the labels on the host. Each line is key="value".
-        text(annotations, LABELS).lines().map(line -> line.split("=", 2)).filter(pair -> pair.length == 2).forEach(pair ->
-                labels.put(pair[0], pair[1].replace("\"", "")));
+        text(annotations, LABELS)
+                .lines()
+                .map(line -> line.split("=", 2))
+                .filter(pair -> pair.length == 2)
+                .forEach(pair -> labels.put(pair[0], pair[1].replace("\"", "")));
         return original;
     }
 
@@ -49,8 +53,10 @@ final class VirtualPod {
             return original;
         }
         String cluster = text(controller(metadata), "name");
-        String name = original.name() + "-x-" + text(metadata.path("annotations"), NAMESPACE) + (cluster.isEmpty() ? "" : "-x-" + cluster);
-        return new Workload(original.kind(), name.length() <= PodLimits.NAME ? name : name.substring(0, PodLimits.NAME) + "…");
+        String name = original.name() + "-x-" + text(metadata.path("annotations"), NAMESPACE)
+                + (cluster.isEmpty() ? "" : "-x-" + cluster);
+        return new Workload(
+                original.kind(), name.length() <= PodLimits.NAME ? name : name.substring(0, PodLimits.NAME) + "…");
     }
 
     private static JsonNode controller(JsonNode metadata) {

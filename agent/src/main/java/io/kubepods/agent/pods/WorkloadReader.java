@@ -67,7 +67,9 @@ final class WorkloadReader {
             return new Workload(
                     "StaticPod", name.endsWith(end) ? name.substring(0, name.length() - end.length()) : name);
         }
-        return VirtualPod.isOne(metadata) ? VirtualPod.onHost(ofController(VirtualPod.original(metadata)), metadata) : ofController(metadata);
+        return VirtualPod.isOne(metadata)
+                ? VirtualPod.onHost(ofController(VirtualPod.original(metadata)), metadata)
+                : ofController(metadata);
     }
 
     private static Workload ofController(JsonNode metadata) {

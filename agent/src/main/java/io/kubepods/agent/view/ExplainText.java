@@ -6,8 +6,8 @@ import io.kubepods.report.PodReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The explanation of one pod as text: its problems, its spec against the kernel's files, and recommended resources. */
@@ -46,7 +46,8 @@ public final class ExplainText {
         return recommended(pod, only, AdviceText::block);
     }
 
-    public static List<String> recommended(PodReport pod, String only, Function<PodReport.Recommended, List<String>> block) {
+    public static List<String> recommended(
+            PodReport pod, String only, Function<PodReport.Recommended, List<String>> block) {
         if (pod.recommended().isEmpty()
                 && !pod.hasEnded()
                 && !pod.terminations().isEmpty()) {

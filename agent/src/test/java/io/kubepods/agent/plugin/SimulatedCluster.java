@@ -80,7 +80,8 @@ public final class SimulatedCluster implements AutoCloseable {
     private static final Pattern PATH = Pattern.compile(
             "/(?:api|apis/[\\w.]+)/v\\w+/(?:namespaces/(?<namespace>[^/]+)/)?(?<resource>\\w+)(?:/(?<name>[^/]+)/(?<part>\\w+))?");
 
-    private static final Pattern PROXY = Pattern.compile("/api/v1/namespaces/([^/]+)/services/([^/]+)/proxy/api/v1/query");
+    private static final Pattern PROXY =
+            Pattern.compile("/api/v1/namespaces/([^/]+)/services/([^/]+)/proxy/api/v1/query");
 
     public record Result(int code, String out, String errors) {
         public JsonNode json() {

@@ -87,7 +87,10 @@ class WorkloadReaderTest {
                     vcluster.loft.sh/namespace: shop,
                     vcluster.loft.sh/labels: "app=\\"%s\\"\\npod-template-hash=\\"5d8\\"",
                     vcluster.loft.sh/owner-references: '%s'}}
-                """.formatted(onHost.isEmpty() ? "" : "{kind: " + onHost + ", name: tenant-a, controller: true}", "long".repeat(100), owners));
+                """.formatted(
+                        onHost.isEmpty() ? "" : "{kind: " + onHost + ", name: tenant-a, controller: true}",
+                        "long".repeat(100),
+                        owners));
 
         Workload workload = PodReader.read(json, Set.of()).orElseThrow().workload();
 

@@ -92,7 +92,8 @@ public final class Cluster implements AutoCloseable {
      */
     public boolean mayHave(String resource) throws IOException, InterruptedException {
         try (InputStream body = get("/apis/" + resource.substring(0, resource.lastIndexOf('/')))) {
-            return objects(KubernetesJson.read(body), "resources").anyMatch(each -> resource.endsWith("/" + text(each, "name")));
+            return objects(KubernetesJson.read(body), "resources")
+                    .anyMatch(each -> resource.endsWith("/" + text(each, "name")));
         } catch (ApiException e) {
             return e.status() != 404;
         }

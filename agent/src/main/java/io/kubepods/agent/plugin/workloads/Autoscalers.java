@@ -62,7 +62,8 @@ final class Autoscalers {
         return autoscaler -> {
             JsonNode target = autoscaler.path("spec").path(kind.targetField);
             String targetKind = text(target, "kind").isEmpty() ? "Deployment" : text(target, "kind"); // KEDA's default
-            String path = text(autoscaler.path("metadata"), "namespace") + "/" + targetKind + "/" + text(target, "name");
+            String path =
+                    text(autoscaler.path("metadata"), "namespace") + "/" + targetKind + "/" + text(target, "name");
             byTarget.computeIfAbsent(kind, key -> new HashMap<>())
                     .computeIfAbsent(path, key -> new ArrayList<>())
                     .add(autoscaler);
@@ -81,10 +82,12 @@ final class Autoscalers {
     Optional<Why> scalingBy(WorkloadNeeds needs, String container, Resource resource) {
         String key = Manifest.key(resource);
         Stream<String> horizontal = of(Kind.HORIZONTAL, needs)
-                .filter(each -> objects(each.path("spec"), "metrics").anyMatch(metric -> isUtilization(metric, container, key)))
+                .filter(each ->
+                        objects(each.path("spec"), "metrics").anyMatch(metric -> isUtilization(metric, container, key)))
                 .map(each -> name(Kind.HORIZONTAL, each));
         Stream<String> keda = of(Kind.KEDA, needs)
-                .filter(each -> objects(each.path("spec"), "triggers").anyMatch(trigger -> isUtilizationTrigger(trigger, container, key)))
+                .filter(each -> objects(each.path("spec"), "triggers")
+                        .anyMatch(trigger -> isUtilizationTrigger(trigger, container, key)))
                 .map(each -> name(Kind.KEDA, each));
         return Stream.concat(horizontal, keda)
                 .findFirst()
@@ -108,8 +111,11 @@ final class Autoscalers {
     }
 
     private boolean mayBePaused(WorkloadNeeds needs) {
-        boolean hasReplicas = !needs.workload.runsToCompletion() && !needs.workload.kind().equals("DaemonSet");
-        return unread.contains(Kind.KEDA) && hasReplicas && of(Kind.HORIZONTAL, needs).findAny().isEmpty();
+        boolean hasReplicas =
+                !needs.workload.runsToCompletion() && !needs.workload.kind().equals("DaemonSet");
+        return unread.contains(Kind.KEDA)
+                && hasReplicas
+                && of(Kind.HORIZONTAL, needs).findAny().isEmpty();
     }
 
     /** Returns the one that sets this resource in the pods. If they cannot be listed, a pod's annotation may name it. */
@@ -132,7 +138,8 @@ final class Autoscalers {
     }
 
     private static Why unknown(Kind kind) {
-        return new Why("autoscaler_unknown", "a " + kind.apiName + " that could not be read may depend on the current value");
+        return new Why(
+                "autoscaler_unknown", "a " + kind.apiName + " that could not be read may depend on the current value");
     }
 
     private static String name(Kind kind, JsonNode autoscaler) {

@@ -35,8 +35,10 @@ final class Completeness {
      * @param scope matchers for the workloads
      */
     Completeness(List<Agents.Member> agents, String cluster, String scope, Duration range) {
-        List<Agents.Member> ready = agents.stream().filter(Agents.Member::isReady).toList();
-        long recent = ready.stream().filter(each -> !shouldBeKnown(each.created())).count();
+        List<Agents.Member> ready =
+                agents.stream().filter(Agents.Member::isReady).toList();
+        long recent =
+                ready.stream().filter(each -> !shouldBeKnown(each.created())).count();
         expectedAgents = ready.size() - Math.min(recent, ready.size() / 10); // after a rollout, all are new
         String daemonSets = String.join(
                 ", ",
@@ -44,8 +46,14 @@ final class Completeness {
                 "workload_kind=\"DaemonSet\"",
                 "namespace=~" + anyOf(agents, Agents.Member::namespace),
                 "workload=~" + anyOf(agents, Agents.Member::daemonSet));
-        proofs = proof("agents", "sum(max by (namespace, workload) (last_over_time(workload:kubepods_pods:count{" + daemonSets + "}[1h])))")
-                + proof("seconds", "max(sum_over_time(workload_container:kubepods_recommendation_observed_seconds:sum1h{" + cluster + ", " + scope + "}[" + range.toSeconds() + "s]))");
+        proofs = proof(
+                        "agents",
+                        "sum(max by (namespace, workload) (last_over_time(workload:kubepods_pods:count{" + daemonSets
+                                + "}[1h])))")
+                + proof(
+                        "seconds",
+                        "max(sum_over_time(workload_container:kubepods_recommendation_observed_seconds:sum1h{" + cluster
+                                + ", " + scope + "}[" + range.toSeconds() + "s]))");
     }
 
     /** @param created a pod's creationTimestamp. In this format, the order of texts is that of times. */
@@ -54,7 +62,8 @@ final class Completeness {
     }
 
     private static String anyOf(List<Agents.Member> agents, Function<Agents.Member, String> name) {
-        return JsonMapper.shared().writeValueAsString(agents.stream().map(name).distinct().collect(Collectors.joining("|")));
+        return JsonMapper.shared()
+                .writeValueAsString(agents.stream().map(name).distinct().collect(Collectors.joining("|")));
     }
 
     private static String proof(String name, String expression) {

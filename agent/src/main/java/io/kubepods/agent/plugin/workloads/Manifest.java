@@ -126,7 +126,8 @@ record Manifest(String path, PodSpec template, String owner, List<String> inComp
     /** The same patch as a whole object, with the values of the earlier component. Empty if there are no values. */
     JsonNode componentPatch(Workload workload, List<WorkloadAdvice.Container> containers) {
         List<WorkloadAdvice.Container> sized = containers.stream()
-                .filter(each -> each.isChanged() || (has(each.container()) && inComponent.contains(nameInAnnotation(each))))
+                .filter(each ->
+                        each.isChanged() || (has(each.container()) && inComponent.contains(nameInAnnotation(each))))
                 .toList();
         ObjectNode patch = JsonMapper.shared().createObjectNode();
         if (!sized.isEmpty()) {
@@ -136,7 +137,9 @@ record Manifest(String path, PodSpec template, String owner, List<String> inComp
                     .putObject("metadata")
                     .put("name", workload.name())
                     .putObject("annotations")
-                    .put(IN_COMPONENT, sized.stream().map(Manifest::nameInAnnotation).collect(Collectors.joining(",")));
+                    .put(
+                            IN_COMPONENT,
+                            sized.stream().map(Manifest::nameInAnnotation).collect(Collectors.joining(",")));
             sized.forEach(each -> write(each, patch));
         }
         return patch;
@@ -147,10 +150,12 @@ record Manifest(String path, PodSpec template, String owner, List<String> inComp
     }
 
     private void write(WorkloadAdvice.Container container, ObjectNode patch) {
-        ObjectNode resources = entry(patch.withObject(path), container.container()).putObject("resources");
+        ObjectNode resources =
+                entry(patch.withObject(path), container.container()).putObject("resources");
         for (WorkloadAdvice.Setting setting : container.settings()) {
             String[] name = setting.setting().split("\\.", -1);
-            if (setting.recommended() != null && (setting.isChanged() || !lacksLimit(container.container(), setting.setting()))) {
+            if (setting.recommended() != null
+                    && (setting.isChanged() || !lacksLimit(container.container(), setting.setting()))) {
                 resources.withObjectProperty(name[0]).put(name[1], setting.recommended());
             }
         }

@@ -53,7 +53,12 @@ final class NeedHistory {
     }
 
     /** Returns why the store has only a part of the history, if its answers show that. */
-    static Optional<String> read(Prometheus.Store store, String cluster, Duration range, List<WorkloadNeeds> workloads, List<Agents.Member> agents)
+    static Optional<String> read(
+            Prometheus.Store store,
+            String cluster,
+            Duration range,
+            List<WorkloadNeeds> workloads,
+            List<Agents.Member> agents)
             throws IOException, InterruptedException {
         Map<List<String>, WorkloadNeeds> byName = workloads.stream()
                 .collect(Collectors.toMap(

@@ -23,7 +23,6 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,7 +49,8 @@ public final class Prometheus {
     @Option(
             names = "--prometheus",
             paramLabel = "ADDRESS",
-            description = "Where the history is: a URL, NAMESPACE/SERVICE:PORT, or none. Default: the chart's plugin.prometheus, or a Service next to the agents.")
+            description =
+                    "Where the history is: a URL, NAMESPACE/SERVICE:PORT, or none. Default: the chart's plugin.prometheus, or a Service next to the agents.")
     private String address = "";
 
     @Option(
@@ -84,7 +84,8 @@ public final class Prometheus {
     record Source(Store store, Optional<String> problem) {}
 
     /** @param notes gets a sentence about the store that was found, or about why there is none */
-    Optional<Source> connect(Cluster cluster, List<Agents.Member> agents, UnaryOperator<String> environment, List<String> notes)
+    Optional<Source> connect(
+            Cluster cluster, List<Agents.Member> agents, UnaryOperator<String> environment, List<String> notes)
             throws IOException, InterruptedException {
         if (address.matches("https?://.*")) {
             return Optional.of(new Source(atUrl(environment), Optional.empty()));

@@ -150,7 +150,8 @@ final class Proposal {
                 reason.code());
     }
 
-    @Nullable String quantity(long amount) {
+    @Nullable
+    String quantity(long amount) {
         return amount == ABSENT
                 ? null
                 : resource == Resource.CPU ? QuantityText.milliCpu(amount) : QuantityText.bytes(amount);

@@ -37,7 +37,12 @@ final class StoreServices {
         Set<String> namespaces = agents.stream().map(Agents.Member::namespace).collect(Collectors.toSet());
         Set<String> trusted = new LinkedHashSet<>();
         for (String namespace : namespaces) {
-            cluster.list("apps/v1/daemonsets", namespace, "", "", each -> trusted.add(text(each.at("/metadata/annotations"), CHOSEN)));
+            cluster.list(
+                    "apps/v1/daemonsets",
+                    namespace,
+                    "",
+                    "",
+                    each -> trusted.add(text(each.at("/metadata/annotations"), CHOSEN)));
         }
         trusted.removeIf(Prometheus.SERVICE.asMatchPredicate().negate());
         if (!trusted.isEmpty()) {
@@ -47,7 +52,8 @@ final class StoreServices {
         for (String labels : SELECTORS) {
             cluster.list("services", "", labels, "", service -> {
                 String namespace = text(service.path("metadata"), "namespace");
-                String name = namespace + "/" + text(service.path("metadata"), "name") + ":" + service.at("/spec/ports/0/port").asInt(80);
+                String name = namespace + "/" + text(service.path("metadata"), "name") + ":"
+                        + service.at("/spec/ports/0/port").asInt(80);
                 (namespaces.contains(namespace) ? trusted : others).add(name);
             });
         }
@@ -60,24 +66,37 @@ final class StoreServices {
     }
 
     /** Says why the Service may not reach all of the history. prometheus-operated selects all shards and all Prometheus objects of its namespace. */
-    static Optional<String> problem(Cluster cluster, String namespace, String name) throws IOException, InterruptedException {
+    static Optional<String> problem(Cluster cluster, String namespace, String name)
+            throws IOException, InterruptedException {
         List<String> selector = new ArrayList<>();
         Set<List<Object>> stores = new HashSet<>();
         try {
-            cluster.list("services", namespace, "", "metadata.name=" + name, service -> service.at("/spec/selector")
-                    .forEachEntry((key, value) -> selector.add(key + "=" + value.asString(""))));
+            cluster.list(
+                    "services",
+                    namespace,
+                    "",
+                    "metadata.name=" + name,
+                    service -> service.at("/spec/selector")
+                            .forEachEntry((key, value) -> selector.add(key + "=" + value.asString(""))));
             if (!selector.isEmpty()) {
-                cluster.list("pods", namespace, String.join(",", selector), "", json -> PodReader.read(json, Set.of())
-                        .filter(pod -> !pod.info().hasEnded())
-                        .ifPresent(pod -> stores.add(List.of(
-                                pod.workload(),
-                                text(json.at("/metadata/labels"), "operator.prometheus.io/shard")))));
+                cluster.list(
+                        "pods",
+                        namespace,
+                        String.join(",", selector),
+                        "",
+                        json -> PodReader.read(json, Set.of())
+                                .filter(pod -> !pod.info().hasEnded())
+                                .ifPresent(pod -> stores.add(List.of(
+                                        pod.workload(),
+                                        text(json.at("/metadata/labels"), "operator.prometheus.io/shard")))));
             }
         } catch (Cluster.ForbiddenException e) {
-            return Optional.of("Cannot check whether the Service " + name + " selects several shards. " + e.getMessage());
+            return Optional.of(
+                    "Cannot check whether the Service " + name + " selects several shards. " + e.getMessage());
         }
         return stores.size() > 1
-                ? Optional.of("The Service " + name + " selects " + stores.size() + " shards or separate servers, and each query reaches one of them.")
+                ? Optional.of("The Service " + name + " selects " + stores.size()
+                        + " shards or separate servers, and each query reaches one of them.")
                 : Optional.empty();
     }
 }

@@ -63,7 +63,8 @@ record VerticalAutoscaler(String name, boolean setsLimit, long maxAllowed) {
             fix += " Raise maxAllowed." + key + " to at least that value too.";
         }
         if (lacksLimit) {
-            fix += " It keeps the template's ratio of limit to request, so the limit becomes at least " + limit.quantity(limit.need) + ".";
+            fix += " It keeps the template's ratio of limit to request, so the limit becomes at least "
+                    + limit.quantity(limit.need) + ".";
         }
         return Optional.of(fix);
     }

@@ -86,7 +86,11 @@ public final class WorkloadAdvisor {
 
     /** @param isForComponent true for the patches of a Kustomize component */
     public WorkloadAdvice.Report advise(
-            Agents agents, Prometheus prometheus, Duration range, UnaryOperator<String> environment, boolean isForComponent)
+            Agents agents,
+            Prometheus prometheus,
+            Duration range,
+            UnaryOperator<String> environment,
+            boolean isForComponent)
             throws IOException, InterruptedException {
         List<Agents.Member> members = members(agents);
         Optional<Prometheus.Source> source = prometheus.connect(cluster, members, environment, notes);
@@ -131,7 +135,8 @@ public final class WorkloadAdvisor {
     }
 
     /** Returns false if the store may belong to another cluster, or has only a part of the history. */
-    private boolean readHistory(Prometheus.Source source, @Nullable String chosenLabel, Duration range, List<Agents.Member> agents)
+    private boolean readHistory(
+            Prometheus.Source source, @Nullable String chosenLabel, Duration range, List<Agents.Member> agents)
             throws IOException, InterruptedException {
         Prometheus.Store store = source.store();
         String label = chosenLabel == null ? NeedHistory.clusterOf(runningPodUids(agents), store) : chosenLabel;

@@ -1,8 +1,5 @@
 package io.kubepods.agent.plugin.workloads;
 
-import static io.kubepods.agent.kube.KubernetesJson.objects;
-import static io.kubepods.agent.kube.KubernetesJson.text;
-
 import io.kubepods.advice.Basis;
 import io.kubepods.advice.Resource;
 import io.kubepods.advice.ResourceSetting;
@@ -33,7 +30,6 @@ import java.util.function.BinaryOperator;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Collects what is known about one workload. Amounts are thousandths of a core or bytes, by the name of the setting. */

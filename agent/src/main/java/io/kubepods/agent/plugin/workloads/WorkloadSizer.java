@@ -49,7 +49,12 @@ final class WorkloadSizer {
     private final List<String> autoscalerFixes = new ArrayList<>();
 
     /** @param nodeSize absent if it is unknown */
-    WorkloadSizer(WorkloadNeeds needs, LimitRanges ranges, Autoscalers autoscalers, Quantities nodeSize, Set<String> silentNodes) {
+    WorkloadSizer(
+            WorkloadNeeds needs,
+            LimitRanges ranges,
+            Autoscalers autoscalers,
+            Quantities nodeSize,
+            Set<String> silentNodes) {
         hasSilentNode = needs.activePods().stream().anyMatch(pod -> silentNodes.contains(pod.node()));
         this.needs = needs;
         this.ranges = ranges;
@@ -127,7 +132,8 @@ final class WorkloadSizer {
 
     /** By default it changes neither init containers nor the pod's own resources. */
     private Optional<VerticalAutoscaler> vertical(String name, Resource resource) {
-        boolean isRegular = spec.containers().stream().anyMatch(each -> each.name().equals(name));
+        boolean isRegular =
+                spec.containers().stream().anyMatch(each -> each.name().equals(name));
         return isRegular ? autoscalers.vertical(needs, name, resource) : Optional.empty();
     }
 
@@ -184,7 +190,8 @@ final class WorkloadSizer {
         boolean mustBeEqual = isEqual && qos == QosClass.GUARANTEED;
         Optional<Why> fixedRatio = autoscalers.unknownVertical().filter(why -> limit.now != ABSENT && !isEqual);
         fixedRatio.ifPresent(why -> limit.atLeast(limit.now, why));
-        Optional<Why> scaled = autoscalers.scalingBy(needs, pair.container, resource).or(() -> fixedRatio);
+        Optional<Why> scaled =
+                autoscalers.scalingBy(needs, pair.container, resource).or(() -> fixedRatio);
         if (scaled.isPresent()) {
             request.force(request.now, scaled.get());
             limit.force(mustBeEqual ? limit.now : limit.value, scaled.get().and("a Guaranteed pod's limit equals it"));
@@ -347,7 +354,8 @@ final class WorkloadSizer {
         needs.activePods().stream()
                 .filter(pod -> spec.allContainers()
                         .anyMatch(each -> Stream.of(Resource.values())
-                                .filter(resource -> vertical(each.name(), resource).isEmpty())
+                                .filter(resource ->
+                                        vertical(each.name(), resource).isEmpty())
                                 .anyMatch(resource -> hasMore(pod.spec(), spec, each.name(), resource))))
                 .findFirst()
                 .ifPresent(pod -> notes.add("Pod " + pod.pod()

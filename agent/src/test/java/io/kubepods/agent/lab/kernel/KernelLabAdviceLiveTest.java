@@ -95,7 +95,8 @@ class KernelLabAdviceLiveTest {
 
     @Test
     void aReplacedSnapshotIsNoPeak() throws Exception {
-        Run run = Objects.requireNonNull(run("redis-server", "4 0 0 snapshots").get("snapshots")).get(0);
+        Run run = Objects.requireNonNull(run("redis-server", "4 0 0 snapshots").get("snapshots"))
+                .get(0);
 
         long limit = run.get(Column.MEMORY_LIMIT);
         assertTrue(limit > 125 && limit <= 210, run::toString);

@@ -40,18 +40,26 @@ class PrometheusShardsLiveTest {
     static void startServers(@TempDir Path directory) throws Exception {
         RecordedWeek week = new RecordedWeek(directory);
         // The label cluster keeps the servers' series apart, so that the rules are evaluated only once.
-        String recorded = week.allRecorded(node("a", "a", 0) + node("b", "b", 0) + node("whole", "a", 0) + node("whole", "b", 0)
-                + node("young", "a", 96) + node("young", "b", 96));
+        String recorded = week.allRecorded(node("a", "a", 0)
+                + node("b", "b", 0)
+                + node("whole", "a", 0)
+                + node("whole", "b", 0)
+                + node("young", "a", 96)
+                + node("young", "b", 96));
         shardOfA = start(week, recorded, "a");
         shardOfB = start(week, recorded, "b");
         whole = start(week, recorded, "whole");
         young = start(week, recorded, "young");
     }
 
-    private static RunningPrometheus start(RecordedWeek week, String recorded, String server) throws IOException, InterruptedException {
+    private static RunningPrometheus start(RecordedWeek week, String recorded, String server)
+            throws IOException, InterruptedException {
         String label = "cluster=\"" + server + "\"";
         StringBuilder own = new StringBuilder();
-        recorded.lines().filter(line -> line.contains(label)).forEach(line -> own.append(line.replace(label, "cluster=\"lab\"")).append('\n'));
+        recorded.lines()
+                .filter(line -> line.contains(label))
+                .forEach(line ->
+                        own.append(line.replace(label, "cluster=\"lab\"")).append('\n'));
         RunningPrometheus prometheus = week.load(own.toString());
         prometheus.await("1", "vector(1)");
         return prometheus;
@@ -60,7 +68,8 @@ class PrometheusShardsLiveTest {
     private static String node(String server, String node, int firstHour) {
         StringBuilder out = new StringBuilder();
         String start = "{cluster=\"" + server + "\",instance=\"" + node + "\",";
-        String agent = start + "namespace=\"observing\",pod=\"agent-" + node + "\",workload_kind=\"DaemonSet\",workload=\"agent\"";
+        String agent = start + "namespace=\"observing\",pod=\"agent-" + node
+                + "\",workload_kind=\"DaemonSet\",workload=\"agent\"";
         String pod = start + "namespace=\"shop\",pod=\"web-" + node + "\"";
         String workload = pod + ",workload_kind=\"Deployment\",workload=\"web\"";
         String container = pod + ",container=\"c\"";
@@ -142,7 +151,11 @@ class PrometheusShardsLiveTest {
 
     @Test
     void aReplicaThatTheStoreDoesNotKnowLowersNothing() {
-        cluster.addPod("web", "web-b", "b", "containers: [{name: c, resources: {requests: {memory: 200Mi}, limits: {memory: 200Mi}}}]");
+        cluster.addPod(
+                "web",
+                "web-b",
+                "b",
+                "containers: [{name: c, resources: {requests: {memory: 200Mi}, limits: {memory: 200Mi}}}]");
 
         assertLimit(UNCHANGED, " --prometheus " + url(whole), "");
     }
@@ -158,7 +171,9 @@ class PrometheusShardsLiveTest {
     void theServiceThatTheChartNamesIsUsed() {
         addService("tenant", List.of("forged"), young);
         addService("monitoring", List.of("prometheus-k8s"), whole);
-        cluster.add("{kind: DaemonSet, metadata: {namespace: observing, name: agent, annotations: {kubepods-exporter/prometheus: '%s'}}}".formatted(SERVICE));
+        cluster.add(
+                "{kind: DaemonSet, metadata: {namespace: observing, name: agent, annotations: {kubepods-exporter/prometheus: '%s'}}}"
+                        .formatted(SERVICE));
 
         assertLimit("124Mi", "", "history is from the Service " + SERVICE);
     }
@@ -181,7 +196,9 @@ class PrometheusShardsLiveTest {
                     {kind: Pod, metadata: {namespace: %1$s, name: %2$s-%3$d, uid: p%3$d, labels: {app: prometheus},
                       ownerReferences: [{kind: StatefulSet, name: %2$s, controller: true}]}}""".formatted(namespace, statefulSets.get(i), i));
         }
-        cluster.services.put(namespace + "/prometheus-operated:9090", Stream.of(servers).map(server -> url(server) + "&").toList());
+        cluster.services.put(
+                namespace + "/prometheus-operated:9090",
+                Stream.of(servers).map(server -> url(server) + "&").toList());
     }
 
     private static String url(RunningPrometheus server) {
@@ -189,7 +206,8 @@ class PrometheusShardsLiveTest {
     }
 
     private void assertLimit(String expected, String flags, String remark) {
-        SimulatedCluster.Result patch = cluster.run("advise deploy/web -o patch --prometheus-cluster=lab" + flags).exits(0);
+        SimulatedCluster.Result patch = cluster.run("advise deploy/web -o patch --prometheus-cluster=lab" + flags)
+                .exits(0);
         assertEquals(expected, patch.json().findPath("limits").path("memory").asString(""), patch::toString);
         patch.has(remark);
     }

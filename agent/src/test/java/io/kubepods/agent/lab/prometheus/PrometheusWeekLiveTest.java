@@ -14,13 +14,9 @@ import io.kubepods.agent.lab.prometheus.SimulatedContainer.Need;
 import io.kubepods.agent.lab.prometheus.SimulatedContainer.Settings;
 import io.kubepods.agent.plugin.SimulatedCluster;
 import io.kubepods.agent.pods.QuantityReader;
-import io.kubepods.agent.support.Rules;
 import io.kubepods.dashboards.Dashboard;
 import io.kubepods.kubelet.Quantities;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,7 +35,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
 
 /**
  * A week of 50 workloads on 20 nodes. A real Prometheus evaluates the recording rules over the whole week. Then the same workloads live a
@@ -277,9 +272,15 @@ class PrometheusWeekLiveTest {
                     Objects.requireNonNull(advised.get(name)).path(part));
             column(prometheus, MANIFESTS, part + ".cpu", "7d")
                     .forEach((name, cores) -> assertEquals(cores, of.apply(name).cpuMillis() / 1e3, name));
-            column(prometheus, MANIFESTS, part + ".memory", "7d")
-                    .forEach((name, bytes) ->
-                            assertEquals(bytes.longValue(), of.apply(name).memoryBytes(), name));
+            Map<String, Double> memory = column(prometheus, MANIFESTS, part + ".memory", "7d");
+            for (Workload each : workloads) {
+                long needed = Objects.requireNonNull(memory.get(each.name())).longValue();
+                long half = Resource.MEMORY.roundUp((long) (each.settings().memoryLimit() * MIB / 2));
+                assertEquals(
+                        part.equals("limits") ? Math.max(needed, half) : needed,
+                        of.apply(each.name()).memoryBytes(),
+                        each.name());
+            }
         }
     }
 

@@ -1,39 +1,14 @@
 package io.kubepods.agent.lab.prometheus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.advice.Recommendation;
-import io.kubepods.advice.Resource;
-import io.kubepods.advice.ResourceSetting;
-import io.kubepods.agent.lab.prometheus.SimulatedContainer.Need;
-import io.kubepods.agent.lab.prometheus.SimulatedContainer.Settings;
-import io.kubepods.agent.plugin.SimulatedCluster;
-import io.kubepods.agent.pods.QuantityReader;
 import io.kubepods.agent.support.Rules;
-import io.kubepods.dashboards.Dashboard;
-import io.kubepods.kubelet.Quantities;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
-import java.util.SplittableRandom;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 

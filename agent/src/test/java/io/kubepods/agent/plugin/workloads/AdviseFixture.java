@@ -53,7 +53,8 @@ abstract class AdviseFixture {
         return cluster.run("advise deploy/web -o patch").exits(0);
     }
 
-    ObjectNode addReplica(String node, String spec, String container, String recommended, String change) throws IOException {
+    ObjectNode addReplica(String node, String spec, String container, String recommended, String change)
+            throws IOException {
         List<String> settings = new ArrayList<>();
         forEach(
                 recommended,

@@ -68,7 +68,8 @@ class HarmlessAdviceTest extends AdviseFixture {
             Auto    | containerName: '*'}, {containerName: c, mode: 'Off'         | - 368Mi - 368Mi | ''
             Off     | containerName: c                                            | - 368Mi - 368Mi | ''
             """)
-    void aVerticalAutoscalerKeepsTheRatioOfTheTemplate(String mode, String policy, String expected, String remark) throws IOException {
+    void aVerticalAutoscalerKeepsTheRatioOfTheTemplate(String mode, String policy, String expected, String remark)
+            throws IOException {
         addKilledReplica("- 64Mi - 128Mi", "- 134Mi - 268Mi", "368Mi");
         addVerticalAutoscaler(mode, policy);
 
@@ -86,7 +87,12 @@ class HarmlessAdviceTest extends AdviseFixture {
     @Test
     void aPodThatItsVerticalAutoscalerServesWellNeedsNothing() throws IOException {
         cluster.addDeployment("web", "containers: [" + container("c", "- 64Mi - 128Mi") + "]");
-        addReplica("a", "containers: [" + container("c", "- 512Mi - 1Gi") + "]", "c", "- 512Mi - 1Gi", "null, need: 400Mi");
+        addReplica(
+                "a",
+                "containers: [" + container("c", "- 512Mi - 1Gi") + "]",
+                "c",
+                "- 512Mi - 1Gi",
+                "null, need: 400Mi");
         addVerticalAutoscaler("Auto", "");
 
         cluster.run("advise").has("^1 workload in the namespace shop: 0 too small");
@@ -129,7 +135,8 @@ class HarmlessAdviceTest extends AdviseFixture {
             other    | type: cpu, metricType: Utilization                                 | ''               | 2 2Gi 3 2Gi | ''
             other    | type: kafka                                                        | .*/scaledobjects | 1 1Gi 3 2Gi | permission to list scaledobjects
             """)
-    void aPausedScaledObjectKeepsItsRequest(String target, String trigger, String forbidden, String expected, String remark) throws IOException {
+    void aPausedScaledObjectKeepsItsRequest(
+            String target, String trigger, String forbidden, String expected, String remark) throws IOException {
         String spec = "containers: [" + container("c", "1 1Gi 2 2Gi") + "]";
         cluster.addDeployment("web", spec);
         addReplica("a", spec, "c", "2 2Gi 3 -", "raise");
@@ -146,14 +153,18 @@ class HarmlessAdviceTest extends AdviseFixture {
     void aLimitThatAWebhookLoweredIsChangedThere() throws IOException {
         addKilledReplica("- 16Mi - 256Mi", "- 16Mi - 32Mi", "132Mi");
 
-        assertEquals("- - - -", patched(patch().has("limits.memory: it needs 132Mi, but the pods have a limit of 32Mi.*webhook")));
+        assertEquals(
+                "- - - -",
+                patched(patch().has("limits.memory: it needs 132Mi, but the pods have a limit of 32Mi.*webhook")));
     }
 
     @ParameterizedTest
     @CsvSource({"256Mi, false", "32Mi, true"})
-    void explainHasABlockToCopyOnlyIfThePodHasTheValuesOfTheTemplate(String limit, boolean hasBlock) throws IOException {
-        cluster.add("{kind: ReplicaSet, metadata: {namespace: shop, name: web-h}, spec: {template: {spec: {containers: [%s]}}}}"
-                .formatted(container("c", "- 16Mi - " + limit)));
+    void explainHasABlockToCopyOnlyIfThePodHasTheValuesOfTheTemplate(String limit, boolean hasBlock)
+            throws IOException {
+        cluster.add(
+                "{kind: ReplicaSet, metadata: {namespace: shop, name: web-h}, spec: {template: {spec: {containers: [%s]}}}}"
+                        .formatted(container("c", "- 16Mi - " + limit)));
         cluster.addPod("web", "web-0", "a", "containers: [" + container("c", "- 16Mi - 32Mi") + "]");
         cluster.addAgent("a", Map.of("/api/v1/explain", """
                 {namespace: shop, pod: web-0, resize: none, qos: {}, problems: [], containers: [{container: c}], recommended: [{container: c, observedMinutes: 40, settings: [
@@ -168,12 +179,16 @@ class HarmlessAdviceTest extends AdviseFixture {
     private void addVerticalAutoscaler(String mode, String policy) {
         cluster.add("""
                 {apiVersion: autoscaling.k8s.io/v1, kind: VerticalPodAutoscaler, metadata: {namespace: shop, name: v},
-                  spec: {targetRef: {kind: Deployment, name: web}, updatePolicy: {updateMode: %s}, resourcePolicy: {containerPolicies: [{%s}]}}}"""
-                .formatted(mode, policy));
+                  spec: {targetRef: {kind: Deployment, name: web}, updatePolicy: {updateMode: %s}, resourcePolicy: {containerPolicies: [{%s}]}}}""".formatted(mode, policy));
     }
 
     private ObjectNode addKilledReplica(String template, String pod, String need) throws IOException {
         cluster.addDeployment("web", "containers: [" + container("c", template) + "]");
-        return addReplica("a", "containers: [" + container("c", pod) + "]", "c", "- " + need + " - " + need, "raise, reasonCode: oom_kill");
+        return addReplica(
+                "a",
+                "containers: [" + container("c", pod) + "]",
+                "c",
+                "- " + need + " - " + need,
+                "raise, reasonCode: oom_kill");
     }
 }

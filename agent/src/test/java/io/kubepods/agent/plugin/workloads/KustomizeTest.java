@@ -19,7 +19,11 @@ class KustomizeTest extends AdviseFixture {
 
     @Test
     void eachPatchHasItsReasonsAndTextStaysInItsComment() throws IOException {
-        YAMLMapper.shared().readerFor(ObjectNode.class).<ObjectNode>readValues(OVERLAY.resolve("base.yaml")).readAll().forEach(this::apply);
+        YAMLMapper.shared()
+                .readerFor(ObjectNode.class)
+                .<ObjectNode>readValues(OVERLAY.resolve("base.yaml"))
+                .readAll()
+                .forEach(this::apply);
         cluster.addDeployment("elsewhere", "containers: [" + container("c", "- 1Gi - -") + "]");
         cluster.add("""
                 {kind: HorizontalPodAutoscaler, metadata: {namespace: shop, name: h},
@@ -41,7 +45,9 @@ class KustomizeTest extends AdviseFixture {
 
         String component = cluster.run("advise -o kustomize").exits(0).out();
 
-        assertEquals("[apiVersion, kind, patches]", YAMLMapper.shared().readTree(component).propertyNames().toString());
+        assertEquals(
+                "[apiVersion, kind, patches]",
+                YAMLMapper.shared().readTree(component).propertyNames().toString());
         GoldenFile.check(OVERLAY.resolve("sizes/kustomization.yaml"), component);
     }
 
@@ -69,7 +75,9 @@ class KustomizeTest extends AdviseFixture {
 
         assertEquals(1, patches.size());
         JsonNode patch = YAMLMapper.shared().readTree(patches.at("/0/patch").asString());
-        assertEquals("[" + container("c", "1 1Gi - 3Gi") + "]", patch.at("/spec/template/spec/containers").toString());
+        assertEquals(
+                "[" + container("c", "1 1Gi - 3Gi") + "]",
+                patch.at("/spec/template/spec/containers").toString());
         assertEquals("c", patch.findPath("kubepods-exporter/sized").asString());
     }
 
@@ -93,6 +101,8 @@ class KustomizeTest extends AdviseFixture {
     }
 
     private JsonNode patches() {
-        return YAMLMapper.shared().readTree(cluster.run("advise -o kustomize").exits(0).out()).path("patches");
+        return YAMLMapper.shared()
+                .readTree(cluster.run("advise -o kustomize").exits(0).out())
+                .path("patches");
     }
 }
