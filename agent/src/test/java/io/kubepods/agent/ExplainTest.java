@@ -99,7 +99,7 @@ class ExplainTest {
                 No problem found.
 
                 Not checked: CPU throttling (not watched long enough); waits for CPU, memory and I/O (the kernel has no pressure files);
-                             the pod's Events (kubectl kubepods explain reads them).
+                             growth of memory (not watched long enough); the pod's Events (kubectl kubepods explain reads them).
 
                 Burstable, because container api has a CPU request of 100m, but a limit of 200m.
                 When memory is short: evicted as number 1 of 4.

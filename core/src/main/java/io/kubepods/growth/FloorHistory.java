@@ -1,7 +1,6 @@
 package io.kubepods.growth;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +17,7 @@ public final class FloorHistory {
     private static final long SECOND = 1_000_000_000L;
     private static final int FINEST_SECONDS = 15;
     private static final char UNKNOWN = 0;
-    private static final int SAVED_BYTES = Long.BYTES + Integer.BYTES + 1 + Character.BYTES * RINGS * SLOTS;
+    private static final int SAVED_BYTES = Long.BYTES + 2 * Integer.BYTES + 1 + Character.BYTES * RINGS * SLOTS;
 
     /** A value is a float of 4 KiB units with 11 bits of mantissa: exact to 0.05 %, and at most 16 TiB. */
     private static final int UNIT = 4_096;
@@ -32,6 +31,9 @@ public final class FloorHistory {
 
     /** The time of the last value, since the origin. */
     private long second;
+
+    /** Slots that begin before this second belong to a process that was killed. */
+    private long since;
 
     private long lastBytes;
 
@@ -74,7 +76,7 @@ public final class FloorHistory {
 
     /** Call after an OOM kill that the container has survived. What grows afterwards is another process. */
     public void startAgain() {
-        Arrays.fill(slots, UNKNOWN);
+        since = second + 1;
         isGrowing = false;
     }
 
@@ -89,13 +91,19 @@ public final class FloorHistory {
         return isRecent ? found.toTrend(0) : null;
     }
 
-    /** For each age in seconds, returns the lowest value of the slot at that time. In a gap, that is the last known one. */
-    public long[] at(int[] ages) {
+    /** How long it has had values. */
+    public long seconds() {
+        return second;
+    }
+
+    /** For each age in seconds, returns the floor so long before the last {@link #trend}. In a gap, that is the last known value. */
+    public long[] before(int[] ages) {
+        long skipped = second - foundAt + FINEST_SECONDS; // the slot of that time may have a value from after a kill
         long[] values = new long[ages.length];
         int[] newer = {-1};
-        visit((secondsAgo, bytes) -> {
+        visit(0, (secondsAgo, bytes) -> {
             for (int i = 0; i < ages.length; i++) {
-                values[i] = ages[i] > newer[0] ? bytes : values[i];
+                values[i] = ages[i] + skipped > newer[0] ? bytes : values[i];
             }
             newer[0] = secondsAgo;
         });
@@ -110,13 +118,17 @@ public final class FloorHistory {
 
     /** Visits the newest slot first, and each time in the finest ring that has it. */
     void visit(Visitor visitor) {
+        visit(since, visitor);
+    }
+
+    private void visit(long firstSecond, Visitor visitor) {
         long covered = second + 1;
         for (int ring = 0; ring < RINGS; ring++) {
             long width = width(ring);
             long oldest = Math.max(0, second / width - SLOTS + 1);
             for (long slot = Math.floorDiv(covered - 1, width); slot >= oldest; slot--) {
                 char value = slots[index(ring, slot)];
-                if (value != UNKNOWN) {
+                if (value != UNKNOWN && slot * width >= firstSecond) {
                     visitor.slot((int) (second - slot * width), decode(value));
                 }
             }
@@ -125,7 +137,10 @@ public final class FloorHistory {
     }
 
     byte[] save() {
-        ByteBuffer saved = ByteBuffer.allocate(SAVED_BYTES).putLong(origin).putInt((int) second);
+        ByteBuffer saved = ByteBuffer.allocate(SAVED_BYTES)
+                .putLong(origin)
+                .putInt((int) second)
+                .putInt((int) since);
         saved.put((byte) (isGrowing ? 1 : 0)).asCharBuffer().put(slots);
         return saved.array();
     }
@@ -145,6 +160,7 @@ public final class FloorHistory {
         if (savedSecond >= 0 && age >= savedSecond && age <= Integer.MAX_VALUE) {
             origin = savedOrigin;
             second = savedSecond;
+            since = saved.getInt();
             isGrowing = saved.get() == 1;
             saved.asCharBuffer().get(slots);
             look();

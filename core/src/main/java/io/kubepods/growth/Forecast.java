@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Forecast(Trend trend, Room room, long secondsLeft, boolean isAgain, boolean isWarning) {
     /** Most programs grow for a few minutes after their start. */
-    private static final long MIN_SECONDS = 300;
+    public static final long MIN_SECONDS = 300;
 
     private static final long YOUNG_SECONDS = 15 * 60;
     private static final long HOUR = 3_600;

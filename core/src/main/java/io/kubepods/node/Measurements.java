@@ -76,6 +76,7 @@ public record Measurements(
      * @param reclaim null also if it has neither reached a limit nor waited for memory
      * @param trend null also if its memory does not grow steadily
      * @param forecast null also before an end
+     * @param historySeconds for how long its growth has been watched
      */
     public record Memory(
             @Nullable Long workingSetBytes,
@@ -89,9 +90,10 @@ public record Measurements(
             @Nullable Reclaim reclaim,
             Reclaim.@Nullable Lately lately,
             @Nullable Trend trend,
-            @Nullable Forecast forecast) {
+            @Nullable Forecast forecast,
+            @Nullable Long historySeconds) {
         public static final Memory UNKNOWN =
-                new Memory(null, null, null, null, null, null, null, null, null, null, null, null);
+                new Memory(null, null, null, null, null, null, null, null, null, null, null, null, null);
     }
 
     public static Measurements unknown(String container) {
@@ -129,7 +131,8 @@ public record Measurements(
                 Reclaim.of(container),
                 Reclaim.lately(container),
                 container.trend(),
-                container.forecast());
+                container.forecast(),
+                container.floor == null ? null : container.floor.seconds());
         Cpu cpu = cpu(container, container.throttle().ratio(), container.podThrottleRatio());
         return new Measurements(
                 container.name(), cpu, memory, waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE), null);
@@ -156,6 +159,7 @@ public record Measurements(
                         Reclaim.of(container),
                         null,
                         container.floor == null ? null : container.floor.trendBeforeEnd(),
+                        null,
                         null),
                 waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE),
                 null);

@@ -18,13 +18,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the limit that each growing container reaches first: its own, its pod's or the node's. */
 public final class Forecaster {
-    /** A pod's limit is often that of its only container, and the sandbox takes a little of it. */
-    private static final double SAME_LIMIT = 0.02;
+    /** The share of a limit that is negligible. */
+    private static final double LITTLE = 0.02;
 
     private final NodeModel model;
     private final Map<ContainerState, Trend> growing = new HashMap<>();
@@ -73,10 +74,10 @@ public final class Forecaster {
         if (pod == null || free == Value.MAX) {
             return null;
         }
-        double others = others(container, true);
         long limit = pod.sample().single(CgroupFile.MEMORY_MAX);
-        boolean isLikeOwn = own != null && others == 0 && free > own.freeBytes() - SAME_LIMIT * limit;
-        return isLikeOwn ? null : new Room(Limit.POD, limit, free, others);
+        // A pod's limit is often that of its only container, and the sandbox takes a little of it.
+        boolean isLikeOwn = own != null && free > own.freeBytes() - LITTLE * limit && limit <= own.limitBytes();
+        return isLikeOwn ? null : shared(container, Limit.POD, limit, free);
     }
 
     /** The kubelet evicts pods if the node or all pods together have less left than its threshold. */
@@ -91,7 +92,7 @@ public final class Forecaster {
             free = Math.min(free, free(above));
         }
         long untilEviction = free - Math.max(0, memory.evictionThreshold());
-        return new Room(Limit.NODE, memory.total(), untilEviction, others(container, false));
+        return shared(container, Limit.NODE, memory.total(), untilEviction);
     }
 
     /** What is left below memory.max when all cache is reclaimed; {@link Value#MAX} without a limit, or if that is unknown. */
@@ -106,12 +107,28 @@ public final class Forecaster {
         return Value.isNumber(limit) && sample.workingSet() >= 0 ? limit - sample.workingSet() + cache : Value.MAX;
     }
 
-    private double others(ContainerState container, boolean isOfPod) {
-        return growing.entrySet().stream()
-                .filter(each ->
-                        each.getKey() != container && (!isOfPod || each.getKey().pod() == container.pod()))
-                .mapToDouble(each -> each.getValue().bytesPerSecond())
-                .sum();
+    /**
+     * Returns null if this container has little part in filling the limit. Others count unless their growth is much younger, or their own limit
+     * stops them first.
+     */
+    private @Nullable Room shared(ContainerState container, Limit kind, long limit, long free) {
+        Trend own = Objects.requireNonNull(growing.get(container));
+        double sum = 0;
+        double fastest = 0;
+        for (Map.Entry<ContainerState, Trend> each : growing.entrySet()) {
+            ContainerState other = each.getKey();
+            Trend trend = each.getValue();
+            Room room = ownRoom(other, trend);
+            if (other != container
+                    && (kind == Limit.NODE || other.pod() == container.pod())
+                    && 2 * trend.seconds() >= own.seconds()
+                    && (room == null || room.freeBytes() > free)) {
+                sum += trend.bytesPerSecond();
+                fastest = Math.max(fastest, trend.bytesPerSecond());
+            }
+        }
+        boolean matters = 3 * own.bytesPerSecond() >= fastest && own.toBytes() - own.fromBytes() >= LITTLE * limit;
+        return matters ? new Room(kind, limit, free, sum) : null;
     }
 
     private static @Nullable Trend beforeKill(ContainerState container, TerminationLog ends) {

@@ -283,7 +283,7 @@ final class Evidence {
         int[] ages = IntStream.range(0, FLOOR_STEPS)
                 .map(i -> (FLOOR_STEPS - 1 - i) * step)
                 .toArray();
-        return new Series(ages, seen.floor.at(ages));
+        return new Series(ages, seen.floor.before(ages));
     }
 
     private static @Nullable Long ifSet(long amount) {

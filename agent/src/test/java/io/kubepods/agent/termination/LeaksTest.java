@@ -89,6 +89,13 @@ class LeaksTest extends EndsNode {
     }
 
     @Test
+    void aLittleGrowthIsNotBlamedForAFullNode() throws IOException {
+        Files.writeString(node.procfs.resolve("meminfo"), "MemTotal: 8388608 kB\nMemAvailable: 1024 kB\n");
+        grow(1, 7);
+        assertEquals("", series(TIME_LEFT));
+    }
+
+    @Test
     void theHistoryOutlivesTheAgent() {
         grow(4, 20);
         FloorHistories.State saved = sampler.floors();
@@ -105,6 +112,8 @@ class LeaksTest extends EndsNode {
         restartAfterKill();
         assertHas("Its memory grew steadily from 80Mi to 25", explain());
         assertHas("a higher limit only delays the next kill: by about 23 min if you double it", explain());
+        assertHas("Memory ▃▃▃▄▄", explain());
+        assertHas("██ up to 25", explain());
         assertEquals("", series(TIME_LEFT));
         restartAgent();
         grow(11, 3);

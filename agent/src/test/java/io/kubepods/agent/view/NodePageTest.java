@@ -185,6 +185,28 @@ class NodePageTest {
     }
 
     @Test
+    void longGrowthHasAChartOfItsOwn() throws IOException {
+        Map<String, Object> minutes = Map.of("secondsAgo", List.of(600, 0), "values", List.of(99, 100));
+        Map<String, Object> run = Map.of(
+                "container",
+                "cart",
+                "containerId",
+                "id",
+                "end",
+                "2026-03-01T10:00:00Z",
+                "workingSetBytes",
+                minutes,
+                "millicores",
+                minutes,
+                "throttledPercent",
+                minutes,
+                "floorBytes",
+                Map.of("secondsAgo", List.of(7_200, 3_600, 0), "values", List.of(0, 50, 100)));
+        String page = podPage(THREE, Map.of("namespace", "shop", "pod", "cart", "history", List.of(run)));
+        assertTrue(page.matches("(?s).*cannot be reclaimed.*08:00:00.*\"M56 150L56 150L283 84L510 18\".*"), page);
+    }
+
+    @Test
     void countsFollowTheFilter() throws IOException {
         assertTrue(page(THREE, "namespace", "shop").contains("<dd>2, 1 in trouble</dd>"));
     }

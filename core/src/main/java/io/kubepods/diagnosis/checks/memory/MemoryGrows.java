@@ -31,7 +31,10 @@ public final class MemoryGrows implements Check {
     public Result run(Facts facts) {
         Forecast forecast = facts.measured().memory().forecast();
         if (forecast == null) {
-            return Result.FINE;
+            Long watched = facts.measured().memory().historySeconds();
+            return watched != null && watched < Forecast.MIN_SECONDS
+                    ? Result.unknown("growth of memory", "not watched long enough")
+                    : Result.FINE;
         }
         Trend trend = forecast.trend();
         String title = "its memory " + (forecast.isAgain() ? "is growing again, by " : "grows by ")

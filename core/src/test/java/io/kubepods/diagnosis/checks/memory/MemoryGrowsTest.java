@@ -24,6 +24,7 @@ class MemoryGrowsTest {
 
     @Test
     void fineWithoutAForecast() {
-        assertVerdict("fine", verdict(new MemoryGrows(), "memory.limitBytes=256Mi, memory.workingSetBytes=200Mi"));
+        assertVerdict("fine", verdict(new MemoryGrows(), "memory.historySeconds=300"));
+        assertVerdict("not checked: growth…", verdict(new MemoryGrows(), "memory.historySeconds=299"));
     }
 }
