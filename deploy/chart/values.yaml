@@ -104,6 +104,8 @@ kubeEvents: false
 kubelet:
   # Read the kubelet's configuration (--kubelet.config). Adds the permission to get nodes/configz, which needs Kubernetes 1.33.
   config: false
+  # Read disk space from the kubelet (--kubelet.stats). Adds the permission to get nodes/stats, and up to two series for each pod.
+  stats: false
   # For kubelets with a serving certificate that is not signed by the cluster's CA.
   insecureSkipTlsVerify: false
 
@@ -235,7 +237,7 @@ dashboards:
   annotations: {}
 
 networkPolicy:
-  # Allow connections only from the peers below, and to the API server; with kubelet.config also to the kubelet. The kubelet's probes always
+  # Allow connections only from the peers below, and to the API server; with kubelet.config or .stats also to the kubelet. Its probes always
   # pass.
   enabled: false
   # NetworkPolicyPeers that may scrape. [] allows all.

@@ -339,6 +339,17 @@ groups:
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspodthreadsnearlimit
 
+  - alert: KubepodsPodStorageNearLimit
+    expr: kubepods_pod_ephemeral_storage_usage_bytes / kubepods_pod_ephemeral_storage_limit_bytes > 0.9
+    for: 2m
+    labels: {severity: warning}
+    annotations:
+      summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} is close to its limit of ephemeral storage.
+      description: >-
+        It uses {{ $value | humanizePercentage }} of the allowed disk space. Above the limit, the kubelet evicts it.
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspodstoragenearlimit
+
   - alert: KubepodsDrift
     expr: kubepods_container_drift == 1 or kubepods_pod_drift == 1 or kubepods_slice_drift == 1
     for: 30m

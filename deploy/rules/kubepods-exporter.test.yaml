@@ -973,6 +973,28 @@ tests:
   - {series: 'kubepods_container_cpu_contention_ratio{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c"}', values: '0+0x24 0.9+0x5'}
   alert_rule_test:
   - {alertname: KubepodsCpuContention, eval_time: 30m, exp_alerts: []}
+- name: "KubepodsPodStorageNearLimit: 950 MB of 1 GB"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_pod_ephemeral_storage_usage_bytes{job="kubepods-exporter", instance="n1", namespace="shop", pod="p"}', values: '950000000+0x60'}
+  - {series: 'kubepods_pod_ephemeral_storage_limit_bytes{job="kubepods-exporter", instance="n1", namespace="shop", pod="p"}', values: '1000000000+0x60'}
+  alert_rule_test:
+  - alertname: KubepodsPodStorageNearLimit
+    eval_time: 30m
+    exp_alerts:
+    - exp_labels: {severity: warning, job: kubepods-exporter, instance: n1, namespace: shop, pod: p}
+      exp_annotations:
+        description: "It uses 95% of the allowed disk space. Above the limit, the kubelet evicts it. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspodstoragenearlimit"
+        summary: "Pod shop/p is close to its limit of ephemeral storage."
+- name: "KubepodsPodStorageNearLimit: a peak of one minute, and a pod without a limit"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_pod_ephemeral_storage_usage_bytes{job="kubepods-exporter", instance="n1", namespace="shop", pod="p"}', values: '800000000+0x29 950000000'}
+  - {series: 'kubepods_pod_ephemeral_storage_limit_bytes{job="kubepods-exporter", instance="n1", namespace="shop", pod="p"}', values: '1000000000+0x30'}
+  - {series: 'kubepods_pod_ephemeral_storage_usage_bytes{job="kubepods-exporter", instance="n1", namespace="shop", pod="q"}', values: '9000000000+0x30'}
+  alert_rule_test:
+  - {alertname: KubepodsPodStorageNearLimit, eval_time: 30m, exp_alerts: []}
 - name: "KubepodsPodThreadsNearLimit: 4,000 of 4,096 threads"
   interval: 1m
   input_series:

@@ -98,6 +98,10 @@ spec:
             - name: KUBEPODS_KUBELET_CONFIG
               value: "true"
             {{- end }}
+            {{- if .Values.kubelet.stats }}
+            - name: KUBEPODS_KUBELET_STATS
+              value: "true"
+            {{- end }}
             {{- if .Values.kubelet.insecureSkipTlsVerify }}
             - name: KUBEPODS_KUBELET_INSECURE_SKIP_TLS_VERIFY
               value: "true"

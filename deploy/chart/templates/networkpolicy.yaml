@@ -28,7 +28,7 @@ spec:
         {{- range .Values.networkPolicy.apiServerPorts }}
         - port: {{ . }}
         {{- end }}
-        {{- if .Values.kubelet.config }}
+        {{- if or .Values.kubelet.config .Values.kubelet.stats }}
         - port: 10250
         {{- end }}
 {{- end }}

@@ -34,6 +34,11 @@ rules:
     resources: [nodes/configz]
     verbs: [get]
   {{- end }}
+  {{- if .Values.kubelet.stats }}
+  - apiGroups: [""]
+    resources: [nodes/stats]
+    verbs: [get]
+  {{- end }}
   {{- if .Values.kubeEvents }}
   - apiGroups: [""]
     resources: [events]

@@ -12,6 +12,8 @@
 //   drip SECONDS         allocates 1 MiB, waits so long, and repeats
 //   fill MIB             allocates until the cgroup that is mounted at /kubepods has only so much available
 //   write MIB PATH       reread PATH           reads the file again and again
+//   take MIB PATH        leave PERCENT PATH    allocates so much disk space at once, or all but so much of the disk
+//   grow MIB PATH        appends so much every ten seconds
 //   spin THREADS         uses the CPU in the background
 //   burst MILLISECONDS SECONDS                 is nearly idle for SECONDS, uses so much CPU time, and repeats
 #include <fcntl.h>
@@ -23,6 +25,7 @@
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -112,6 +115,19 @@ static void write_file(long mib, const char *path) {
   close(file);
 }
 
+// Writes nothing, so it leaves the page cache and the disk to the other troubles.
+static void take(long bytes, const char *path) {
+  int file = open(path, O_WRONLY | O_CREAT, 0644);
+  check(posix_fallocate(file, lseek(file, 0, SEEK_END), bytes) == 0, path);
+  close(file);
+}
+
+static void leave(long percent, const char *path) {
+  struct statvfs disk;
+  check(statvfs("/", &disk) == 0, "statvfs");
+  take((disk.f_bavail - disk.f_blocks * percent / 100) * disk.f_frsize, path);
+}
+
 static void reread(const char *path) {
   int file = open(path, O_RDONLY);
   check(file >= 0, path);
@@ -156,6 +172,9 @@ static void act(char *argument) {
   ON("drip") for (;; sleep(number)) hold(1);
   ON("fill") while (available_mib() > number) hold(4);
   ON("write") write_file(number, after + 1);
+  ON("take") take(number * MIB, after + 1);
+  ON("leave") leave(number, after + 1);
+  ON("grow") for (;; sleep(10)) take(number * MIB, after + 1);
   ON("reread") reread(rest);
   ON("spin") while (number-- > 0) in_background(spin);
   ON("burst") for (;; work(number)) doze(atoi(after));

@@ -3,6 +3,7 @@ package io.kubepods.agent;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.cli.LocalNode;
 import io.kubepods.agent.kube.ApiClient;
+import io.kubepods.agent.pods.KubeletStats;
 import io.kubepods.agent.pods.PodEvents;
 import io.kubepods.agent.pods.PodWatcher;
 import io.kubepods.agent.pods.PodsFile;
@@ -47,6 +48,7 @@ public final class Node implements LocalNode {
     final @Nullable PodsFile pods;
     final @Nullable PodWatcher watcher;
     final @Nullable PodEvents events;
+    private final @Nullable KubeletStats stats;
     final KernelLogDevice kernelLog;
     final @Nullable StateFile state;
     private final @Nullable StateSaver saver;
@@ -91,6 +93,9 @@ public final class Node implements LocalNode {
                 ? null
                 : new PodWatcher(api, kube.nodeName(), labels, kube.kubelet(), jitter, clock);
         events = kube == null || api == null || !kube.events() ? null : new PodEvents(api, kube.nodeName(), clock);
+        stats = kube == null || api == null || watcher == null || kube.stats() == PodWatcher.KubeletAccess.NONE
+                ? null
+                : new KubeletStats(api, watcher, kube.stats());
         syncUntil = clock.getAsLong() + syncTimeout.toNanos();
         PodSource names = pods != null ? pods : watcher != null ? watcher : PodSource.NONE;
         PosixFiles files = new PosixFiles();
@@ -111,6 +116,10 @@ public final class Node implements LocalNode {
         }
         if (watcher != null) {
             watcher.start();
+        }
+        if (stats != null) {
+            sampler.useDiskSpace(stats::diskSpace);
+            stats.start();
         }
     }
 
@@ -171,6 +180,8 @@ public final class Node implements LocalNode {
     public void awaitNames() throws InterruptedException {
         if (watcher != null && !watcher.awaitSync(Duration.ofNanos(syncUntil - clock.getAsLong()))) {
             log.warn("No pod list from the API server within --kube.sync-timeout. Continuing without pod names.");
+        } else if (stats != null) {
+            stats.awaitFirstAttempt(Duration.ofNanos(syncUntil - clock.getAsLong()));
         }
     }
 
@@ -204,6 +215,9 @@ public final class Node implements LocalNode {
                 log.warn("No pod list from the API server within --kube.sync-timeout. The agent is ready without pod"
                         + " names and keeps trying.");
             }
+        }
+        if (stats != null) {
+            stats.enforceDeadline();
         }
         sampler.tick();
         if (saver != null) {
@@ -244,6 +258,9 @@ public final class Node implements LocalNode {
         sampler.takeLastOoms().forEach(this::report);
         if (watcher != null) {
             watcher.close();
+        }
+        if (stats != null) {
+            stats.close();
         }
         if (events != null) {
             events.close();

@@ -104,7 +104,7 @@ class RbacTest {
                 node.procfs,
                 node.procfs.resolve("kmsg"),
                 null,
-                new Config.Kube(server.inCluster(), "worker-1", kubelet, Duration.ofMinutes(10), features),
+                new Config.Kube(server.inCluster(), "worker-1", kubelet, Duration.ofMinutes(10), features, kubelet),
                 new Config.Web(ListenAddress.parse("127.0.0.1:0"), "/metrics", null, features),
                 Duration.ofMillis(200),
                 null,

@@ -43,6 +43,10 @@ import io.kubepods.diagnosis.checks.memory.MemoryUnit;
 import io.kubepods.diagnosis.checks.memory.NodeMemoryShort;
 import io.kubepods.diagnosis.checks.memory.PodMemoryNearLimit;
 import io.kubepods.diagnosis.checks.memory.Reclaiming;
+import io.kubepods.diagnosis.checks.storage.FillsNodeDisk;
+import io.kubepods.diagnosis.checks.storage.NodeDiskShort;
+import io.kubepods.diagnosis.checks.storage.StorageNearLimit;
+import io.kubepods.diagnosis.checks.storage.VolumeFull;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -86,6 +90,10 @@ public final class Catalogue {
                             new MemoryHog(),
                             new LeftoverFiles(),
                             new ThreadsNearLimit(),
+                            new StorageNearLimit(),
+                            new VolumeFull(),
+                            new FillsNodeDisk(),
+                            new NodeDiskShort(),
                             new IoWait(),
                             new DiskHog(),
                             new ListenOverflows(),

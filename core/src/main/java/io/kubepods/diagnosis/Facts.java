@@ -5,6 +5,7 @@ import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.Unready;
 import io.kubepods.node.Measurements;
+import io.kubepods.storage.DiskSpace;
 import io.kubepods.termination.Termination;
 import java.time.Instant;
 import java.util.List;
@@ -31,6 +32,7 @@ public record Facts(
         Files files,
         List<Neighbour> neighbours,
         Node node,
+        @Nullable DiskSpace diskSpace,
         @Nullable Termination end) {
     /** @param leftoverBytes files in memory volumes that no running container is charged for */
     public record PodCgroup(
@@ -109,6 +111,7 @@ public record Facts(
                 Files.UNKNOWN,
                 List.of(),
                 Node.UNKNOWN,
+                null,
                 null);
     }
 
@@ -123,6 +126,7 @@ public record Facts(
                 Files.UNKNOWN,
                 List.of(),
                 Node.UNKNOWN,
+                null,
                 end);
     }
 

@@ -1,7 +1,7 @@
 package io.kubepods.kubelet;
 
 /**
- * A threshold of the kubelet for available memory.
+ * A threshold of the kubelet for available memory, disk space or inodes.
  *
  * @param bytes 0 if there is none or it is a percentage
  * @param fraction 0 to 1; 0 if it is not a percentage

@@ -15,7 +15,23 @@ import org.jspecify.annotations.Nullable;
  * @param containers all containers by id without the runtime's prefix, including init and ephemeral ones, running or ended
  */
 public record Pod(
-        String uid, String namespace, String name, Map<String, Container> containers, Info info, Lifecycle lifecycle) {
+        String uid,
+        String namespace,
+        String name,
+        Map<String, Container> containers,
+        Info info,
+        Lifecycle lifecycle,
+        StorageSpec storage) {
+    public Pod(
+            String uid,
+            String namespace,
+            String name,
+            Map<String, Container> containers,
+            Info info,
+            Lifecycle lifecycle) {
+        this(uid, namespace, name, containers, info, lifecycle, StorageSpec.NONE);
+    }
+
     public Pod(String uid, String namespace, String name, Map<String, Container> containers, Info info) {
         this(uid, namespace, name, containers, info, Lifecycle.UNKNOWN);
     }
@@ -28,7 +44,7 @@ public record Pod(
     public Pod ending() {
         return lifecycle.isDeleted() || !(info.spec().isKnown() || info.spec().isTooLarge())
                 ? this
-                : new Pod(uid, namespace, name, containers, info.ending(), lifecycle.deleted());
+                : new Pod(uid, namespace, name, containers, info.ending(), lifecycle.deleted(), storage);
     }
 
     /**

@@ -16,6 +16,7 @@ import io.kubepods.kubelet.PodSource;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.QosClass;
 import io.kubepods.procfs.BlockDevices;
+import io.kubepods.storage.DiskSpace;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -53,6 +54,7 @@ public final class NodeModel {
     private boolean isNodeOutdated;
     private NodeStatus status = NodeStatus.UNKNOWN;
     private String podsProblem = "";
+    private DiskSpace diskSpace = DiskSpace.OFF;
     private Supplier<Map<String, Long>> services = Map::of;
 
     NodeModel(String kernel, int pageSize, NodeMemory memory, BlockDevices disks, Auditor auditor, HostReader host) {
@@ -136,6 +138,15 @@ public final class NodeModel {
     /** The last known working set of each system service, by the path of its cgroup. */
     public Map<String, Long> serviceWorkingSets() {
         return services.get();
+    }
+
+    public DiskSpace diskSpace() {
+        return diskSpace;
+    }
+
+    public void setDiskSpace(DiskSpace latest) {
+        diskSpace = latest;
+        shownPods().forEach(pod -> pod.diskSpace = latest);
     }
 
     public void findServicesWith(Supplier<Map<String, Long>> workingSets) {

@@ -19,6 +19,8 @@ import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.QosClass;
 import io.kubepods.procfs.InitProcess;
 import io.kubepods.procfs.NetworkNamespace;
+import io.kubepods.storage.DiskSpace;
+import io.kubepods.storage.PodDisk;
 import io.kubepods.throttling.ThrottleWindow;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +49,7 @@ public final class PodState implements AuditedPod {
     private static final double ROUNDED_UP_CORES = 0.01 + 1e-6;
 
     int evictionRank;
+    DiskSpace diskSpace = DiskSpace.OFF;
 
     /** The next three belong to {@link ShownPods}. */
     @Nullable
@@ -244,6 +247,20 @@ public final class PodState implements AuditedPod {
     /** The order in which the kubelet would evict pods if memory ran short now: 1 is first, 0 is never. */
     public int evictionRank() {
         return evictionRank;
+    }
+
+    /** Its ephemeral storage as the kubelet measures it; {@link Value#ABSENT} if unknown. */
+    public long storageBytes() {
+        PodDisk disk = diskSpace.pods().get(uid);
+        return disk == null ? Value.ABSENT : disk.bytes();
+    }
+
+    /** {@link Value#ABSENT} unless the use is known and the kubelet enforces a limit. */
+    public long storageLimit() {
+        PodDisk disk = diskSpace.pods().get(uid);
+        return disk == null || disk.spec().limit() == 0 || !diskSpace.enforcesLimitsOf(disk)
+                ? Value.ABSENT
+                : disk.spec().limit();
     }
 
     /** Compares the files of its cgroup with the spec. */

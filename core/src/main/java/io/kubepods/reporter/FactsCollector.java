@@ -100,7 +100,17 @@ final class FactsCollector {
         containers.forEach(each -> files.put(each.name(), files(each.audit())));
         return files.entrySet().stream()
                 .map(each -> new Facts(
-                        now, each.getKey(), pod.pod(), running, cgroup, network, each.getValue(), others, node, null))
+                        now,
+                        each.getKey(),
+                        pod.pod(),
+                        running,
+                        cgroup,
+                        network,
+                        each.getValue(),
+                        others,
+                        node,
+                        model.diskSpace(),
+                        null))
                 .toList();
     }
 

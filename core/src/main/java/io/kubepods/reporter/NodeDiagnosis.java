@@ -3,6 +3,7 @@ package io.kubepods.reporter;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.storage.LastDiskUse;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.node.NodeModel;
 import io.kubepods.node.PodState;
@@ -58,7 +59,9 @@ final class NodeDiagnosis {
     private List<Problem> ends(String uid, String namespace, String name) {
         List<Termination> own =
                 ends.stream().filter(end -> end.belongsTo(uid, namespace, name)).toList();
-        return Ends.summarize(own, now, end -> end.podUid().equals(uid) ? since(end) : Ends.Since.RUNS_AGAIN);
+        return Ends.summarize(own, now, end -> end.podUid().equals(uid) ? since(end) : Ends.Since.RUNS_AGAIN).stream()
+                .map(problem -> LastDiskUse.addTo(problem, own, model.diskSpace()))
+                .toList();
     }
 
     private Ends.Since since(Termination end) {

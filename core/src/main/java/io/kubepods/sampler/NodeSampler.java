@@ -35,6 +35,7 @@ import io.kubepods.reporter.AdviceReporter;
 import io.kubepods.reporter.Forecaster;
 import io.kubepods.reporter.NodeReporter;
 import io.kubepods.sizing.Advisor;
+import io.kubepods.storage.DiskSpace;
 import io.kubepods.termination.Terminations;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -43,6 +44,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +80,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     private boolean hasNewCgroup = true;
 
     private LongSupplier wallMillis = System::currentTimeMillis;
+    private Supplier<DiskSpace> diskSpace = () -> DiskSpace.OFF;
     private long walkedAt;
     private long sampledAt;
     /** What the last sample included. */
@@ -132,6 +135,11 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     /** Adds details from the kernel log to OOM incidents from now on. */
     public synchronized void watch(KernelLog kernelLog) {
         oomHistory.watch(kernelLog, oomLedger::containerOf, readErrors, malformed);
+    }
+
+    /** @param latest must not block */
+    public synchronized void useDiskSpace(Supplier<DiskSpace> latest) {
+        diskSpace = latest;
     }
 
     /** For simulated time. */
@@ -298,6 +306,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
             }
         }
         Forecaster.update(model, terminations.log());
+        model.setDiskSpace(diskSpace.get());
         advisor.update(ooms(), now);
         return look.apply(model);
     }

@@ -57,7 +57,20 @@ public record Config(
     /** @param nodeName name of this node in the API; "" if unknown */
     public record PodsList(Path path, String nodeName) {}
 
-    /** @param syncTimeout how long readiness waits for the first list of pods */
+    /**
+     * @param kubelet for its configuration
+     * @param syncTimeout how long readiness waits for the first list of pods
+     * @param stats for the kubelet's summary
+     */
     public record Kube(
-            ApiServer server, String nodeName, KubeletAccess kubelet, Duration syncTimeout, boolean events) {}
+            ApiServer server,
+            String nodeName,
+            KubeletAccess kubelet,
+            Duration syncTimeout,
+            boolean events,
+            KubeletAccess stats) {
+        public Kube(ApiServer server, String nodeName, KubeletAccess kubelet, Duration syncTimeout, boolean events) {
+            this(server, nodeName, kubelet, syncTimeout, events, KubeletAccess.NONE);
+        }
+    }
 }

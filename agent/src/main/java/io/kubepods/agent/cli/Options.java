@@ -126,6 +126,13 @@ public final class Options {
     private boolean kubeletConfig;
 
     @Option(
+            names = "--kubelet.stats",
+            description =
+                    "Read disk space from the kubelet (/stats/summary) once a minute, to warn before an eviction or a full"
+                            + " volume. Needs permission to get nodes/stats.")
+    private boolean kubeletStats;
+
+    @Option(
             names = "--kubelet.insecure-skip-tls-verify",
             description = "Do not verify the kubelet's certificate. The agent sends its token to this kubelet.")
     private boolean kubeletInsecure;
@@ -268,15 +275,17 @@ public final class Options {
                             : ", but none is configured. Set --kube.config.";
             refuse(events, "--kube.events needs the API server" + reason);
             refuse(kubeletConfig, "--kubelet.config needs the API server, which knows the kubelet's address" + reason);
+            refuse(kubeletStats, "--kubelet.stats needs the API server, which knows the kubelet's address" + reason);
             refuse(kubernetesAuth, "--web.kubernetes-auth needs the API server" + reason);
         }
         refuse(
-                kubeletConfig && server != null && server.isImpersonating(),
-                "--kubelet.config cannot be used with the setting `as` of " + kubeconfig
+                (kubeletConfig || kubeletStats) && server != null && server.isImpersonating(),
+                (kubeletConfig ? "--kubelet.config" : "--kubelet.stats") + " cannot be used with the setting `as` of "
+                        + kubeconfig
                         + ", because a kubelet ignores it and would grant the rights of the original user.");
         refuse(
-                kubeletInsecure && !kubeletConfig,
-                "--kubelet.insecure-skip-tls-verify has no effect without --kubelet.config.");
+                kubeletInsecure && !kubeletConfig && !kubeletStats,
+                "--kubelet.insecure-skip-tls-verify has no effect without --kubelet.config or --kubelet.stats.");
         Set<MetricGroup> disabled =
                 list(disabledMetrics).stream().map(MetricGroup::of).collect(Collectors.toUnmodifiableSet());
         return new Config(
@@ -284,7 +293,15 @@ public final class Options {
                 procfs,
                 kmsg,
                 podsFile == null ? null : new Config.PodsList(podsFile, nodeName.isEmpty() ? "" : checkedNodeName()),
-                server == null ? null : new Config.Kube(server, checkedNodeName(), kubeletAccess(), timeout, events),
+                server == null
+                        ? null
+                        : new Config.Kube(
+                                server,
+                                checkedNodeName(),
+                                kubeletAccess(kubeletConfig),
+                                timeout,
+                                events,
+                                kubeletAccess(kubeletStats)),
                 new Config.Web(address, telemetryPath, webConfigFile, kubernetesAuth, privateReports),
                 duration("--sample.interval", sampleInterval, MAX_INTERVAL),
                 stateFile,
@@ -325,10 +342,8 @@ public final class Options {
         }
     }
 
-    private KubeletAccess kubeletAccess() {
-        return !kubeletConfig
-                ? KubeletAccess.NONE
-                : kubeletInsecure ? KubeletAccess.UNVERIFIED : KubeletAccess.VERIFIED;
+    private KubeletAccess kubeletAccess(boolean isWanted) {
+        return !isWanted ? KubeletAccess.NONE : kubeletInsecure ? KubeletAccess.UNVERIFIED : KubeletAccess.VERIFIED;
     }
 
     private @Nullable ApiServer apiServer(Environment environment, Path serviceAccount) throws IOException {

@@ -85,6 +85,11 @@ public final class ApiClient implements RequestSender, AutoCloseable {
         return new ApiClient(server.kubelet(host, port, verify), nanos, response);
     }
 
+    /** Like {@link #ofKubelet}, but for another thread, which enforces its deadline and closes it. */
+    public ApiClient independentOfKubelet(String host, int port, boolean verify) throws IOException {
+        return new ApiClient(server.kubelet(host, port, verify), nanos);
+    }
+
     /** The server's address, for the log. */
     public String url() {
         return server.url();

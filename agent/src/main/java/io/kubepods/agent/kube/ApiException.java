@@ -32,7 +32,9 @@ public final class ApiException extends IOException {
         /** The Node object could not be read. */
         NODE,
         /** The kubelet's configuration could not be read. */
-        KUBELET_CONFIG;
+        KUBELET_CONFIG,
+        /** The kubelet's summary, which has the disk space, could not be read. */
+        KUBELET_STATS;
 
         /** @param status of an HTTP response, or the code of a Status object */
         static Reason ofStatus(int status) {

@@ -53,6 +53,14 @@ final class PodFamilies {
         all.single("threads", CgroupFile.PIDS_CURRENT).help("Threads of all processes in SUBJECT (pids.current).");
         all.single("threads_limit", CgroupFile.PIDS_MAX)
                 .help("Maximum number of threads in SUBJECT (pids.max), from the kubelet's podPidsLimit.");
+        all.amount("ephemeral_storage_usage_bytes", PodState::storageBytes)
+                .help(
+                        "Disk space of SUBJECT as the kubelet measures it: its containers' files and logs, and its emptyDir"
+                                + " volumes on the disk. Only with --kubelet.stats.");
+        all.amount("ephemeral_storage_limit_bytes", PodState::storageLimit)
+                .help(
+                        "The kubelet evicts SUBJECT above this disk space: the sum of its containers' limits.ephemeral-storage."
+                                + " Only with --kubelet.stats. No series for static and critical pods.");
         all.drift(
                 PodState::audit, EnumSet.complementOf(EnumSet.of(EnforcedFile.OOM_SCORE_ADJ)), CgroupFamilies.POD_SPEC);
         all.addAll(network());

@@ -35,8 +35,8 @@ final class KubeletConfigReader {
                 config.path("singleProcessOOMKill").asBoolean(false),
                 texts(config, "enforceNodeAllocatable").contains("pods"),
                 reserved(config),
-                eviction(config.path("evictionHard")),
-                eviction(config.path("evictionSoft")),
+                threshold(config.path("evictionHard").path("memory.available")),
+                threshold(config.path("evictionSoft").path("memory.available")),
                 hugepageAware(config.path("featureGates"), kubeletMinor));
     }
 
@@ -68,8 +68,7 @@ final class KubeletConfigReader {
     }
 
     /** The kubelet ignores 100 % as it does 0 % (parseThresholdStatement of pkg/kubelet/eviction/helpers.go). */
-    private static EvictionThreshold eviction(JsonNode thresholds) {
-        JsonNode available = thresholds.path("memory.available");
+    static EvictionThreshold threshold(JsonNode available) {
         Matcher percentage = PERCENTAGE.matcher(available.asString(""));
         if (!percentage.matches()) {
             return new EvictionThreshold(QuantityReader.bytes(available), 0);

@@ -22,12 +22,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Reads this node's capacity from its Node object before each watch, which is every few minutes, and then the kubelet's
  * configuration. Pod names do not depend on either.
  *
- * <p>Used by one thread. {@link #firstAttempt} may be called by any.
+ * <p>Used by one thread. {@link #firstAttempt} and {@link #endpoint} may be read by any.
  */
 final class NodeStatusReader {
     private static final Duration REFRESH_AFTER = Duration.ofMinutes(4);
@@ -49,7 +50,13 @@ final class NodeStatusReader {
     /** Opens after the first attempt, successful or not. */
     final CountDownLatch firstAttempt = new CountDownLatch(1);
 
+    /** Null until the Node has an address. */
+    volatile @Nullable Kubelet endpoint;
+
     private long nextAttempt;
+    private JsonNode lastConfig = MissingNode.getInstance();
+
+    record Kubelet(String address, int port, DiskThresholds thresholds) {}
 
     NodeStatusReader(ApiClient client, String name, PodStore store, WatchErrors errors, KubeletAccess kubelet) {
         this.client = client;
@@ -86,7 +93,10 @@ final class NodeStatusReader {
         Node node = client.call(RULE, TIMEOUT, api -> api.nodes().withName(name).require());
         if (node.getStatus() != null) {
             JsonNode status = JsonMapper.shared().valueToTree(node.getStatus()); // read like a node in a pods file
-            store.setNode(status(status, config(status)));
+            String address = text(find(status, "addresses", "type", "InternalIP"), "address");
+            int port = status.at("/daemonEndpoints/kubeletEndpoint/Port").asInt(KUBELET_PORT);
+            store.setNode(status(status, config(status, address, port)));
+            endpoint = address.isEmpty() ? null : new Kubelet(address, port, DiskThresholds.read(status, lastConfig));
         }
     }
 
@@ -96,12 +106,10 @@ final class NodeStatusReader {
      * <p>The page needs the permission {@code nodes/configz} since Kubernetes 1.33. Older versions need {@code nodes/proxy}.
      * Never grant that one: it also allows commands in every pod.
      */
-    private @Nullable KubeletConfig config(JsonNode status) throws InterruptedException {
-        String address = text(find(status, "addresses", "type", "InternalIP"), "address");
+    private @Nullable KubeletConfig config(JsonNode status, String address, int port) throws InterruptedException {
         if (kubelet == KubeletAccess.NONE || address.isEmpty()) {
             return null;
         }
-        int port = status.at("/daemonEndpoints/kubeletEndpoint/Port").asInt(KUBELET_PORT);
         boolean verify = kubelet == KubeletAccess.VERIFIED;
         ApiRequest request = new ApiRequest("/configz", CONFIG_RULE, TIMEOUT, BODY_TIMEOUT);
         try (ResponseBody body = client.ofKubelet(address, port, verify).get(request)) {
@@ -109,19 +117,23 @@ final class NodeStatusReader {
             if (!config.isObject()) {
                 throw new IOException("the response has no kubeletconfig");
             }
+            lastConfig = config;
             return KubeletConfigReader.read(config, kubeletMinor(status));
         } catch (IOException | RuntimeException e) {
             String problem = ErrorMessages.of(e);
-            String hint = problem.startsWith("TLS") && verify
-                    ? " Without serverTLSBootstrap, a kubelet has a self-signed certificate;"
-                            + " --kubelet.insecure-skip-tls-verify accepts it."
-                    : "";
             errors.add(
                     Reason.KUBELET_CONFIG,
                     "Cannot read the kubelet's configuration from port " + port + " of " + address + ": " + problem
-                            + "." + hint + " Keeping the last known one, if any.");
+                            + "." + tlsHint(problem, verify) + " Keeping the last known one, if any.");
             return store.node().config();
         }
+    }
+
+    static String tlsHint(String problem, boolean verify) {
+        return problem.startsWith("TLS") && verify
+                ? " Without serverTLSBootstrap, a kubelet has a self-signed certificate;"
+                        + " --kubelet.insecure-skip-tls-verify accepts it."
+                : "";
     }
 
     /** @param status of a Node object */

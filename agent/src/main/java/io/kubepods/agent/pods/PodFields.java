@@ -38,7 +38,8 @@ final class PodFields {
             "AllContainersRestarting");
 
     private static final Fields AMOUNTS = object().with(WORD, "cpu", "memory");
-    private static final Fields RESOURCES = object().with(AMOUNTS, "requests", "limits");
+    private static final Fields WITH_STORAGE = AMOUNTS.with(WORD, StorageSpecReader.RESOURCE);
+    private static final Fields RESOURCES = object().with(WITH_STORAGE, "requests", "limits");
 
     /** Keeps one other resource, because a grant without CPU and memory differs from no grant. */
     private static final Fields GRANTED = AMOUNTS.withOthers(WORD, 0, name -> name.length() <= MAX_KEY);
@@ -59,9 +60,16 @@ final class PodFields {
             .with(PROBE, "livenessProbe", "startupProbe", "readinessProbe")
             .with(list(object().with(WORD, "resourceName", "restartPolicy"), FEW), "resizePolicy")
             .with(list(VARIABLE, PodLimits.VARIABLES, PodFields::isMemoryLimit), "env");
+    private static final Fields VOLUME = object().with(WORD, "name")
+            .with(
+                    object().with(WORD, "medium", "sizeLimit", "readOnly"),
+                    "emptyDir",
+                    "persistentVolumeClaim",
+                    "ephemeral");
     private static final Fields SPEC = object().with(NAME, "nodeName", "priorityClassName")
             .with(WORD, "priority", "restartPolicy", "terminationGracePeriodSeconds", "activeDeadlineSeconds")
-            .with(AMOUNTS, "overhead")
+            .with(WITH_STORAGE, "overhead")
+            .with(list(VOLUME, PodLimits.VOLUMES - 1, StorageSpecReader::canFill), "volumes")
             .with(RESOURCES, "resources")
             .with(list(CONTAINER, PodLimits.CONTAINERS), "initContainers", "containers")
             .with(list(object().with(WORD, "name"), 1), "ephemeralContainers");

@@ -37,6 +37,9 @@ final class PodLimits {
     /** Environment variables with a memory limit, in one container of a spec that is known. */
     static final int VARIABLES = 16;
 
+    /** Claims and emptyDir volumes. Further ones are not checked for free space. */
+    static final int VOLUMES = 24;
+
     /** Restart rules of a container. The API server allows no more. */
     static final int RESTART_RULES = 20;
 

@@ -8,6 +8,7 @@ import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodResources;
 import io.kubepods.kubelet.PodSpec;
+import io.kubepods.kubelet.StorageSpec;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -84,7 +85,8 @@ public final class PodReader {
                         hasEnded(pod),
                         WorkloadReader.read(metadata, isStatic, text(pod.path("spec"), "nodeName")),
                         labels(metadata.path("labels"), labels)),
-                LifecycleReader.read(pod)));
+                LifecycleReader.read(pod),
+                spec.isTooLarge() ? StorageSpec.NONE : StorageSpecReader.read(pod.path("spec"))));
     }
 
     private static Map<String, String> labels(JsonNode all, Set<String> keys) {

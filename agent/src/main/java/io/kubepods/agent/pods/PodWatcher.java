@@ -43,9 +43,9 @@ public final class PodWatcher extends PodStore implements AutoCloseable {
 
     private final ApiClient client;
     private final Duration jitter;
-    private final WatchErrors errors;
+    final WatchErrors errors;
     final ListWatch pods;
-    private final NodeStatusReader node;
+    final NodeStatusReader node;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread = new Thread(this::run, "pod-watch");
 
@@ -67,7 +67,7 @@ public final class PodWatcher extends PodStore implements AutoCloseable {
         void pause(Duration time, CountDownLatch closed) throws InterruptedException;
     }
 
-    /** Whether to read the kubelet's configuration, and whether the cluster's authority must have signed its certificate. */
+    /** Whether to read a page of the kubelet, and whether the cluster's authority must have signed its certificate. */
     public enum KubeletAccess {
         NONE,
         VERIFIED,

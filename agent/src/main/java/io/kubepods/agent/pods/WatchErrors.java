@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Counts problems with the API server by reason, and logs each different one at most once an hour.
  *
- * <p>Written by the watcher's thread, read by any.
+ * <p>May be used by any thread.
  */
 final class WatchErrors {
     private static final Logger log = LoggerFactory.getLogger(WatchErrors.class);
@@ -36,7 +36,7 @@ final class WatchErrors {
     }
 
     /** Returns true if the message, one or more sentences, was logged, and false if the error was only counted. */
-    boolean add(Reason reason, String message) {
+    synchronized boolean add(Reason reason, String message) {
         counts.getAndIncrement(reason.ordinal());
         long now = nanos.getAsLong();
         Map<String, Long> loggedAt = logged.computeIfAbsent(reason, key -> new HashMap<>());

@@ -547,7 +547,7 @@ class CommandsTest {
                 "--demo",
                 "--kubelet.config");
         complains(
-                "--kubelet.insecure-skip-tls-verify has no effect without --kubelet.config.",
+                "--kubelet.insecure-skip-tls-verify has no effect without --kubelet.config or --kubelet.stats.",
                 Map.of(),
                 node(),
                 "--kubelet.insecure-skip-tls-verify");

@@ -56,6 +56,9 @@ public final class ChartRules {
         if (request.uri().equals("/configz")) {
             return "/nodes/configz get"; // checked by the kubelet
         }
+        if (request.uri().equals("/stats/summary")) {
+            return "/nodes/stats get";
+        }
         Matcher path = PATH.matcher(request.uri());
         if (!path.matches()) {
             return request.method() + " " + request.uri(); // matches no rule

@@ -73,6 +73,7 @@ public final class TestApiServer implements AutoCloseable {
         WATCH,
         NODE,
         KUBELET_CONFIG,
+        KUBELET_STATS,
         EVENT,
         REVIEW
     }
@@ -161,7 +162,8 @@ public final class TestApiServer implements AutoCloseable {
         started.createContext("/api/v1/pods", this::pods);
         started.createContext("/api/v1/nodes/", this::node);
         started.createContext("/api/v1/namespaces/", this::create);
-        started.createContext("/configz", this::configz);
+        started.createContext("/configz", exchange -> kubeletPage(exchange, CONFIGZ));
+        started.createContext("/stats/summary", exchange -> kubeletPage(exchange, "{\"node\":{}}"));
         started.createContext("/apis/authentication.k8s.io/v1/tokenreviews", this::tokenReview);
         started.createContext("/apis/authorization.k8s.io/v1/subjectaccessreviews", this::accessReview);
         started.start();
@@ -238,6 +240,9 @@ public final class TestApiServer implements AutoCloseable {
     }
 
     private static RequestKind kindOf(String uri) {
+        if (uri.equals("/stats/summary")) {
+            return RequestKind.KUBELET_STATS;
+        }
         return uri.endsWith("/events")
                 ? RequestKind.EVENT
                 : uri.endsWith("reviews")
@@ -361,10 +366,9 @@ public final class TestApiServer implements AutoCloseable {
         }
     }
 
-    /** The kubelet's page. */
-    private void configz(HttpExchange exchange) throws IOException {
+    private void kubeletPage(HttpExchange exchange, String page) throws IOException {
         if (isAccepted(exchange)) {
-            answer(exchange, 200, CONFIGZ);
+            answer(exchange, 200, page);
         }
     }
 

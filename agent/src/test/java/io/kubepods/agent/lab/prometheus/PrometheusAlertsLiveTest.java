@@ -49,6 +49,7 @@ class PrometheusAlertsLiveTest {
             entry("KubepodsMemoryNearLimit", "memory_near_limit"),
             entry("KubepodsPodMemoryNearLimit", "pod_memory_near_limit"),
             entry("KubepodsPodThreadsNearLimit", "threads_near_limit"),
+            entry("KubepodsPodStorageNearLimit", "storage_near_limit"),
             entry("KubepodsDrift", "drift"),
             entry("KubepodsMemoryProtectionBroken", "memory_protection_broken"),
             entry("KubepodsOom", "oom_killed"),

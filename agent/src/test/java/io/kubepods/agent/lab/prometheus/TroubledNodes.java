@@ -15,7 +15,12 @@ import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.Profile;
 import io.kubepods.agent.support.Fixtures;
+import io.kubepods.kubelet.Pod;
+import io.kubepods.kubelet.PodPriority;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.storage.DiskSpace;
+import io.kubepods.storage.PodDisk;
+import io.kubepods.storage.Use;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.Writer;
@@ -137,7 +142,7 @@ final class TroubledNodes {
         Stream<String> pods = IntStream.range(0, PODS.size())
                 .mapToObj(pod -> """
                 {"apiVersion": "v1", "kind": "Pod", "metadata": {"namespace": "lab", "name": "%s", "uid": "%s"},
-                 "spec": {"containers": [{"name": "main", "resources": {"requests": {"memory": "50Mi"}, "limits": {"memory": "100Mi"}}}]},
+                 "spec": {"containers": [{"name": "main", "resources": {"requests": {"memory": "50Mi"}, "limits": {"memory": "100Mi", "ephemeral-storage": "100Mi"}}}]},
                  "status": {"qosClass": "Burstable", "containerStatuses": [{"name": "main", "containerID": "containerd://%s"}]}}
                 """.formatted(PODS.get(pod), PlainNode.uid(pod), PlainNode.id(pod)));
         plain.writePods(Stream.concat(Stream.of(node), pods), start);
@@ -157,7 +162,19 @@ final class TroubledNodes {
     private Node open(Config config) throws IOException {
         Node node = new Node(config, () -> second * 1_000_000_000L);
         node.sampler().useWallClock(() -> start.plusSeconds(second).toEpochMilli());
+        node.sampler().useDiskSpace(() -> fullDisk(node.sampler()));
         return node;
+    }
+
+    /** Only the pod "full" is measured. */
+    private DiskSpace fullDisk(NodeSampler sampler) {
+        Pod pod = sampler.pod(PlainNode.uid(PODS.indexOf("full")));
+        if (pod == null) {
+            return DiskSpace.OFF;
+        }
+        PodDisk disk = new PodDisk(
+                "lab/full", pod.storage(), PodPriority.NONE, start, LIMIT * 95 / 100, Use.NONE, List.of(), List.of());
+        return new DiskSpace("", true, false, List.of(), Map.of(pod.uid(), disk), Map.of(), null);
     }
 
     /** Imports the scrapes into the directory {@code data}, where a Prometheus finds them. */

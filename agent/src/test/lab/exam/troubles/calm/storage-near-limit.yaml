@@ -1,0 +1,11 @@
+# The container has no limit, but the limit of the other one is that of the whole pod.
+until: ready:true
+problem: storage_near_limit
+facts: [19Mi of .*20Mi, files of container main, without a limit]
+twin: {change: {20Mi: 40Mi}}
+---
+kind: Pod
+spec:
+  containers:
+  - args: [take 19 /file]
+  - {name: proxy, resources: {limits: {ephemeral-storage: 20Mi}}}

@@ -1,0 +1,118 @@
+package io.kubepods.diagnosis.checks.storage;
+
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.storage.DiskSpace;
+import io.kubepods.storage.NodeDisk;
+import io.kubepods.storage.PodDisk;
+import io.kubepods.storage.Use;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A disk of the node that is near the kubelet's eviction threshold, or will be soon.
+ *
+ * @param left the time until the threshold; null without steady growth
+ */
+record DiskShortage(
+        NodeDisk disk, Collection<PodDisk> pods, @Nullable Duration left) {
+    /** These three are shares of the disk's capacity. */
+    private static final double NEAR = 0.03;
+
+    private static final double MUCH = 0.1;
+    private static final double FULL = 0.001;
+
+    /** Shorter growth that no pod explains may be a series of image pulls. */
+    private static final Duration LONGER_THAN_PULLS = Duration.ofMinutes(10);
+
+    private static final int MAX_USERS = 3;
+
+    /** The nearest to its threshold first. */
+    static Stream<DiskShortage> all(DiskSpace space) {
+        return space.disks().stream()
+                .map(disk -> of(disk, space.pods().values()))
+                .filter(each -> each.left != null || each.room() < NEAR)
+                .sorted(Comparator.comparingDouble(DiskShortage::room));
+    }
+
+    private static DiskShortage of(NodeDisk disk, Collection<PodDisk> pods) {
+        Duration left = disk.taken().timeUntil(disk.capacity() - disk.threshold());
+        boolean lasts = left != null
+                && (disk.taken().seconds() >= LONGER_THAN_PULLS.toSeconds()
+                        || pods.stream().anyMatch(pod -> causesGrowth(disk, pod)));
+        return new DiskShortage(disk, pods, lasts ? left : null);
+    }
+
+    private static boolean causesGrowth(NodeDisk disk, PodDisk pod) {
+        return disk.useOf(pod).perSecond() >= disk.taken().perSecond() / 2;
+    }
+
+    private double room() {
+        return (double) (disk.available() - disk.threshold()) / disk.capacity();
+    }
+
+    boolean isBelowThreshold() {
+        return room() < 0;
+    }
+
+    boolean isFull() {
+        return disk.available() <= FULL * disk.capacity();
+    }
+
+    boolean isCausedBy(PodDisk pod) {
+        long request = disk.signal().isInodes() ? 0 : pod.spec().request();
+        return disk.useOf(pod).amount() - request >= MUCH * disk.capacity()
+                || (left != null && causesGrowth(disk, pod));
+    }
+
+    /** "the node's disk" */
+    String name() {
+        return disk.holds().contains(PodDisk.Kind.LOGS) ? "the node's disk" : "the node's disk for images";
+    }
+
+    String amount(long amount) {
+        return DiskWords.amount(amount, disk.signal().isInodes());
+    }
+
+    String use(PodDisk pod) {
+        Use use = disk.useOf(pod);
+        return amount(use.amount())
+                + (use.perSecond() > 0
+                        ? " and adds " + DiskWords.rate(use, disk.signal().isInodes())
+                        : "");
+    }
+
+    Problem.Builder describe(Problem.Builder problem) {
+        String rule = disk.threshold() == 0
+                ? "The kubelet has no eviction threshold for " + disk.signal().key + "."
+                : (disk.isAssumed() ? "By default, the" : "The")
+                        + " kubelet deletes unused images and then evicts pods below " + amount(disk.threshold()) + " ("
+                        + disk.signal().key + ").";
+        return problem.evidence("The disk has " + amount(disk.available()) + " of " + amount(disk.capacity())
+                        + " available. " + rule)
+                .evidence(
+                        left == null || isBelowThreshold()
+                                ? ""
+                                : DiskWords.growth(disk.taken(), disk.signal().isInodes())
+                                        + " At this rate, "
+                                        + (disk.threshold() == 0 ? "the disk is full " : "it reaches the threshold ")
+                                        + DiskWords.in(left) + ".")
+                .evidence(users());
+    }
+
+    private String users() {
+        List<String> users = pods.stream()
+                .filter(pod -> isCausedBy(pod) || disk.useOf(pod).amount() >= FULL * disk.capacity())
+                .sorted(Comparator.comparing((PodDisk pod) -> !isCausedBy(pod))
+                        .thenComparingLong(pod -> -disk.useOf(pod).amount()))
+                .limit(MAX_USERS)
+                .map(pod -> pod.name() + " uses " + use(pod))
+                .toList();
+        long ofPods = pods.stream().mapToLong(pod -> disk.useOf(pod).amount()).sum();
+        return (users.isEmpty() ? "" : "The pods that use most: " + String.join("; ", users) + ". ")
+                + "All pods together use " + amount(ofPods) + ", without their images.";
+    }
+}

@@ -1,0 +1,35 @@
+package io.kubepods.kubelet;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a pod's spec says about disk space. Amounts are in bytes, and 0 means none.
+ *
+ * @param request of ephemeral-storage for the whole pod
+ * @param limit of ephemeral-storage for the whole pod. It is the sum of the limits that are set, even if other containers have none.
+ * @param containerLimits by name, without init containers and sidecars, whose own limits the kubelet 1.34 does not enforce
+ * @param volumes those that the pod can fill
+ */
+public record StorageSpec(long request, long limit, Map<String, Long> containerLimits, List<Volume> volumes) {
+    public static final StorageSpec NONE = new StorageSpec(0, 0, Map.of(), List.of());
+
+    public enum Medium {
+        /** An emptyDir on the node's disk. */
+        DISK,
+        /** An emptyDir in memory. */
+        MEMORY,
+        CLAIM
+    }
+
+    public record Volume(String name, Medium medium, long sizeLimit) {
+        public boolean hasEvictionLimit() {
+            return medium == Medium.DISK && sizeLimit > 0;
+        }
+
+        /** True if writes fail when it is full. A memory volume without a sizeLimit reaches a memory limit first. */
+        public boolean hasFixedSize() {
+            return medium == Medium.CLAIM || (medium == Medium.MEMORY && sizeLimit > 0);
+        }
+    }
+}
