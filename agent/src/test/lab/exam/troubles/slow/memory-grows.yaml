@@ -5,10 +5,10 @@ steps:
 - run: sleep 180
 until: phase:Running
 problem: memory_grows
-facts: ['1[2-6]Mi a minute', 'limit of 160Mi in about [3-6] min', only delays]
+facts: ['1[2-6]Mi a minute', 'limit of 352Mi in about [2-6] min', only delays]
 never: [enough, too high]
 twin: {change: {drip 4: hold 64}}
 ---
 kind: Pod
 spec:
-  containers: [{args: [drip 4], resources: {limits: {memory: 160Mi}}}]
+  containers: [{args: [hold 200, drip 4], resources: {limits: {memory: 352Mi}}}]

@@ -12,21 +12,17 @@ public record Forecast(Trend trend, Room room, long secondsLeft, boolean isAgain
     /** Most programs grow for a few minutes after their start. */
     public static final long MIN_SECONDS = 300;
 
-    private static final long YOUNG_SECONDS = 15 * 60;
-    private static final long HOUR = 3_600;
+    private static final long MINUTE = 60;
+    private static final long HOUR = 60 * MINUTE;
 
     /** Leaves ten minutes to act after an alert has waited for two. */
-    private static final long LEAST_NOTICE_SECONDS = 12 * 60;
+    private static final long LEAST_NOTICE = 12 * MINUTE;
 
-    private static final long MOST_NOTICE_SECONDS = 7 * 24 * HOUR;
-
-    /** After this long, growth is trusted to last as long again. */
-    private static final double TRUSTED_SECONDS = 6.0 * HOUR;
+    /** Heaps and caches are usually sized to stop below this share of a limit. */
+    private static final double HIGH = 0.75;
 
     /** Nothing is said about a time further ahead than the length of the growth, multiplied by this. */
     private static final int REACH = 20;
-
-    private static final long MIN_SECONDS_OF_HINT = 480;
 
     public enum Limit {
         CONTAINER,
@@ -55,22 +51,31 @@ public record Forecast(Trend trend, Room room, long secondsLeft, boolean isAgain
         boolean isAgain = beforeKill != null
                 && trend.bytesPerSecond() < 2 * beforeKill.bytesPerSecond()
                 && beforeKill.bytesPerSecond() < 2 * trend.bytesPerSecond();
-        if (isAgain || (trend.seconds() >= MIN_SECONDS && left <= notice(trend.seconds()) && trend.mayGrowBy(free))) {
-            return new Forecast(trend, room, left, isAgain, true);
+        if (isAgain) {
+            return new Forecast(trend, room, left, true, true);
         }
-        boolean isHint = trend.seconds() >= MIN_SECONDS_OF_HINT && trend.secondsFor(free) <= REACH * trend.seconds();
-        return isHint ? new Forecast(trend, room, left, false, false) : null;
+        if (trend.seconds() < MIN_SECONDS || trend.secondsFor(free) > REACH * trend.seconds()) {
+            return null;
+        }
+        double notice = notice(trend.seconds(), 1 - (double) free / room.limitBytes);
+        return new Forecast(trend, room, left, false, left <= notice && trend.mayGrowBy(free));
     }
 
     /**
-     * How long before the limit a warning is due. A cache that fills looks like a leak until it is full, so the warning comes as late as is safe.
-     * The longer the growth has lasted, the less likely it is a warm-up.
+     * How long before the limit a warning is due, in seconds. A cache that fills looks like a leak until it is full, so the warning comes as late
+     * as is safe. Growth that outlasts a working day's rise of traffic is trusted much further.
+     *
+     * @param used the share of the limit
      */
-    private static double notice(long seconds) {
-        if (seconds < YOUNG_SECONDS) {
-            return LEAST_NOTICE_SECONDS;
+    private static double notice(long seconds, double used) {
+        if (used < 0.5 && seconds < 24 * HOUR) {
+            return 0;
         }
-        double ofLongGrowth = Math.min(MOST_NOTICE_SECONDS, seconds * (seconds / TRUSTED_SECONDS));
-        return Math.max(Math.min(1.5 * seconds, HOUR), ofLongGrowth);
+        if (seconds >= 7.5 * HOUR) {
+            return Math.min(seconds * (seconds / (6.0 * HOUR)), 7 * 24 * HOUR);
+        }
+        double ofAge =
+                seconds < 9 * MINUTE ? 0 : seconds < 15 * MINUTE ? LEAST_NOTICE : 1.5 * Math.min(seconds, 30 * MINUTE);
+        return used < HIGH ? ofAge : Math.max(ofAge, Math.max(LEAST_NOTICE, seconds));
     }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A container with a limit of 256Mi that starts at 80Mi, from the kernel's files to the verdict. */
+/** A container with a limit of 256Mi that usually starts at 80Mi, from the kernel's files to the verdict. */
 class LeaksTest extends EndsNode {
     private static final String TIME_LEFT = "kubepods_container_memory_time_to_limit_seconds";
 
@@ -37,7 +37,8 @@ class LeaksTest extends EndsNode {
 
     @Test
     void aLeakIsReportedTenMinutesAhead() throws IOException {
-        grow(11, 6);
+        mebibytes = 36;
+        grow(11, 10);
         assertHas("its memory grows by 11Mi a minute, and will reach its limit of 256Mi in about 10 min", explain());
         assertHas("a higher limit only delays the kill: by about 23 min if you double it", explain());
         assertHas("grows by 11Mi a minute", top());
@@ -73,8 +74,8 @@ class LeaksTest extends EndsNode {
     @Test
     void thePodsLimitMayComeFirst() throws IOException {
         node.write(podPath(1), "memory.max", (200 << 20) + "\n");
-        grow(11, 6);
-        assertHas("will reach the pod's limit of 200Mi in about 5 min", explain());
+        grow(11, 7);
+        assertHas("will reach the pod's limit of 200Mi in about 4 min", explain());
         assertHas("limit=\"pod\"", series(TIME_LEFT));
     }
 
