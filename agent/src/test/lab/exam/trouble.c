@@ -14,6 +14,10 @@
 //   write MIB PATH       reread PATH           reads the file again and again
 //   take MIB PATH        leave PERCENT PATH    allocates so much disk space at once, or all but so much of the disk
 //   grow MIB PATH        appends so much every ten seconds
+//   dump MIB PATH        writes without waiting for the disk
+//   open FILES           opens so many, or as many as it can          limit-files FILES      sets its own RLIMIT_NOFILE
+//   threads COUNT        starts so many, or as many as it can         or-exit CODE           if one of these two has failed
+//   limit-threads COUNT [..]                   writes pids.max of its container, or of its pod; needs a privileged container
 //   spin THREADS         uses the CPU in the background
 //   burst MILLISECONDS SECONDS                 is nearly idle for SECONDS, uses so much CPU time, and repeats
 #include <fcntl.h>
@@ -24,6 +28,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <time.h>
@@ -106,11 +111,11 @@ static long available_mib(void) {
 }
 
 // Syncs each MiB, because dirty pages cannot be reclaimed at a limit.
-static void write_file(long mib, const char *path) {
+static void write_file(long mib, const char *path, int syncs) {
   int file = creat(path, 0644);
   for (long done = sizeof block; done <= mib * MIB; done += sizeof block) {
     check(write(file, block, sizeof block) > 0, path);
-    if (done % MIB == 0) fdatasync(file);
+    if (syncs && done % MIB == 0) fdatasync(file);
   }
   close(file);
 }
@@ -147,6 +152,25 @@ static void sleep_forever(void) {
   for (;;) pause();
 }
 
+static int was_refused;
+
+static void *idle(void *unused) {
+  for (;;) pause();
+}
+
+static void start_threads(long count) {
+  pthread_t thread;
+  while (count-- > 0 && !was_refused) was_refused = pthread_create(&thread, NULL, idle, NULL) != 0;
+}
+
+static void limit_threads(long count, const char *level) {
+  char cgroup[512], path[1024];
+  FILE *own = fopen("/proc/self/cgroup", "r");
+  check(own && fscanf(own, "0::%511s", cgroup) == 1, "cgroup");
+  snprintf(path, sizeof path, "/sys/fs/cgroup%s/%s/pids.max", cgroup, level);
+  check(dprintf(open(path, O_WRONLY), "%ld", count) > 0, path);
+}
+
 static void act(char *argument) {
   char *rest = argument, *verb = strsep(&rest, " "), *after = "";
   long number = rest ? strtol(rest, &after, 10) : 0;
@@ -171,11 +195,17 @@ static void act(char *argument) {
   ON("leak") for (;; sleep(1)) hold(number);
   ON("drip") for (;; sleep(number)) hold(1);
   ON("fill") while (available_mib() > number) hold(4);
-  ON("write") write_file(number, after + 1);
+  ON("write") write_file(number, after + 1, 1);
+  ON("dump") write_file(number, after + 1, 0);
   ON("take") take(number * MIB, after + 1);
   ON("leave") leave(number, after + 1);
   ON("grow") for (;; sleep(10)) take(number * MIB, after + 1);
   ON("reread") reread(rest);
+  ON("open") { while (number-- > 0 && !was_refused) was_refused = dup(STDERR_FILENO) < 0; }
+  ON("limit-files") check(setrlimit(RLIMIT_NOFILE, &(struct rlimit){number, number}) == 0, verb);
+  ON("threads") start_threads(number);
+  ON("limit-threads") limit_threads(number, *after ? after + 1 : ".");
+  ON("or-exit") { if (was_refused) exit(number); }
   ON("spin") while (number-- > 0) in_background(spin);
   ON("burst") for (;; work(number)) doze(atoi(after));
   else check(0, verb);

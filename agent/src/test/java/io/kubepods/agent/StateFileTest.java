@@ -74,7 +74,7 @@ class StateFileTest {
                             0,
                             "/a",
                             null,
-                            new OomMemory(8192, 8192, 4096, 0, 0, Value.ABSENT))),
+                            new OomMemory(8192, 8192, 4096, 0, 0, Value.ABSENT, null, null, null))),
                     incident(null)),
             new OomState.Clock(9_000, -20),
             List.of(60L),

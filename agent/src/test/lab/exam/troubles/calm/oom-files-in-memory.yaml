@@ -1,8 +1,10 @@
 # Files in a volume with medium Memory count against the limit. The process itself is small.
 until: phase:Failed
 problem: oom_killed
-facts: [32Mi, tmpfs|emptyDir|files|shared memory]
+facts: [32Mi, memory volume ram]
+never: [volumes]
 also: [leftover_files]
+twin: {change: {write 20: write 4}}
 ---
 kind: Pod
 spec:

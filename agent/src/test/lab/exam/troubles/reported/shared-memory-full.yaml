@@ -4,7 +4,7 @@
 until: restartCount:[1-9]
 problem: error
 facts: [code 99, '64 ?M', emptyDir]
-also: [leftover_files]
+also: [leftover_files, shared_memory_full]
 describe: [No space left on device]
 never: ['raise (its|the) (limits.)?(memory|ephemeral)']
 twin: {change: {write 80: write 8}}

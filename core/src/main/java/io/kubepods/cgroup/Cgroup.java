@@ -58,6 +58,8 @@ public final class Cgroup {
     /** True if it is watched, and no child was created or deleted since it was listed. */
     boolean isListed;
 
+    boolean hasPidsEvent;
+
     /** True while {@link CgroupWatches} has a write that was not passed on. */
     boolean isWritten;
 
@@ -216,6 +218,15 @@ public final class Cgroup {
     public boolean hasNewEvents() {
         InterfaceFile events = sample.value(CgroupFile.MEMORY_EVENTS);
         return events.knownAt == InterfaceFile.NEVER || events.knownAt == events.changedAt;
+    }
+
+    /** True if inotify has reported a change of pids.events since {@link #clearPidsEvent}. */
+    public boolean hasPidsEvent() {
+        return hasPidsEvent;
+    }
+
+    public void clearPidsEvent() {
+        hasPidsEvent = false;
     }
 
     /** The values of its files that were read last. */

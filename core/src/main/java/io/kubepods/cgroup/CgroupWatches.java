@@ -18,6 +18,9 @@ public final class CgroupWatches implements Inotify.Change {
     /** Written when a parent's controllers are switched on or off, which creates or removes files of its children. */
     private static final byte[] SUBTREE_CONTROL = "cgroup.subtree_control".getBytes(StandardCharsets.US_ASCII);
 
+    /** Also the beginning of pids.events.local. */
+    private static final byte[] PIDS_EVENTS = "pids.events".getBytes(StandardCharsets.US_ASCII);
+
     /** The limits that are read, and two files that change cpu.weight. */
     private static final byte[][] SETTINGS = Stream.concat(
                     Stream.of(CgroupFile.values())
@@ -92,7 +95,8 @@ public final class CgroupWatches implements Inotify.Change {
     @Override
     public void changed(int number, boolean isDirectory, byte[] names, int from, int to) {
         boolean isControl = !isDirectory && InterfaceFile.startsWith(names, from, to, SUBTREE_CONTROL);
-        if (!isDirectory && !isControl && InterfaceFile.find(SETTINGS, 0, names, from, to) < 0) {
+        boolean isRefusal = !isDirectory && InterfaceFile.startsWith(names, from, to, PIDS_EVENTS);
+        if (!isDirectory && !isControl && !isRefusal && InterfaceFile.find(SETTINGS, 0, names, from, to) < 0) {
             return; // cgroup.procs, or memory.events, which changes 100 times a second while a limit is hit
         }
         Cgroup cgroup = watched.get(number);
@@ -102,6 +106,8 @@ public final class CgroupWatches implements Inotify.Change {
         if (isDirectory) {
             cgroup.isListed = false;
             hasMoved = true;
+        } else if (isRefusal) {
+            cgroup.hasPidsEvent = true;
         } else if (isControl) {
             for (Cgroup child : cgroup.children) {
                 child.sample().invalidateAll();

@@ -10,7 +10,6 @@ import io.kubepods.diagnosis.checks.NotRunning;
 import io.kubepods.diagnosis.checks.ResizeInfeasible;
 import io.kubepods.diagnosis.checks.Restarted;
 import io.kubepods.diagnosis.checks.Retransmissions;
-import io.kubepods.diagnosis.checks.ThreadsNearLimit;
 import io.kubepods.diagnosis.checks.cpu.CpuContention;
 import io.kubepods.diagnosis.checks.cpu.PodThrottled;
 import io.kubepods.diagnosis.checks.cpu.Throttled;
@@ -35,6 +34,10 @@ import io.kubepods.diagnosis.checks.host.CpuHog;
 import io.kubepods.diagnosis.checks.host.CpuStolen;
 import io.kubepods.diagnosis.checks.host.DiskHog;
 import io.kubepods.diagnosis.checks.host.MemoryHog;
+import io.kubepods.diagnosis.checks.limits.OpenFilesNearLimit;
+import io.kubepods.diagnosis.checks.limits.SharedMemoryFull;
+import io.kubepods.diagnosis.checks.limits.ThreadsNearLimit;
+import io.kubepods.diagnosis.checks.limits.ThreadsRefused;
 import io.kubepods.diagnosis.checks.memory.LeftoverFiles;
 import io.kubepods.diagnosis.checks.memory.MemoryGrows;
 import io.kubepods.diagnosis.checks.memory.MemoryHigh;
@@ -94,6 +97,9 @@ public final class Catalogue {
                             new VolumeFull(),
                             new FillsNodeDisk(),
                             new NodeDiskShort(),
+                            new ThreadsRefused(),
+                            new OpenFilesNearLimit(),
+                            new SharedMemoryFull(),
                             new IoWait(),
                             new DiskHog(),
                             new ListenOverflows(),

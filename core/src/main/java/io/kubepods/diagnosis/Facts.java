@@ -4,6 +4,7 @@ import io.kubepods.audit.Finding;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.Unready;
+import io.kubepods.limits.SharedMemory;
 import io.kubepods.node.Measurements;
 import io.kubepods.storage.DiskSpace;
 import io.kubepods.termination.Termination;
@@ -34,15 +35,20 @@ public record Facts(
         Node node,
         @Nullable DiskSpace diskSpace,
         @Nullable Termination end) {
-    /** @param leftoverBytes files in memory volumes that no running container is charged for */
+    /**
+     * @param leftoverBytes files in memory volumes that no running container is charged for
+     * @param sharedMemory null also if the pod has too little shmem to fill it
+     */
     public record PodCgroup(
             @Nullable Long workingSetBytes,
             @Nullable Long activeFileBytes,
+            @Nullable Long reclaimableSlabBytes,
             @Nullable Long limitBytes,
             @Nullable Long leftoverBytes,
             @Nullable Long threads,
-            @Nullable Long threadLimit) {
-        public static final PodCgroup UNKNOWN = new PodCgroup(null, null, null, null, null, null);
+            @Nullable Long threadLimit,
+            @Nullable SharedMemory sharedMemory) {
+        public static final PodCgroup UNKNOWN = new PodCgroup(null, null, null, null, null, null, null, null);
     }
 
     /**

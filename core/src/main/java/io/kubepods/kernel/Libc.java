@@ -17,6 +17,7 @@ final class Libc {
 
     static final int SEEK_SET = 0;
     static final int STATX_INO = 0x100;
+    static final int STATX_SIZE = 0x200;
     static final int RLIMIT_NOFILE = 7;
 
     static {
@@ -40,6 +41,11 @@ final class Libc {
     static native int statx(int directory, byte[] path, int flags, int mask, long buffer);
 
     static native long fgetxattr(int descriptor, byte[] name, long buffer, long count);
+
+    static native int fstatfs(int descriptor, long buffer);
+
+    /** For openat2, which glibc lacks. */
+    static native long syscall(long number, long directory, byte[] path, long how, long size);
 
     static native int getrlimit(int resource, long buffer);
 

@@ -123,16 +123,43 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
 
     /** Returns the file's inode without opening it, or the negative errno. */
     public long inode(KernelFile file) {
-        final int inodeOffset = 32; // in struct statx
+        return stat(file, Libc.STATX_INO, 32);
+    }
+
+    /** Returns the file's size without opening it, or the negative errno. */
+    public long size(KernelFile file) {
+        return stat(file, Libc.STATX_SIZE, 40);
+    }
+
+    /** @param offset of the field in struct statx */
+    private long stat(KernelFile file, int mask, int offset) {
         KernelDirectory directory = file.directory;
         int bound = bind(directory);
         if (bound < 0) {
             return bound;
         }
         int result = directory.isKept()
-                ? Libc.statx(directory.descriptor, file.name.terminated, 0, Libc.STATX_INO, address)
-                : Libc.statx(Libc.AT_FDCWD, joined(directory.path, file.name.terminated), 0, Libc.STATX_INO, address);
-        return result < 0 ? -Native.getLastError() : buffer.getLong(inodeOffset);
+                ? Libc.statx(directory.descriptor, file.name.terminated, 0, mask, address)
+                : Libc.statx(Libc.AT_FDCWD, joined(directory.path, file.name.terminated), 0, mask, address);
+        return result < 0 ? -Native.getLastError() : buffer.getLong(offset);
+    }
+
+    /** Returns the number of entries without "." and "..", or the negative errno. Stops soon after {@code max}. */
+    public long countEntries(KernelDirectory directory, long max) {
+        int descriptor = openAt(Libc.AT_FDCWD, directory.path);
+        if (descriptor < 0) {
+            return descriptor;
+        }
+        long count = -2;
+        long length = 0;
+        while (count <= max && (length = Libc.getdents64(descriptor, address, BUFFER)) > 0) {
+            for (int at = 0; at < length; at += buffer.getShort(at + 16) & 0xffff) {
+                count++;
+            }
+        }
+        long result = length < 0 ? -Native.getLastError() : Math.max(0, count);
+        Libc.close(descriptor);
+        return result;
     }
 
     /** True if the directory is open and has this extended attribute. That works even after a cgroup was removed. */

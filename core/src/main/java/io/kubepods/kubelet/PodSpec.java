@@ -110,6 +110,14 @@ public record PodSpec(
                         .anyMatch(each -> each.resources().limits().hasMemory());
     }
 
+    /** The names of the emptyDir volumes with medium Memory that a container mounts. */
+    public List<String> memoryVolumes() {
+        return allContainers()
+                .flatMap(each -> each.memoryVolumes().stream())
+                .distinct()
+                .toList();
+    }
+
     /** Init containers first. */
     public Stream<ContainerSpec> allContainers() {
         return Stream.concat(initContainers.stream(), containers.stream());

@@ -18,6 +18,9 @@ import io.kubepods.growth.Trend;
 import io.kubepods.history.CpuHistory;
 import io.kubepods.history.HourlyIncrease;
 import io.kubepods.kubelet.Pod;
+import io.kubepods.limits.LimitedContainer;
+import io.kubepods.limits.LimitsTrack;
+import io.kubepods.limits.SharedMemory;
 import io.kubepods.procfs.InitProcess;
 import io.kubepods.throttling.Contention;
 import io.kubepods.throttling.QuotaCounters;
@@ -35,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * with one limit. Values that the kernel keeps per level (quota, throttling) come from the level with the smaller quota, or from
  * the inner one if the quotas are equal. Values that include descendants, and cpu.weight, come from the scope.
  */
-public final class ContainerState implements AuditedContainer {
+public final class ContainerState implements AuditedContainer, LimitedContainer {
     /** 1 % of the last minute. A container that waits less is idle, even if its pod is throttled in every period. */
     private static final long MIN_WAIT_MICROS = ThrottleWindow.LENGTH.toMillis() * 10;
 
@@ -60,6 +63,9 @@ public final class ContainerState implements AuditedContainer {
     private final QuotaCounters quota = new QuotaCounters();
 
     WaitsReader.@Nullable Track waits;
+
+    @Nullable
+    LimitsTrack limits;
 
     @Nullable
     FloorHistory floor;
@@ -148,6 +154,7 @@ public final class ContainerState implements AuditedContainer {
     }
 
     /** True for the pod's sandbox (pause) container. It is included in the pod's values and has no series of its own. */
+    @Override
     public boolean isSandbox() {
         return sandbox.isSandbox();
     }
@@ -180,6 +187,7 @@ public final class ContainerState implements AuditedContainer {
     }
 
     /** The cgroup that contains its processes. */
+    @Override
     public Cgroup processes() {
         return inner == null ? cgroup : inner;
     }
@@ -337,6 +345,10 @@ public final class ContainerState implements AuditedContainer {
         Cgroup above = ofPod == null ? null : ofPod.parent();
         // Ticks do not read the throttling by a quota above the pod.
         return above == null || Double.isNaN(above.leastCpuLimit()) ? contention.ratio() : Double.NaN;
+    }
+
+    public @Nullable SharedMemory sharedMemory() {
+        return limits == null ? null : limits.sharedMemory();
     }
 
     public CpuHistory history() {

@@ -20,7 +20,9 @@ public enum Extra {
     DISKS_OF_PODS,
     INTERFACES,
     /** The pods' TCP connections and sockets. */
-    CONNECTIONS;
+    CONNECTIONS,
+    /** Open files, refused threads and /dev/shm. */
+    LIMITS;
 
     /** What the node's page and the commands show. */
     public static final Set<Extra> OF_REPORTS = Set.of(PROCESSES, PRESSURE, SANDBOX_MEMORY);

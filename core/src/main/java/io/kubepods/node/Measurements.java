@@ -11,6 +11,7 @@ import io.kubepods.growth.Forecast;
 import io.kubepods.growth.Trend;
 import io.kubepods.host.Host;
 import io.kubepods.kubelet.PodSpec;
+import io.kubepods.limits.Limits;
 import io.kubepods.usage.Waits;
 import java.util.Comparator;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +29,8 @@ public record Measurements(
         Cpu cpu,
         Memory memory,
         @Nullable Double ioWait,
-        @Nullable Host host) {
+        @Nullable Host host,
+        @Nullable Limits limits) {
     /** Throttling in the last half minute says more about an end than the whole minute. */
     private static final long BEFORE_END_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -71,6 +73,7 @@ public record Measurements(
     /**
      * @param limitBytes null also if it has none
      * @param activeFileBytes the page cache that is part of the working set
+     * @param reclaimableSlabBytes caches of the kernel, such as dentries. They are part of the working set and of kernelBytes.
      * @param cacheBytes all page cache, without shmem
      * @param waiting the share of the time in which all its tasks waited for memory
      * @param reclaim null also if it has neither reached a limit nor waited for memory
@@ -82,6 +85,8 @@ public record Measurements(
             @Nullable Long workingSetBytes,
             @Nullable Long limitBytes,
             @Nullable Long activeFileBytes,
+            @Nullable Long reclaimableSlabBytes,
+            @Nullable Long usageBytes,
             @Nullable Long anonBytes,
             @Nullable Long shmemBytes,
             @Nullable Long cacheBytes,
@@ -93,20 +98,24 @@ public record Measurements(
             @Nullable Forecast forecast,
             @Nullable Long historySeconds) {
         public static final Memory UNKNOWN =
-                new Memory(null, null, null, null, null, null, null, null, null, null, null, null, null);
+                new Memory(null, null, null, null, null, null, null, null, null, null, null, null, null, null, null);
     }
 
     public static Measurements unknown(String container) {
-        return new Measurements(container, Cpu.UNKNOWN, Memory.UNKNOWN, null, null);
+        return new Measurements(container, Cpu.UNKNOWN, Memory.UNKNOWN, null, null, null);
+    }
+
+    public Limits limitsOrUnknown() {
+        return limits == null ? Limits.UNKNOWN : limits;
     }
 
     /** The API may name a container only after its end. */
     public Measurements named(String name) {
-        return new Measurements(name, cpu, memory, ioWait, host);
+        return new Measurements(name, cpu, memory, ioWait, host, limits);
     }
 
     public Measurements on(Host machine) {
-        return new Measurements(container, cpu, memory, ioWait, machine);
+        return new Measurements(container, cpu, memory, ioWait, machine, limits);
     }
 
     /** Its parts are null if they are unknown. */
@@ -123,6 +132,8 @@ public record Measurements(
                 Known.amount(sample.workingSet()),
                 Known.amount(container.limit(CgroupFile.MEMORY_MAX)),
                 Known.amount(sample.memoryStat(MemoryStat.ACTIVE_FILE)),
+                Known.amount(sample.memoryStat(MemoryStat.SLAB_RECLAIMABLE)),
+                Known.amount(sample.single(CgroupFile.MEMORY_CURRENT)),
                 Known.amount(sample.memoryStat(MemoryStat.ANON)),
                 Known.amount(shmem),
                 file < 0 ? null : Math.max(0, file - Math.max(0, shmem)),
@@ -134,8 +145,15 @@ public record Measurements(
                 container.forecast(),
                 container.floor == null ? null : container.floor.seconds());
         Cpu cpu = cpu(container, container.throttle().ratio(), container.podThrottleRatio());
+        Long threads = Known.amount(sample.single(CgroupFile.PIDS_CURRENT));
+        Long threadLimit = Known.amount(container.limit(CgroupFile.PIDS_MAX));
         return new Measurements(
-                container.name(), cpu, memory, waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE), null);
+                container.name(),
+                cpu,
+                memory,
+                waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE),
+                null,
+                container.limits == null ? null : container.limits.current(threads, threadLimit));
     }
 
     /** Leaves out the amounts of memory, because the last sample may be minutes old. */
@@ -155,6 +173,8 @@ public record Measurements(
                         null,
                         null,
                         null,
+                        null,
+                        null,
                         waiting(container, Waits.Counter.MEMORY_WAIT, CgroupFile.MEMORY_PRESSURE),
                         Reclaim.of(container),
                         null,
@@ -162,7 +182,8 @@ public record Measurements(
                         null,
                         null),
                 waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE),
-                null);
+                null,
+                container.limits == null ? null : container.limits.beforeEnd(now));
     }
 
     private static Cpu cpu(ContainerState container, double byOwnQuota, double byPodsQuota) {

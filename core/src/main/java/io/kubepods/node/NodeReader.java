@@ -14,6 +14,7 @@ import io.kubepods.kernel.KernelFiles;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kernel.Recheck;
 import io.kubepods.kernel.ValueReader;
+import io.kubepods.limits.LimitsReader;
 import io.kubepods.procfs.BlockDevices;
 import io.kubepods.procfs.InitProcessReader;
 import io.kubepods.procfs.NetworkReader;
@@ -76,6 +77,7 @@ public final class NodeReader {
     private final WaitsReader waits;
     private final MemoryReader memories;
     private final InitProcessReader processes;
+    private final LimitsReader limits;
     private final Networks networks;
     private final ContainerProcesses containerProcesses;
     private final SystemCgroups system;
@@ -119,6 +121,7 @@ public final class NodeReader {
         waits = new WaitsReader(model, reader, memories);
         doesAnyWaitForIo = waits::doesAnyWaitForIo;
         processes = new InitProcessReader(values, directories, procfs);
+        limits = new LimitsReader(posix, values, directories, procfs);
         containerProcesses = new ContainerProcesses(posix, tree, processes);
         system = new SystemCgroups(values, reader, processes);
         networks = new Networks(model, processes, new NetworkReader(posix, values, procfs));
@@ -173,6 +176,9 @@ public final class NodeReader {
         if (container != null) {
             throttling.add(container);
             waits.add(container, tickTime);
+            container.limits = limits.add(container, now);
+        } else {
+            limits.add(cgroup);
         }
         PodState pod = model.podOf(cgroup);
         if (pod != null) {
@@ -180,6 +186,14 @@ public final class NodeReader {
             throttling.update(pod);
         }
         return container;
+    }
+
+    /** Reads what the pod's files still show of a deleted container. Call before {@link #remove}. */
+    public void readEnd(Cgroup cgroup, long now) {
+        ContainerState container = model.containerOf(cgroup);
+        if (container != null && container.limits != null) {
+            limits.ended(container.limits, now);
+        }
     }
 
     /** Removes a deleted cgroup and closes its files. */
@@ -193,6 +207,7 @@ public final class NodeReader {
         periods.forget(cgroup);
         memories.remove(cgroup);
         host.remove(cgroup);
+        limits.remove(cgroup);
         cgroup.close(posix);
         system.remove(cgroup);
         model.remove(cgroup);
@@ -210,6 +225,7 @@ public final class NodeReader {
         waits.tick(now);
         host.tick(doesAnyWaitForIo, now);
         memories.tick(now);
+        limits.tick(now);
     }
 
     private void written(Cgroup cgroup) {
@@ -255,6 +271,7 @@ public final class NodeReader {
             gone |= !readContainer(containers.get(i), now);
         }
         memories.addScrape(now);
+        limits.readForScrape(now);
         return !gone;
     }
 
@@ -331,6 +348,16 @@ public final class NodeReader {
             case DISKS_OF_PODS -> extras.disksOfPods(now);
             case INTERFACES -> networks.readInterfaces(now);
             case CONNECTIONS -> networks.readConnections(now);
+            case LIMITS -> readLimits(now);
+        }
+    }
+
+    private void readLimits(long now) {
+        limits.readForReport(now);
+        for (ContainerState container : model.containers()) {
+            if (container.limits != null) {
+                limits.readSharedMemory(container.limits, container.init, now);
+            }
         }
     }
 

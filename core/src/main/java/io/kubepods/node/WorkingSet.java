@@ -90,6 +90,9 @@ final class WorkingSet {
         statUsage = sample.single(CgroupFile.MEMORY_CURRENT);
         otherCache = Math.max(0, sample.memoryStat(MemoryStat.ACTIVE_FILE))
                 + Math.max(0, sample.memoryStat(MemoryStat.SLAB_RECLAIMABLE));
+        if (container != null && container.limits != null) {
+            container.limits.addMemory(sample, now);
+        }
         inactiveFile = statUsage == Value.ABSENT ? Value.ABSENT : sample.memoryStat(MemoryStat.INACTIVE_FILE);
         if (inactiveFile == Value.ABSENT) {
             skip(now);

@@ -36,7 +36,7 @@ public final class InitProcessReader {
     private static final KernelFile.Name CGROUP_PROCS = new KernelFile.Name("cgroup.procs");
     static final KernelFile.Name STATUS = new KernelFile.Name("status");
 
-    private static final KernelFile.Name LIMITS = new KernelFile.Name("limits");
+    static final KernelFile.Name LIMITS = new KernelFile.Name("limits");
     /** The soft limit in /proc/PID/limits (fs/proc/base.c). */
     static final String OPEN_FILES = "Max open files #";
 
@@ -235,6 +235,12 @@ public final class InitProcessReader {
         InitProcess first = new InitProcess(directory, best.pid, best.status.name(), best.startTime);
         first.search.done(now);
         return first;
+    }
+
+    /** The result is valid until the next call of any method. */
+    ProcessIds list(Cgroup cgroup, long now) {
+        readPids(cgroup, now);
+        return pids;
     }
 
     /** Reads the processes of the cgroup. If it has none (systemd in a container), reads those of its descendants. */

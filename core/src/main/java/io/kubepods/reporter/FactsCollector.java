@@ -11,6 +11,7 @@ import io.kubepods.cgroup.MemoryStat;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.kubelet.PodResources;
 import io.kubepods.kubelet.Quantities;
+import io.kubepods.limits.SharedMemory;
 import io.kubepods.node.ContainerState;
 import io.kubepods.node.Known;
 import io.kubepods.node.Measurements;
@@ -24,6 +25,7 @@ import io.kubepods.termination.TerminationCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +88,8 @@ final class FactsCollector {
     List<Facts> of(PodState pod) {
         List<ContainerState> containers = model.shownContainersOf(pod);
         List<Measurements> running = uses.containsKey(pod) ? uses.get(pod).running() : measure(pod);
-        Facts.PodCgroup cgroup = cgroup(pod.cgroup());
+        Facts.PodCgroup cgroup =
+                cgroup(pod.cgroup(), sharedMemory(containers.isEmpty() ? pod.containers() : containers));
         Facts.Network network = network(pod, containers);
         List<Facts.Neighbour> others = new ArrayList<>(uses.size());
         uses.forEach((other, use) -> {
@@ -114,7 +117,7 @@ final class FactsCollector {
                 .toList();
     }
 
-    private static Facts.PodCgroup cgroup(@Nullable Cgroup pod) {
+    private static Facts.PodCgroup cgroup(@Nullable Cgroup pod, @Nullable SharedMemory sharedMemory) {
         if (pod == null) {
             return Facts.PodCgroup.UNKNOWN;
         }
@@ -122,10 +125,22 @@ final class FactsCollector {
         return new Facts.PodCgroup(
                 Known.amount(sample.workingSet()),
                 Known.amount(sample.memoryStat(MemoryStat.ACTIVE_FILE)),
+                Known.amount(sample.memoryStat(MemoryStat.SLAB_RECLAIMABLE)),
                 Known.amount(sample.single(CgroupFile.MEMORY_MAX)),
                 Known.amount(UnattributedMemory.of(pod)),
                 Known.amount(sample.single(CgroupFile.PIDS_CURRENT)),
-                Known.amount(sample.single(CgroupFile.PIDS_MAX)));
+                Known.amount(sample.single(CgroupFile.PIDS_MAX)),
+                sharedMemory);
+    }
+
+    /** Returns the fullest. While no container runs, the sandbox still has the pod's /dev/shm. */
+    private static @Nullable SharedMemory sharedMemory(List<ContainerState> containers) {
+        boolean isAnyVisible = containers.stream().anyMatch(each -> each.init() != null);
+        return containers.stream()
+                .filter(each -> each.init() != null || !isAnyVisible)
+                .flatMap(each -> Stream.ofNullable(each.sharedMemory()))
+                .max(Comparator.comparingDouble(SharedMemory::usedShare))
+                .orElse(null);
     }
 
     private Facts.Network network(PodState pod, List<ContainerState> containers) {

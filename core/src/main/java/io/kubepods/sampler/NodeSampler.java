@@ -326,11 +326,14 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         return AdviceReporter.report(model, advisor.recommendations(), diagnosed);
     }
 
-    /** Like {@link #sample}, but also reads the counters of the pods' TCP connections and sockets. */
+    /** Like {@link #sample}, but also reads the counters of the pods' TCP connections and sockets, and {@link Extra#LIMITS}. */
     public synchronized <R> R sampleConnectionsToo(Function<NodeModel, R> look) {
         return sample(model -> {
             if (sampled.add(Extra.CONNECTIONS)) {
                 reader.read(Extra.CONNECTIONS, sampledAt);
+            }
+            if (sampled.add(Extra.LIMITS)) {
+                reader.read(Extra.LIMITS, clock.getAsLong());
             }
             return look.apply(model);
         });
@@ -406,6 +409,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     public void vanished(Cgroup cgroup) {
         advisor.removed(cgroup, clock.getAsLong());
         oomLedger.removed(cgroup);
+        reader.readEnd(cgroup, clock.getAsLong());
         terminations.removed(cgroup);
         reader.remove(cgroup);
     }

@@ -244,6 +244,20 @@ final class Evidence {
                 .toList();
     }
 
+    List<String> memoryVolumes(Termination end) {
+        Pod pod = pods.find(end.podUid());
+        if (pod == null) {
+            return List.of();
+        }
+        OomIncident oom = end.oom();
+        return end.containers().size() != 1 || (oom != null && oom.cause() == OomCause.POD_LIMIT)
+                ? pod.info().spec().memoryVolumes()
+                : pod.info()
+                        .spec()
+                        .container(end.containers().get(0).container())
+                        .memoryVolumes();
+    }
+
     Timeline timeline(ContainerState container) {
         return timeline(seen(container), container.name(), clock.now());
     }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param shortage null unless the node was short of memory
  * @param history of those containers that the agent has seen
  * @param before their measurements from just before the end; null in the records of older versions
+ * @param memoryVolumes the names of those that count against the container, or against the pod after a kill at its limit; null without any
  * @param laterCause the cause that a later version has saved, if this one does not know it
  */
 public record Termination(
@@ -34,6 +35,7 @@ public record Termination(
         @Nullable Shortage shortage,
         List<Timeline> history,
         @Nullable List<Measurements> before,
+        @Nullable List<String> memoryVolumes,
         @Nullable String laterCause) {
     /** For an end of which nothing was measured. */
     public Termination(
@@ -47,7 +49,7 @@ public record Termination(
             Lifecycle.@Nullable Disruption disruption,
             @Nullable Shortage shortage,
             List<Timeline> history) {
-        this(time, namespace, pod, podUid, cause, containers, oom, disruption, shortage, history, null, null);
+        this(time, namespace, pod, podUid, cause, containers, oom, disruption, shortage, history, null, null, null);
     }
 
     /** For an OOM kill that has no record here. */
@@ -65,7 +67,7 @@ public record Termination(
                 List.of());
     }
 
-    Termination with(List<Measurements> measured) {
+    Termination with(List<Measurements> measured, List<String> volumes) {
         return new Termination(
                 time,
                 namespace,
@@ -78,6 +80,7 @@ public record Termination(
                 shortage,
                 history,
                 measured,
+                volumes.isEmpty() ? null : volumes,
                 laterCause);
     }
 
@@ -90,7 +93,7 @@ public record Termination(
                 .map(each -> {
                     Measurements.Throttling own = new Measurements.Throttling(null, each.throttledRatio(), null);
                     Measurements.Cpu cpu = new Measurements.Cpu(null, own, null, null, null, each.contentionRatio());
-                    return new Measurements(each.container(), cpu, Measurements.Memory.UNKNOWN, null, null);
+                    return new Measurements(each.container(), cpu, Measurements.Memory.UNKNOWN, null, null, null);
                 })
                 .toList();
     }

@@ -194,7 +194,7 @@ final class TerminationDetector {
 
     /** @param isNews false if it replaces a record */
     private void record(Termination end, boolean isNews) {
-        Termination measured = end.with(evidence.measurements(end));
+        Termination measured = end.with(evidence.measurements(end), evidence.memoryVolumes(end));
         log.add(measured, now);
         if (clock.isOlder(end.time(), NEWS)) {
             return;

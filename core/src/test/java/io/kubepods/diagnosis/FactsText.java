@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds {@link Facts} from text, for tables of verdicts. Each assignment is a path of record components. What is left out is null, empty or 0.
- * A path that starts with a component of {@link Measurements} belongs to the container "app".
+ * A path that starts with a component of {@link Measurements} belongs to the container "app". "container=" asks about the whole pod.
  *
  * <pre>
  * cpu.own.share=0.9, memory.limitBytes=64Mi, neighbours.0.pod=ml/job, end.cause=KILLED
@@ -66,11 +66,13 @@ public final class FactsText {
     }
 
     private static Facts facts(Check check, String text, @Nullable Pod pod) {
-        Map<String, Object> values = values(text.replaceAll("(^|, )(cpu\\.|memory\\.|ioWait)", "$1running.0.$2"));
+        Map<String, Object> values =
+                values(text.replaceAll("(^|, )(cpu\\.|memory\\.|limits\\.|ioWait)", "$1running.0.$2"));
         values.put("running.0.container", "app");
         if (check.kind().scope() != Check.Scope.POD) {
             values.putIfAbsent("container", "app");
         }
+        values.remove("container", "");
         if (pod != null) {
             values.put("pod", pod);
         }
@@ -80,7 +82,7 @@ public final class FactsText {
     /** @param text paths below {@link Termination}. "exit" stands for that of its container "app". */
     public static Termination end(String text) {
         Map<String, Object> values = values(text.replaceAll("(^|, )(exit\\.|probes\\.|watched)", "$1containers.0.$2")
-                .replaceAll("(^|, )(cpu\\.|memory\\.|ioWait)", "$1before.0.$2"));
+                .replaceAll("(^|, )(cpu\\.|memory\\.|limits\\.|ioWait)", "$1before.0.$2"));
         for (String list : List.of("containers.0.", "before.0.")) {
             if (has(list, values)) {
                 values.putIfAbsent(list + "container", "app");
@@ -157,6 +159,7 @@ public final class FactsText {
             case "long" -> Long.valueOf(text.isEmpty() ? Value.ABSENT : (long) number(text));
             case "int", "integer" -> Integer.valueOf((int) number(text));
             case "instant" -> NOW.minusSeconds((long) number(text));
+            case "list" -> List.of(text.split(" ", -1));
             case "set" ->
                 constants(elementType(component))
                         .filter(each -> each.toString().equals(text))

@@ -59,7 +59,8 @@ final class PodFields {
             .with(RESOURCES, "resources")
             .with(PROBE, "livenessProbe", "startupProbe", "readinessProbe")
             .with(list(object().with(WORD, "resourceName", "restartPolicy"), FEW), "resizePolicy")
-            .with(list(VARIABLE, PodLimits.VARIABLES, PodFields::isMemoryLimit), "env");
+            .with(list(VARIABLE, PodLimits.VARIABLES, PodFields::isMemoryLimit), "env")
+            .with(list(object().with(WORD, "name"), PodLimits.MOUNTS), "volumeMounts");
     private static final Fields VOLUME = object().with(WORD, "name")
             .with(
                     object().with(WORD, "medium", "sizeLimit", "readOnly"),

@@ -40,6 +40,12 @@ final class PodLimits {
     /** Claims and emptyDir volumes. Further ones are not checked for free space. */
     static final int VOLUMES = 24;
 
+    /** Memory volumes among these. Further ones are not named. */
+    static final int MEMORY_VOLUMES = 4;
+
+    /** Mounts of a container that are searched for memory volumes. */
+    static final int MOUNTS = 32;
+
     /** Restart rules of a container. The API server allows no more. */
     static final int RESTART_RULES = 20;
 

@@ -59,9 +59,20 @@ public final class PodSpecReader {
                             + ", so its requests and limits are not read. It gets no audit and no recommendations.");
         }
         Set<String> inEnv = memoryLimitsInEnv(all);
+        List<String> inMemory = spec.path("volumes")
+                .valueStream()
+                .filter(each -> text(each.path("emptyDir"), "medium").equals("Memory"))
+                .limit(PodLimits.MEMORY_VOLUMES)
+                .map(each -> text(each, "name"))
+                .toList();
         return new PodSpec(
-                containers(spec.path("initContainers"), byName(status.path("initContainerStatuses")), inEnv, true),
-                containers(spec.path("containers"), byName(status.path("containerStatuses")), inEnv, false),
+                containers(
+                        spec.path("initContainers"),
+                        byName(status.path("initContainerStatuses")),
+                        inEnv,
+                        inMemory,
+                        true),
+                containers(spec.path("containers"), byName(status.path("containerStatuses")), inEnv, inMemory, false),
                 podLevel(spec, status),
                 amounts(spec.path("overhead")),
                 priority,
@@ -260,7 +271,7 @@ public final class PodSpecReader {
     }
 
     private static List<ContainerSpec> containers(
-            JsonNode list, Map<String, JsonNode> statuses, Set<String> inEnv, boolean areInit) {
+            JsonNode list, Map<String, JsonNode> statuses, Set<String> inEnv, List<String> inMemory, boolean areInit) {
         List<ContainerSpec> containers = new ArrayList<>();
         for (JsonNode container : list) {
             String name = text(container, "name");
@@ -272,7 +283,11 @@ public final class PodSpecReader {
                     name,
                     new Resources(amounts(requests), amounts(limits(container))),
                     areInit && text(container, "restartPolicy").equals("Always"),
-                    inEnv.contains(name)));
+                    inEnv.contains(name),
+                    List.copyOf(inMemory.stream()
+                            .filter(volume -> !find(container, "volumeMounts", "name", volume)
+                                    .isMissingNode())
+                            .toList())));
         }
         return containers;
     }

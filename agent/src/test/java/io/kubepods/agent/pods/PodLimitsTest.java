@@ -188,6 +188,19 @@ class PodLimitsTest {
     }
 
     @Test
+    void findsTheMemoryVolumesOfEachContainer() throws Exception {
+        Pod pod = read(
+                Source.WATCH,
+                "",
+                "'volumes':[" + times(5_000, "{'name':'disk#','secret':{}}")
+                        + ",{'name':'ram','emptyDir':{'medium':'Memory'}}],"
+                        + "'containers':[{'name':'a','volumeMounts':[{'name':'disk1'},{'name':'ram'}]},{'name':'b'}]",
+                "");
+        assertEquals(List.of("ram"), pod.info().spec().container("a").memoryVolumes());
+        assertEquals(List.of(), pod.info().spec().container("b").memoryVolumes());
+    }
+
+    @Test
     void doesNotSayThatNothingRunsIfStatusesWereCut() throws Exception {
         String statuses = times(200, "{'name':'w#','state':{'waiting':{}}}") + "," + times(1, STATUS);
         assertFalse(read(Source.WATCH, "", "", "'containerStatuses':[" + statuses + "]")

@@ -22,12 +22,33 @@ import org.jspecify.annotations.Nullable;
  * @param anon from memory.stat, like file, shmem and kernel
  * @param file includes shmem
  * @param kernel since Linux 5.18
+ * @param dirty null in the records of older versions, like writeback and sockets
  */
-public record OomMemory(long usage, long limit, long anon, long file, long shmem, long kernel) {
+public record OomMemory(
+        long usage,
+        long limit,
+        long anon,
+        long file,
+        long shmem,
+        long kernel,
+        @Nullable Long dirty,
+        @Nullable Long writeback,
+        @Nullable Long sockets) {
     private static final Pattern USAGE = Pattern.compile(
             "memory: usage " + EscapedText.KILOBYTES + ", limit (?:" + EscapedText.KILOBYTES + "|\\d+kB), failcnt ");
     private static final String LINE_END = "\\x0a";
-    private static final Pattern STAT = Pattern.compile("(?<=^|\\\\x0a)(anon|file|shmem|kernel) (\\d{1,18})\\\\x0a");
+    private static final Pattern STAT =
+            Pattern.compile("(?<=^|\\\\x0a)(anon|file|shmem|kernel|sock|file_dirty|file_writeback) (\\d{1,18})\\\\x0a");
+
+    /** The page cache without shmem; 0 if it is unknown. */
+    public long cache() {
+        return file < 0 ? 0 : Math.max(0, file - Math.max(0, shmem));
+    }
+
+    /** The part of the cache that waits for the disk. A page can be both dirty and under writeback, and writeback includes swap. */
+    public long unwritten() {
+        return Math.min(cache(), (dirty == null ? 0 : dirty) + (writeback == null ? 0 : writeback));
+    }
 
     /** Adds the values in a line of a report by their names; ignores other lines. */
     static void parse(String line, Map<String, Long> values) {
@@ -57,6 +78,9 @@ public record OomMemory(long usage, long limit, long anon, long file, long shmem
                         values.getOrDefault("anon", Value.ABSENT),
                         values.getOrDefault("file", Value.ABSENT),
                         values.getOrDefault("shmem", Value.ABSENT),
-                        values.getOrDefault("kernel", Value.ABSENT));
+                        values.getOrDefault("kernel", Value.ABSENT),
+                        values.get("file_dirty"),
+                        values.get("file_writeback"),
+                        values.get("sock"));
     }
 }

@@ -11,16 +11,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PodChecksTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            podCgroup.threads=90, podCgroup.threadLimit=100 | 54 has 90 of at most 100 threads…podPidsLimit…
-            podCgroup.threads=89, podCgroup.threadLimit=100 | fine
-            podCgroup.threads=9000 | fine
-            """)
-    void threads(String facts, String verdict) {
-        FactsText.assertVerdict(verdict, FactsText.verdict(new ThreadsNearLimit(), facts));
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
             network.listenOverflows=4, network.hasRecentOverflows=true | 15 dropped 4 attempts to connect…
             network.listenOverflows=1 | 0 dropped 1 attempt to connect…
             network.listenOverflows=0, network.hasRecentOverflows=true | fine

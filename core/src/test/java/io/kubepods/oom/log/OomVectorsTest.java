@@ -307,14 +307,16 @@ class OomVectorsTest {
     @Test
     void whatWasChargedBefore62() {
         OomKill kill = killsOf(FakeKernelLog.capture("6.1.192/oom")).get(0);
-        assertEquals(new OomMemory(32_528 * 1_024, 32_768 * 1_024, 33_079_296, 0, 0, 229_376), kill.memory());
+        assertEquals(
+                new OomMemory(32_528 * 1_024, 32_768 * 1_024, 33_079_296, 0, 0, 229_376, 0L, 0L, 0L), kill.memory());
     }
 
     /** One record for each line. */
     @Test
     void memoryUsage() {
         OomKill kill = killsOf(FakeKernelLog.capture("6.12.117/oom")).get(0);
-        assertEquals(new OomMemory(32_768 * 1_024, 32_768 * 1_024, 33_316_864, 0, 0, 237_568), kill.memory());
+        assertEquals(
+                new OomMemory(32_768 * 1_024, 32_768 * 1_024, 33_316_864, 0, 0, 237_568, 0L, 0L, 0L), kill.memory());
     }
 
     @Test
@@ -333,7 +335,9 @@ class OomVectorsTest {
                         "Memory cgroup out of memory: Killed process 8 (b) total-vm:1kB, anon-rss:1kB, file-rss:1kB")
                 .get(0)
                 .memory();
-        assertEquals(new OomMemory(20_480, Value.ABSENT, 4_096, Value.ABSENT, Value.ABSENT, Value.ABSENT), memory);
+        assertEquals(
+                new OomMemory(20_480, Value.ABSENT, 4_096, Value.ABSENT, Value.ABSENT, Value.ABSENT, null, null, null),
+                memory);
     }
 
     @Test

@@ -122,6 +122,7 @@ record End(Problem problem, Termination facts) {
                 null,
                 List.of(),
                 null,
+                null,
                 cause.isPresent() ? null : entry.cause().text());
     }
 

@@ -5,6 +5,7 @@ import static io.kubepods.agent.kube.KubernetesJson.text;
 import static io.kubepods.diagnosis.HumanUnits.duration;
 
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.limits.SharedMemoryFull;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Lifecycle;
 import io.kubepods.termination.EndedContainer;
@@ -27,6 +28,7 @@ final class EndEvidence {
     private static final String HOOK_FAILED = "killed because its postStart hook failed";
     private static final Pattern PLANNED = Pattern.compile("definition changed|resize requires restart");
 
+    private static final Pattern NO_SPACE = Pattern.compile("No space left on device|[Bb]us error");
     private static final Pattern SHARED_MEMORY = Pattern.compile("/dev/shm|shared memory");
 
     private final @Nullable ApiPod pod;
@@ -207,10 +209,10 @@ final class EndEvidence {
         boolean isMounted = objects(pod.specOf(instance.container()), "volumeMounts")
                 .anyMatch(mount -> text(mount, "mountPath").startsWith("/dev/shm"));
         if (!isMounted
-                && message.contains("No space left on device")
+                && NO_SPACE.matcher(message).find()
                 && SHARED_MEMORY.matcher(message).find()) {
             problem.suspicion("/dev/shm is full. It has only 64Mi, whatever the memory limit is.")
-                    .fix("Mount an emptyDir with medium: Memory at /dev/shm.");
+                    .fix(SharedMemoryFull.FIX);
         }
     }
 

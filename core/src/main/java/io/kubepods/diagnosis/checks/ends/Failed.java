@@ -25,6 +25,6 @@ public final class Failed implements Check {
         Problem.Builder problem = Problem.titled("failed" + ExitEvidence.withCode(container))
                 .severity(80)
                 .fix("Read its log.");
-        return Result.of(ExitEvidence.add(problem, facts, container));
+        return Result.of(LimitEvidence.add(ExitEvidence.add(problem, facts, container), facts));
     }
 }

@@ -8,11 +8,9 @@ import io.kubepods.diagnosis.Problem;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.log.OomKill;
-import io.kubepods.oom.log.OomMemory;
 import io.kubepods.procfs.InitProcess;
 import io.kubepods.termination.Termination;
 import java.util.Set;
-import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /** What the kernel log, the history and the status say about an OOM kill. */
@@ -26,8 +24,9 @@ final class OomEvidence {
         end.containers().forEach(each -> problem.evidence(GrowthEvidence.sentence(end, each, false)));
         OomIncident oom = end.oom();
         if (oom != null) {
-            problem.evidence(killed(oom)).evidence(memory(oom.victim()));
+            problem.evidence(killed(oom)).evidence(OomParts.sentence(oom.victim()));
             end.containers().forEach(each -> problem.evidence(status(each.exit())));
+            OomParts.explain(problem, end, oom);
         }
         return problem.severity(100).lacks(Problem.MEMORY).chart(Problem.MEMORY);
     }
@@ -45,26 +44,6 @@ final class OomEvidence {
                 + (InitProcess.isOfRuntime(victim.command())
                         ? " The container could not start within its memory limit."
                         : "");
-    }
-
-    /** The kernel's "file" includes shmem. The parts here do not overlap. */
-    private static String memory(@Nullable OomKill victim) {
-        OomMemory memory = victim == null ? null : victim.memory();
-        if (memory == null) {
-            return "";
-        }
-        StringJoiner parts = new StringJoiner(", ", "Of " + bytes(memory.usage()) + " in use: ", ".").setEmptyValue("");
-        addPart(parts, memory.anon(), "anonymous");
-        addPart(parts, memory.shmem(), "tmpfs and shared");
-        addPart(parts, memory.file() - Math.max(0, memory.shmem()), "page cache");
-        addPart(parts, memory.kernel(), "kernel");
-        return parts.toString();
-    }
-
-    private static void addPart(StringJoiner parts, long amount, String name) {
-        if (Value.isNumber(amount) && amount > 0) {
-            parts.add(bytes(amount) + " " + name);
-        }
     }
 
     private static String status(@Nullable ContainerExit exit) {

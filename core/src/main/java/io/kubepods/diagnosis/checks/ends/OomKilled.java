@@ -35,7 +35,7 @@ public final class OomKilled implements Check {
         }
         OomIncident oom = end.oom();
         Problem.Builder problem = oom == null ? ofStatus(end) : ofKernel(oom);
-        return Result.of(OomEvidence.add(GrowthEvidence.suspectLeak(problem, end), end));
+        return Result.of(GrowthEvidence.suspectLeak(OomEvidence.add(problem, end), end));
     }
 
     private static Problem.Builder ofStatus(Termination end) {

@@ -97,6 +97,7 @@ public final class ProbeFailed implements Check {
     public static Optional<Problem> slowness(List<Problem> before) {
         return before.stream()
                 .filter(each -> !NOT_SLOW.contains(each.id()) && each.severity() >= SLOW)
+                .filter(each -> !LimitEvidence.isLimit(each))
                 .findFirst();
     }
 }

@@ -1,17 +1,16 @@
 package io.kubepods.diagnosis.checks.memory;
 
-import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 import static io.kubepods.diagnosis.HumanUnits.percent;
+import static java.util.Objects.requireNonNullElse;
 
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.MemoryParts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.node.LimitUse;
 import io.kubepods.node.Measurements;
-import java.util.Objects;
-import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 public final class MemoryNearLimit implements Check {
@@ -20,7 +19,7 @@ public final class MemoryNearLimit implements Check {
         return new Kind(
                 "memory_near_limit",
                 Scope.RUNNING_CONTAINER,
-                "The container's memory is at 90 % of its limit, not counting page cache that the kernel can free. An OOM kill is close.",
+                "The container's memory is at 90 % of its limit, not counting the page cache and slab that the kernel can free. An OOM kill is close.",
                 "Raise `limits.memory`, or let the program use less.");
     }
 
@@ -34,7 +33,7 @@ public final class MemoryNearLimit implements Check {
         if (limit == null || !isNear(facts.measured(), facts.spec())) {
             return Result.FINE;
         }
-        double share = share(memory.workingSetBytes(), null, limit);
+        double share = share(memory.workingSetBytes(), null, null, limit);
         return Result.of(Problem.titled("at " + percent(share) + " of its memory limit of " + limit(limit))
                 .severity(60 * Math.min(1, share))
                 .evidence(parts(memory))
@@ -46,28 +45,26 @@ public final class MemoryNearLimit implements Check {
     static boolean isNear(Measurements container, PodSpec spec) {
         Measurements.Memory memory = container.memory();
         return spec.hasOwnMemoryLimit(container.container())
-                && LimitUse.isNear(share(memory.workingSetBytes(), memory.activeFileBytes(), memory.limitBytes()));
+                && LimitUse.isNear(share(
+                        memory.workingSetBytes(),
+                        memory.activeFileBytes(),
+                        memory.reclaimableSlabBytes(),
+                        memory.limitBytes()));
     }
 
-    /** Returns NaN without a working set or a limit. */
-    static double share(@Nullable Long workingSet, @Nullable Long cache, @Nullable Long limit) {
+    /** Leaves out what the kernel can free. Returns NaN without a working set or a limit. */
+    static double share(@Nullable Long workingSet, @Nullable Long cache, @Nullable Long slab, @Nullable Long limit) {
         return workingSet == null || limit == null
                 ? Double.NaN
-                : LimitUse.share(workingSet - Objects.requireNonNullElse(cache, 0L), limit);
+                : LimitUse.share(workingSet - requireNonNullElse(cache, 0L) - requireNonNullElse(slab, 0L), limit);
     }
 
     private static String parts(Measurements.Memory memory) {
-        StringJoiner parts = new StringJoiner(", ", "It has ", ".").setEmptyValue("");
-        add(parts, memory.anonBytes(), "anonymous memory");
-        add(parts, memory.shmemBytes(), "tmpfs and shared memory");
-        add(parts, memory.cacheBytes(), "page cache");
-        add(parts, memory.kernelBytes(), "kernel memory");
-        return parts.toString();
-    }
-
-    private static void add(StringJoiner parts, @Nullable Long amount, String name) {
-        if (amount != null && amount > 0) {
-            parts.add(bytes(amount) + " of " + name);
-        }
+        return new MemoryParts()
+                .add(memory.anonBytes(), "anonymous")
+                .add(memory.shmemBytes(), "tmpfs and shared")
+                .add(memory.cacheBytes(), "page cache")
+                .add(memory.kernelBytes(), "kernel")
+                .sentence(memory.usageBytes(), "in use");
     }
 }

@@ -1,15 +1,14 @@
 package io.kubepods.diagnosis.checks.memory;
 
-import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.MemoryParts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.kubelet.PodMemoryLimit;
 import io.kubepods.node.LimitUse;
-import java.util.StringJoiner;
 
 public final class PodMemoryNearLimit implements Check {
     @Override
@@ -30,18 +29,16 @@ public final class PodMemoryNearLimit implements Check {
                 && facts.running().stream().anyMatch(each -> MemoryNearLimit.isNear(each, facts.spec()));
         if (limit == null
                 || isContainersProblem
-                || !LimitUse.isNear(MemoryNearLimit.share(pod.workingSetBytes(), pod.activeFileBytes(), limit))) {
+                || !LimitUse.isNear(MemoryNearLimit.share(
+                        pod.workingSetBytes(), pod.activeFileBytes(), pod.reclaimableSlabBytes(), limit))) {
             return Result.FINE;
         }
-        double share = MemoryNearLimit.share(pod.workingSetBytes(), null, limit);
-        StringJoiner users = new StringJoiner(", ", "Working sets: ", ".").setEmptyValue("");
-        facts.running().stream()
-                .filter(each -> each.memory().workingSetBytes() != null)
-                .forEach(each ->
-                        users.add(each.container() + " " + bytes(each.memory().workingSetBytes())));
+        double share = MemoryNearLimit.share(pod.workingSetBytes(), null, null, limit);
+        MemoryParts users = new MemoryParts();
+        facts.running().forEach(each -> users.add(each.memory().workingSetBytes(), "in container " + each.container()));
         return Result.of(Problem.titled("at " + percent(share) + " of the pod's memory limit of " + limit(limit))
                 .severity(60 * Math.min(1, share))
-                .evidence(users.toString())
+                .evidence(users.sentence(pod.workingSetBytes(), "in its working set"))
                 .fix("Find out what fills the memory, or raise " + source.setting() + ".")
                 .lacks(Problem.MEMORY));
     }

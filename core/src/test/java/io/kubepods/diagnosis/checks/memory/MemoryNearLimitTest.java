@@ -12,8 +12,9 @@ class MemoryNearLimitTest {
             delimiter = '|',
             value = {
                 "app mem=/100Mi | " + FULL
-                        + ", memory.anonBytes=90Mi | 57 at 95 % of its memory limit of 100Mi. It has 90Mi of anonymous memory. Raise its limits.memory…",
+                        + ", memory.usageBytes=95Mi, memory.anonBytes=90Mi | 57 at 95 % of its memory limit of 100Mi. Of 95Mi in use: 90Mi anonymous, 5Mi other. Raise its limits.memory…",
                 "app mem=/100Mi | " + FULL + ", memory.activeFileBytes=6Mi | fine",
+                "app mem=/100Mi | " + FULL + ", memory.reclaimableSlabBytes=6Mi | fine",
                 "app mem=/100Mi | memory.workingSetBytes=89Mi, memory.limitBytes=100Mi | fine",
                 "pod mem=/100Mi; app | " + FULL + " | fine",
                 "app mem=/100Mi | memory.limitBytes=100Mi | not checked: memory (its files cannot be read)",
@@ -27,11 +28,12 @@ class MemoryNearLimitTest {
             delimiter = '|',
             value = {
                 "pod mem=/100Mi; app | " + FULL
-                        + " | 58 at 96 % of the pod's memory limit of 100Mi. Working sets: app 95Mi. …raise spec.resources.limits.memory.",
+                        + " | 58 at 96 % of the pod's memory limit of 100Mi. Of 96Mi in its working set: 95Mi in container app, 1Mi other. …raise spec.resources.limits.memory.",
                 "pod mem=/100Mi; app mem=/100Mi | " + FULL + " | 58 at 96 %…",
                 "app mem=/100Mi | " + FULL + " | fine",
                 "app mem=/100Mi | memory.workingSetBytes=9Mi | …the containers' limits.memory…",
                 "pod mem=/100Mi; app | podCgroup.activeFileBytes=7Mi | fine",
+                "pod mem=/100Mi; app | podCgroup.reclaimableSlabBytes=7Mi | fine",
             })
     void ofThePod(String spec, String facts, String verdict) {
         String pod = ", podCgroup.workingSetBytes=96Mi, podCgroup.limitBytes=100Mi";

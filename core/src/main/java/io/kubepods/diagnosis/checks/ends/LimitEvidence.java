@@ -1,0 +1,45 @@
+package io.kubepods.diagnosis.checks.ends;
+
+import static io.kubepods.diagnosis.HumanUnits.bytes;
+
+import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.limits.OpenFilesNearLimit;
+import io.kubepods.diagnosis.checks.limits.SharedMemoryFull;
+import io.kubepods.diagnosis.checks.limits.ThreadsRefused;
+import io.kubepods.limits.SharedMemory;
+import io.kubepods.termination.Termination;
+import java.util.Map;
+import java.util.Objects;
+
+/** Suspects a limit of threads, files or /dev/shm as the cause of a program's error. */
+final class LimitEvidence {
+    private static final Map<String, String> SUSPICIONS = Map.of(
+            ThreadsRefused.ID, "It failed because it could not start a thread or process.",
+            OpenFilesNearLimit.ID, "It failed because it could not open another file or connection.");
+
+    private LimitEvidence() {}
+
+    static boolean isLimit(Problem before) {
+        return SUSPICIONS.containsKey(before.id());
+    }
+
+    static Problem.Builder add(Problem.Builder problem, Facts facts) {
+        Termination end = Objects.requireNonNull(facts.end());
+        for (Problem before : Ends.before(end)) {
+            if (isLimit(before)) {
+                return problem.suspicion(SUSPICIONS.get(before.id()))
+                        .fix(before.fix())
+                        .fixedBy(before.fixedBy());
+            }
+        }
+        Long shmem = facts.measured().limitsOrUnknown().shmemBytes();
+        if (shmem != null && end.memoryVolumes() == null && SharedMemory.looksFull(shmem, SharedMemory.DEFAULT_BYTES)) {
+            problem.evidence("It had " + bytes(shmem) + " of tmpfs files and shared memory.")
+                    .suspicion("/dev/shm is full. It usually has only 64Mi, whatever the memory limit is.")
+                    .fix(SharedMemoryFull.FIX);
+        }
+        return problem;
+    }
+}

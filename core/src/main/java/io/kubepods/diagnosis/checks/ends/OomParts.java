@@ -1,0 +1,89 @@
+package io.kubepods.diagnosis.checks.ends;
+
+import static io.kubepods.diagnosis.HumanUnits.bytes;
+import static io.kubepods.diagnosis.HumanUnits.listed;
+import static java.util.Objects.requireNonNullElse;
+
+import io.kubepods.cgroup.Value;
+import io.kubepods.diagnosis.MemoryParts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.limits.Limits;
+import io.kubepods.node.Measurements;
+import io.kubepods.oom.OomCause;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.log.OomKill;
+import io.kubepods.oom.log.OomMemory;
+import io.kubepods.termination.Termination;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What filled the memory at an OOM kill. Files in memory and unwritten pages need another fix than the program's own memory. */
+final class OomParts {
+    private OomParts() {}
+
+    /** The kernel's "file" includes shmem and the unwritten pages. */
+    static String sentence(@Nullable OomKill victim) {
+        OomMemory memory = victim == null ? null : victim.memory();
+        if (memory == null) {
+            return "";
+        }
+        return new MemoryParts()
+                .add(memory.anon(), "anonymous")
+                .add(memory.shmem(), "tmpfs and shared")
+                .add(memory.unwritten(), "not yet written to disk")
+                .add(memory.cache() - memory.unwritten(), "page cache")
+                .add(memory.kernel(), "kernel")
+                .add(memory.sockets(), "socket buffers")
+                .sentence(memory.usage(), "in use");
+    }
+
+    /** Changes the advice if such a part took much of the limit of a container or pod. */
+    static void explain(Problem.Builder problem, Termination end, OomIncident oom) {
+        long limit = oom.limitBytes();
+        boolean isOwnLimit = oom.cause() == OomCause.CONTAINER_LIMIT || oom.cause() == OomCause.POD_LIMIT;
+        if (!isOwnLimit || !Value.isNumber(limit) || limit == 0) {
+            return;
+        }
+        OomKill victim = oom.victim();
+        OomMemory memory = victim == null ? null : victim.memory();
+        Limits before = end.measurements().stream()
+                .map(Measurements::limitsOrUnknown)
+                .findFirst()
+                .orElse(Limits.UNKNOWN);
+        long unwritten = memory == null ? requireNonNullElse(before.unwrittenBytes(), 0L) : memory.unwritten();
+        long shmem = memory == null ? requireNonNullElse(before.shmemBytes(), 0L) : memory.shmem();
+        String raise = "raise " + (oom.limitSource().isEmpty() ? "the limit" : oom.limitSource()) + ".";
+        if (unwritten >= limit / 2) {
+            if (memory == null) {
+                problem.evidence("Just before, " + bytes(unwritten) + " were not yet written to disk.")
+                        .suspicion("It writes faster than the disk.");
+            } else {
+                problem.evidence(
+                        "It writes faster than the disk. The kernel cannot free dirty pages before they are written.");
+            }
+            problem.fix(
+                    "Let it call fsync more often, write with O_DIRECT or write more slowly, or give it a faster disk.");
+        } else if (shmem >= limit / 3) {
+            problem.evidence(
+                    memory == null ? "Just before, it had " + bytes(shmem) + " of tmpfs files and shared memory." : "");
+            // A database's buffers are shmem too.
+            boolean isMapped = victim != null && victim.shmemRss() >= shmem / 2;
+            blameFiles(problem, requireNonNullElse(end.memoryVolumes(), List.of()), isMapped, raise);
+        }
+    }
+
+    /** The kernel does not count shmem by file system, so the volume is only a suspicion. */
+    private static void blameFiles(Problem.Builder problem, List<String> volumes, boolean isMapped, String raise) {
+        if (isMapped) {
+            problem.evidence("The killed process had mapped most of the shared memory.")
+                    .fix("Let it use less shared memory, or " + raise);
+        } else if (volumes.isEmpty()) {
+            problem.evidence("Files in tmpfs, such as /dev/shm, and shared memory count against the limit.")
+                    .fix("Let it keep less there, or " + raise);
+        } else {
+            String which = (volumes.size() == 1 ? "volume " : "volumes ") + listed(volumes);
+            problem.suspicion("Files in the memory " + which + " (emptyDir with medium: Memory) fill the limit.")
+                    .fix("Delete files there, move them to a volume on disk, or " + raise);
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.kubepods.diagnosis.checks.limits;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.limits.Limits;
+import io.kubepods.node.LimitUse;
+import java.util.Set;
+
+public final class OpenFilesNearLimit implements Check {
+    public static final String ID = "open_files_near_limit";
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                ID,
+                Scope.RUNNING_CONTAINER,
+                "A process of the container has 90 % of the file descriptors that its limit allows. At the limit, it cannot open files or accept"
+                        + " connections. This needs the level `standard`, and before Linux 6.2 often `full`.",
+                "Look for files and connections that are never closed, or raise the limit with `ulimit -n`.",
+                Set.of("listen_overflows"));
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        Limits limits = facts.measured().limitsOrUnknown();
+        Limits.OpenFiles files = limits.openFiles();
+        double share = files == null ? Double.NaN : LimitUse.share(files.count(), files.limit());
+        if (files == null || !LimitUse.isNear(share)) {
+            String why = limits.uncheckedFiles();
+            return why == null ? Result.FINE : Result.unknown("open files", why);
+        }
+        Long hard = files.hardLimit();
+        String raise = hard != null && hard > files.limit()
+                ? "raise its limit with ulimit -n. Its hard limit allows " + hard + "."
+                : "raise its hard limit. Unless the container lowers it, the runtime's LimitNOFILE sets it.";
+        return Result.of(Problem.titled("has " + files.count() + " of at most " + files.limit() + " open files")
+                .severity(share >= 1 ? 65 : 55 * share)
+                .evidence("The process is " + files.command() + " (pid " + files.pid() + " on the node).")
+                .evidence("At the limit, it cannot open files or accept connections: \"Too many open files\".")
+                .fix("Look for files and connections that are never closed, or " + raise));
+    }
+}

@@ -1,0 +1,37 @@
+package io.kubepods.diagnosis.checks.limits;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.limits.Limits;
+import io.kubepods.node.LimitUse;
+
+public final class ThreadsNearLimit implements Check {
+    static final String ID = "threads_near_limit";
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                ID,
+                Scope.POD_AND_CONTAINERS,
+                "The pod or a container has 90 % of the threads that its `pids.max` allows. At the limit, it cannot start threads or processes.",
+                "Look for a leak of threads or for zombies. The node's operator can raise the kubelet's `podPidsLimit`, or the runtime's limit for a container.");
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        boolean isPod = facts.container() == null;
+        Limits own = facts.measured().limitsOrUnknown();
+        Long threads = isPod ? facts.podCgroup().threads() : own.threads();
+        Long limit = isPod ? facts.podCgroup().threadLimit() : own.threadLimit();
+        double share = threads == null || limit == null ? Double.NaN : LimitUse.share(threads, limit);
+        if (!LimitUse.isNear(share)) {
+            return Result.FINE;
+        }
+        String level = isPod ? Limits.Refusal.POD : Limits.Refusal.CONTAINER;
+        return Result.of(Problem.titled("has " + threads + " of at most " + limit + " threads")
+                .severity(60 * Math.min(1, share))
+                .evidence("At the limit, the " + level + " cannot start threads or processes.")
+                .fix(ThreadsRefused.fix(level)));
+    }
+}

@@ -1,0 +1,159 @@
+package io.kubepods.sampler;
+
+import static io.kubepods.PlainNode.KUBEPODS;
+import static io.kubepods.PlainNode.containerPath;
+import static io.kubepods.PlainNode.id;
+import static io.kubepods.PlainNode.podPath;
+import static io.kubepods.PlainNode.uid;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.kubepods.PlainNode;
+import io.kubepods.limits.Limits;
+import io.kubepods.node.ContainerState;
+import io.kubepods.node.Measurements;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Refused threads and open files over time. KernelLabLimitsLiveTest shows that real kernels write these files. */
+class LimitsTest {
+    private static final String APP = containerPath(1, 1);
+
+    @TempDir
+    Path directory;
+
+    private SampledNode node;
+
+    @BeforeEach
+    void makeNode() {
+        node = new SampledNode(directory);
+        node.files.cgroup(APP);
+        node.files.cgroup(containerPath(1, 2));
+        node.files.init(APP, 100, "tini");
+        node.name(uid(1), "cart", Map.of(id(1), "app", id(2), "log"));
+    }
+
+    private void events(String cgroup, int all, int local) {
+        node.files.write(cgroup, "pids.events", "max " + all + "\n");
+        node.files.write(cgroup, "pids.events.local", "max " + local + "\n");
+    }
+
+    private void reached(String cgroup, int max) {
+        node.files.write(cgroup, "pids.max", max + "\n");
+        node.files.write(cgroup, "pids.peak", max + "\n");
+    }
+
+    private void ticks(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            node.tick();
+        }
+    }
+
+    private Limits end(ContainerState container) {
+        node.files.remove(APP);
+        node.tick();
+        return Measurements.beforeEnd(container, node.now).limitsOrUnknown();
+    }
+
+    private ContainerState app() {
+        return node.shown().get("shop/cart/app");
+    }
+
+    @Test
+    void aRefusalIsAProblemForFiveMinutes() {
+        ticks(1);
+        reached(APP, 20);
+        events(APP, 3, 3);
+        ticks(200);
+        assertEquals(
+                List.of("app threads_refused: was refused new threads at its own limit of 20 (pids.max)"),
+                node.problems());
+        ticks(170);
+        assertEquals(List.of(), node.problems());
+    }
+
+    @Test
+    void aRefusalFromBeforeTheAgentIsNoProblem() {
+        reached(APP, 20);
+        events(APP, 3, 3);
+        assertEquals(List.of(), node.problems());
+    }
+
+    @Test
+    void theLimitOfAllPodsIsNamed() {
+        ticks(1);
+        reached(KUBEPODS, 900);
+        events(KUBEPODS, 1, 1);
+        assertEquals(
+                List.of(
+                        "pod threads_refused: the node refuses new threads at the limit of 900 that all pods share (pids.max)"),
+                node.problems());
+    }
+
+    @Test
+    void thePodKeepsTheRefusalOfAContainerThatEndsAtOnce() {
+        ContainerState app = app();
+        events(podPath(1), 1, 0);
+        assertEquals(new Limits.Refusal("container", null, true, 0L), end(app).refusal());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anEndDoesNotGetTheRefusalOfAnotherContainer(boolean isBeforeTheAgent) {
+        if (isBeforeTheAgent) {
+            events(podPath(1), 1, 0);
+        }
+        ContainerState app = app();
+        if (!isBeforeTheAgent) {
+            events(podPath(1), 1, 0);
+            events(containerPath(1, 2), 1, 1);
+        }
+        assertNull(end(app).refusal());
+    }
+
+    /** The size of a plain file stands for that of the directory. */
+    private void openFiles(int pid, int count, int limit) throws IOException {
+        Path process = node.files.procfs.resolve(Integer.toString(pid));
+        Files.writeString(process.resolve("limits"), "Max open files   " + limit + "   4096   files\n");
+        Files.write(process.resolve("fd"), new byte[count]);
+    }
+
+    private void child(int pid, int count, int limit) throws IOException {
+        node.files.process(APP, pid, new PlainNode.ProcessFiles("worker", 100, pid + "\t7", pid));
+        openFiles(pid, count, limit);
+    }
+
+    @Test
+    void aLateProcessIsFoundAndASandboxedOneIsNot() throws IOException {
+        child(101, 5, 1);
+        for (int pid = 102; pid < 200; pid++) {
+            child(pid, 5, 1_024);
+        }
+        assertEquals(List.of(), node.problems());
+        child(200, 1_024, 1_024);
+        assertEquals(List.of("app open_files_near_limit: has 1024 of at most 1024 open files"), node.problems());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1_024, 4_096})
+    void ticksFollowTheFullestProcessUntilItsEnd(int laterLimit) throws IOException {
+        openFiles(100, 3, 1_024);
+        child(101, 600, 1_024);
+        ticks(5);
+        ContainerState app = app();
+        openFiles(101, 1_024, laterLimit);
+        ticks(1);
+        node.files.end(100);
+        node.files.end(101);
+        node.problems();
+        assertEquals(new Limits.OpenFiles("worker", 101, 1_024, laterLimit, 4_096L), end(app).openFiles());
+    }
+}
