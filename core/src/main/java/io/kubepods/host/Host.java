@@ -18,6 +18,21 @@ public record Host(@Nullable Steal steal, @Nullable BusyDisk disk, boolean isOut
      * @param stolenCores ready to run, while the hypervisor ran something else
      */
     public record Steal(double stolenCores, double usedCores, double cpus) {
+        private static final double MUCH_OF_WANTED = 0.25;
+
+        /** On a nearly idle machine, much of the little CPU time can be stolen without harm. */
+        private static final double MUCH_OF_ALL = 0.1;
+
+        /** A container's share of waiting up to which steal time is the main cause; 0 if little is stolen. */
+        public double explainedWaiting() {
+            return explainedWaiting(stolenCores, usedCores, cpus);
+        }
+
+        static double explainedWaiting(double stolen, double used, double cpus) {
+            double ofWanted = stolen / (stolen + used);
+            return stolen / cpus >= MUCH_OF_ALL && ofWanted >= MUCH_OF_WANTED ? 2 * ofWanted : 0;
+        }
+
         /** The share of all CPU time, as top shows it. */
         public double ofAll() {
             return stolenCores / cpus;

@@ -58,6 +58,11 @@ public final class HostReader {
         return new Host(steal.lastMinute(), disks.of(pod, names), container.isOutsidePod());
     }
 
+    /** See {@link Host.Steal#explainedWaiting()}. */
+    public double waitingByStealTime() {
+        return steal.explainedWaiting();
+    }
+
     public OomHandlers oomHandlers() {
         return handlers;
     }

@@ -78,6 +78,11 @@ final class StealReader {
         return true;
     }
 
+    /** Allocates nothing. */
+    double explainedWaiting() {
+        return Host.Steal.explainedWaiting(counters.rate(STOLEN), counters.rate(USED), counters.rate(ALL));
+    }
+
     /** Returns null before the second read, and if the file cannot be read. */
     Host.@Nullable Steal lastMinute() {
         double cpus = counters.rate(ALL) / USER_HZ;

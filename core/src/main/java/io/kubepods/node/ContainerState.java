@@ -407,7 +407,7 @@ public final class ContainerState implements AuditedContainer, LimitedContainer 
      *
      * @param hasOneQuota true if only its own quota can throttle it, so that cpu.stat.local need not be read
      */
-    void tick(long now, long tickBefore, boolean hasOneQuota) {
+    void tick(long now, long tickBefore, boolean hasOneQuota, double waitingByStealTime) {
         if (ticksSeen == 0 && cgroup.isSeenFromBirth()) {
             throttle.tick(tickBefore, 0, 0, 0, 0, 0);
             if (!isSandbox()) {
@@ -444,7 +444,9 @@ public final class ContainerState implements AuditedContainer, LimitedContainer 
         if (!isSandbox()) {
             advice().poll(now, usage, stalled.micros());
             if (advice().cpu().isContentionDue()) {
-                advice().cpu().contention(contention());
+                // A higher request does not help against steal time.
+double waiting = contention();
+advice().cpu().contention(waiting <= waitingByStealTime ? 0 : waiting);
             }
         }
     }

@@ -221,7 +221,7 @@ public final class NodeReader {
         tickTime = now;
         tree.watches().drainWritten(written);
         events.tick(now);
-        throttling.tick(now);
+        throttling.tick(now, host.waitingByStealTime());
         waits.tick(now);
         host.tick(doesAnyWaitForIo, now);
         memories.tick(now);

@@ -44,6 +44,7 @@ final class ThrottlingReader {
             new PollSchedule<>(TICKS_PER_TURN, this::mayBeThrottled, this::tick);
     private long tickBefore;
     private long now;
+private double waitingByStealTime;
     private long ticks;
 
     ThrottlingReader(CgroupReader reader) {
@@ -68,7 +69,8 @@ final class ThrottlingReader {
         pod.containers.forEach(containers::wake);
     }
 
-    void tick(long time) {
+    void tick(long time, double explainedWaiting) {
+waitingByStealTime = explainedWaiting;
         boolean wasSlow = isSlow();
         tickBefore = now;
         now = time;
@@ -178,7 +180,7 @@ final class ThrottlingReader {
             container.read(reader, LOCAL, now);
         }
         container.throttle().skipIdleTime(tickBefore);
-        container.tick(now, tickBefore, hasOneQuota);
+        container.tick(now, tickBefore, hasOneQuota, waitingByStealTime);
         if (container.contention.isDue(now)) {
             readContention(container);
         }

@@ -46,6 +46,10 @@ public final class FactsText {
         return verdict(check, facts(check, facts, new Pod("uid", "shop", "cart", Map.of(), info)));
     }
 
+    public static String verdict(Check check, Pod pod, String facts) {
+        return verdict(check, facts(check, facts, pod));
+    }
+
     private static String verdict(Check check, Facts facts) {
         Check.Result result = check.run(facts);
         Problem problem = result.problem();

@@ -16,10 +16,7 @@ import java.util.Set;
 /** A task counts as running while its CPU is stolen, so a container can be slow without any pressure. */
 public final class CpuStolen implements Check {
     private static final String ID = "cpu_stolen";
-    private static final double MUCH_OF_WANTED = 0.25;
-
-    /** On a nearly idle machine, much of the little CPU time can be stolen without harm. */
-    private static final double MUCH_OF_ALL = 0.1;
+    
 
     private static final double IDLE_CORES = 0.01;
     private static final String FIX =
@@ -49,7 +46,7 @@ public final class CpuStolen implements Check {
                 || requireNonNullElse(measured.cpu().cores(), 0.0) >= IDLE_CORES
                 || facts.overdue() != null
                 || facts.end() != null;
-        if (!isMuch(steal) || !isAffected) {
+        if (steal.explainedWaiting() == 0 || !isAffected) {
             return Result.FINE;
         }
         return Result.of(Problem.titled("slowed down because the hypervisor takes " + percent(steal.ofAll())
@@ -73,14 +70,12 @@ public final class CpuStolen implements Check {
         return problem.id().equals(ID) || problem.before().stream().limit(1).anyMatch(CpuStolen::isCauseOf);
     }
 
-    private static boolean isMuch(Host.Steal steal) {
-        return steal.ofAll() >= MUCH_OF_ALL && steal.ofWanted() >= MUCH_OF_WANTED;
-    }
+    
 
     /** True if the container waits for CPUs, and steal time explains less than half of that. */
     public static boolean waitsForNeighbours(Measurements measured) {
         double waiting = requireNonNullElse(measured.cpu().contention(), 0.0);
         Host.Steal steal = measured.onHost().steal();
-        return LimitUse.isCrowdedOut(waiting) && (steal == null || !isMuch(steal) || waiting > 2 * steal.ofWanted());
+        return LimitUse.isCrowdedOut(waiting) && (steal == null || waiting > steal.explainedWaiting());
     }
 }

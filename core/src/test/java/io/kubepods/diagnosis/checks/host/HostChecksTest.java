@@ -3,6 +3,15 @@ package io.kubepods.diagnosis.checks.host;
 import static io.kubepods.diagnosis.FactsText.assertVerdict;
 import static io.kubepods.diagnosis.FactsText.verdict;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import io.kubepods.kubelet.Workload;
+import io.kubepods.kubelet.PodText;
+import io.kubepods.kubelet.PodResources;
+import io.kubepods.kubelet.Pod;
+import io.kubepods.diagnosis.checks.ends.ProbeFailed;
+import java.time.Instant;
+import java.util.Map;
+import java.util.List;
 import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.FactsText;
 import io.kubepods.diagnosis.Problem;
@@ -80,6 +89,23 @@ class HostChecksTest {
             """)
     void diskHog(String facts, String verdict) {
         assertVerdict(verdict, verdict(new DiskHog(), paths(OWN_DISK + ", " + facts)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cpu_hog, false", "memory_hog, false", "disk_hog, false", "cpu_stolen, true"})
+    void whatAPodDoesToOthersExplainsNoTimeoutOfItsProbe(String id, boolean isSlow) {
+        Problem problem = Problem.titled("").id(id).severity(30).build();
+        assertEquals(isSlow, ProbeFailed.slowness(List.of(problem)).isPresent());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, false", "90, true"})
+    void aPodThatStartsIsNoCpuHog(int seconds, boolean isHog) {
+        Instant start = FactsText.NOW.minusSeconds(seconds);
+        Pod.Info info = new Pod.Info("", "", false, null, PodResources.NONE, PodText.pod("app"), false, Workload.NONE, Map.of());
+        Pod pod = new Pod("uid", "shop", "cart", Map.of("id", new Pod.Container("app", true, "", "", "", start, 0)), info);
+        String verdict = verdict(new CpuHog(), pod, paths("cpu.cores=1.8, other.cpu.contention=0.6"));
+        assertEquals(isHog, !verdict.equals("fine"), verdict);
     }
 
     /** WAITS and EVICTED stand for what has happened to shop/db. */
