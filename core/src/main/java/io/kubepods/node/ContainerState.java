@@ -445,8 +445,8 @@ public final class ContainerState implements AuditedContainer, LimitedContainer 
             advice().poll(now, usage, stalled.micros());
             if (advice().cpu().isContentionDue()) {
                 // A higher request does not help against steal time.
-double waiting = contention();
-advice().cpu().contention(waiting <= waitingByStealTime ? 0 : waiting);
+                double waiting = contention();
+                advice().cpu().contention(waiting <= waitingByStealTime ? 0 : waiting);
             }
         }
     }

@@ -44,7 +44,7 @@ final class ThrottlingReader {
             new PollSchedule<>(TICKS_PER_TURN, this::mayBeThrottled, this::tick);
     private long tickBefore;
     private long now;
-private double waitingByStealTime;
+    private double waitingByStealTime;
     private long ticks;
 
     ThrottlingReader(CgroupReader reader) {
@@ -70,7 +70,7 @@ private double waitingByStealTime;
     }
 
     void tick(long time, double explainedWaiting) {
-waitingByStealTime = explainedWaiting;
+        waitingByStealTime = explainedWaiting;
         boolean wasSlow = isSlow();
         tickBefore = now;
         now = time;

@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.file.Files;
-import java.io.IOException;
 import io.kubepods.advice.AdviceSettings;
 import io.kubepods.advice.Basis;
 import io.kubepods.advice.Basis.Kind;
@@ -17,6 +15,8 @@ import io.kubepods.kubelet.Resources;
 import io.kubepods.node.ContainerState;
 import io.kubepods.procfs.AdaptiveRuntime;
 import io.kubepods.usage.Advice;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,9 +91,12 @@ class AdviceTest {
 
     @ParameterizedTest
     @CsvSource({"840000, 0, CPU_CONTENTION", "0, 0, USUAL_CPU", "840000, 132, USUAL_CPU"})
-    void waitingForOthersRaisesTheRequestButWaitingForOwnThreadsOrTheHypervisorDoesNot(long fullMicros, long stolen, Kind expected) throws IOException {
+    void waitingForOthersRaisesTheRequestButWaitingForOwnThreadsOrTheHypervisorDoesNot(
+            long fullMicros, long stolen, Kind expected) throws IOException {
         for (long second = 0; second < 310; second++) {
-            Files.writeString(node.files.procfs.resolve("stat"), "cpu  %d 0 0 0 0 0 0 %d\n".formatted(30 * second, stolen * second));
+            Files.writeString(
+                    node.files.procfs.resolve("stat"),
+                    "cpu  %d 0 0 0 0 0 0 %d\n".formatted(30 * second, stolen * second));
             node.files.write(
                     API,
                     "cpu.pressure",

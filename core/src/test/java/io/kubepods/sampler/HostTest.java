@@ -122,8 +122,8 @@ class HostTest {
             write("system.slice", "8:0", service * second, service * second);
             proc(
                     "diskstats",
-                    "   8       0 sda 0 0 0 0 " + all * second + " 0 " + 2_048 * all * second + " 0 0 "
-                            + 10 * busy * second + " 0\n");
+                    "   8       0 sda 0 0 0 0 " + all * second + " 0 " + 2_048L * all * second + " 0 0 "
+                            + 10L * busy * second + " 0\n");
         });
         String line = node.sampler.nodeReport().containers().stream()
                 .filter(row -> row.podPath().equals("shop/db"))

@@ -44,7 +44,8 @@ public final class OomHandlerKilled implements Check {
                 .evidence(killer.isProven() ? words.proof : words.hint);
         ShortageEvidence.add(ExitEvidence.add(problem, facts, container), end);
         return Result.of(problem.suspicion(killer.isProven() ? null : "Only its log can prove that.")
-                .fix("See why it acted: " + words.log + ". If memory was short, give the pods requests.memory that cover their use."
+                .fix("See why it acted: " + words.log
+                        + ". If memory was short, give the pods requests.memory that cover their use."
                         + " Otherwise change " + words.settings + ".")
                 .fixedBy(Problem.OPERATOR)
                 .chart(Problem.MEMORY));

@@ -21,7 +21,8 @@ public final class ProbeFailed implements Check {
     /** Less is unlikely to make a probe miss its timeout several times in a row. */
     private static final int SLOW = 15;
 
-    private static final Set<String> NOT_SLOW = Set.of("throttled_in_bursts", CgroupDrivers.ID, "cpu_hog", "memory_hog", "disk_hog");
+    private static final Set<String> NOT_SLOW =
+            Set.of("throttled_in_bursts", CgroupDrivers.ID, "cpu_hog", "memory_hog", "disk_hog");
 
     @Override
     public Kind kind() {

@@ -16,7 +16,6 @@ import java.util.Set;
 /** A task counts as running while its CPU is stolen, so a container can be slow without any pressure. */
 public final class CpuStolen implements Check {
     private static final String ID = "cpu_stolen";
-    
 
     private static final double IDLE_CORES = 0.01;
     private static final String FIX =
@@ -69,8 +68,6 @@ public final class CpuStolen implements Check {
     public static boolean isCauseOf(Problem problem) {
         return problem.id().equals(ID) || problem.before().stream().limit(1).anyMatch(CpuStolen::isCauseOf);
     }
-
-    
 
     /** True if the container waits for CPUs, and steal time explains less than half of that. */
     public static boolean waitsForNeighbours(Measurements measured) {

@@ -2,21 +2,21 @@ package io.kubepods.diagnosis.checks.host;
 
 import static io.kubepods.diagnosis.FactsText.assertVerdict;
 import static io.kubepods.diagnosis.FactsText.verdict;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.kubepods.kubelet.Workload;
-import io.kubepods.kubelet.PodText;
-import io.kubepods.kubelet.PodResources;
-import io.kubepods.kubelet.Pod;
-import io.kubepods.diagnosis.checks.ends.ProbeFailed;
-import java.time.Instant;
-import java.util.Map;
-import java.util.List;
+
 import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.FactsText;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.IoWait;
 import io.kubepods.diagnosis.checks.cpu.CpuContention;
+import io.kubepods.diagnosis.checks.ends.ProbeFailed;
+import io.kubepods.kubelet.Pod;
+import io.kubepods.kubelet.PodResources;
+import io.kubepods.kubelet.PodText;
+import io.kubepods.kubelet.Workload;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -102,8 +102,10 @@ class HostChecksTest {
     @CsvSource({"30, false", "90, true"})
     void aPodThatStartsIsNoCpuHog(int seconds, boolean isHog) {
         Instant start = FactsText.NOW.minusSeconds(seconds);
-        Pod.Info info = new Pod.Info("", "", false, null, PodResources.NONE, PodText.pod("app"), false, Workload.NONE, Map.of());
-        Pod pod = new Pod("uid", "shop", "cart", Map.of("id", new Pod.Container("app", true, "", "", "", start, 0)), info);
+        Pod.Info info = new Pod.Info(
+                "", "", false, null, PodResources.NONE, PodText.pod("app"), false, Workload.NONE, Map.of());
+        Pod pod = new Pod(
+                "uid", "shop", "cart", Map.of("id", new Pod.Container("app", true, "", "", "", start, 0)), info);
         String verdict = verdict(new CpuHog(), pod, paths("cpu.cores=1.8, other.cpu.contention=0.6"));
         assertEquals(isHog, !verdict.equals("fine"), verdict);
     }
