@@ -76,6 +76,6 @@ public record Forecast(Trend trend, Room room, long secondsLeft, boolean isAgain
         }
         double ofAge =
                 seconds < 9 * MINUTE ? 0 : seconds < 15 * MINUTE ? LEAST_NOTICE : 1.5 * Math.min(seconds, 30 * MINUTE);
-        return used < HIGH ? ofAge : Math.max(ofAge, Math.max(LEAST_NOTICE, seconds));
+        return used < HIGH ? ofAge : Math.max(ofAge, (double) Math.max(LEAST_NOTICE, seconds));
     }
 }
