@@ -37,7 +37,7 @@ class TrendTest {
     void aRepeatedMeasurementIsNoPause() {
         Trend trend = new Trend();
         for (int minute = 0; minute < 100; minute++) {
-            long measuredAt = minute / 2 * 120;
+            long measuredAt = minute / 2 * 120L;
             trend.add(measuredAt, measuredAt);
         }
         assertEquals(new Use(5_880, 1, 31 * 120), trend.use());

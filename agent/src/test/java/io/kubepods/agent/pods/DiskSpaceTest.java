@@ -116,8 +116,8 @@ class DiskSpaceTest {
                 "logs",
                 pod -> pod.withObject("/spec/containers/0/resources/limits").put("ephemeral-storage", limit));
         minutes(4, (summary, minute) -> {
-            stats(summary, "logs").withObject("/containers/0/logs").put("usedBytes", 3 * (minute + 1) * MIB);
-            stats(summary, "logs").withObject("/ephemeral-storage").put("usedBytes", 3 * (minute + 1) * MIB);
+            stats(summary, "logs").withObject("/containers/0/logs").put("usedBytes", 3L * (minute + 1) * MIB);
+            stats(summary, "logs").withObject("/ephemeral-storage").put("usedBytes", 3L * (minute + 1) * MIB);
         });
         assertVerdict(expected, "logs");
     }
@@ -162,7 +162,7 @@ class DiskSpaceTest {
                         .remove("resources"));
         minutes(5, (summary, minute) -> {
             available(summary, 1_400 - 100 * minute);
-            stats(summary, "claim").withObject("/containers/0/rootfs").put("usedBytes", 100 * (minute + 1) * MIB);
+            stats(summary, "claim").withObject("/containers/0/rootfs").put("usedBytes", 100L * (minute + 1) * MIB);
         });
         assertVerdict(
                 "…80 fills the node's disk: it uses 500Mi and adds 100Mi a minute. … below 79Mi (nodefs.available). … in about 9 min."
@@ -205,7 +205,7 @@ class DiskSpaceTest {
     void aLogBeforeItsRotationDoesNotFillTheDisk() throws IOException {
         minutes(4, (summary, minute) -> {
             available(summary, 150 - 5 * minute);
-            stats(summary, "logs").withObject("/containers/0/logs").put("usedBytes", 5 * (minute + 1) * MIB);
+            stats(summary, "logs").withObject("/containers/0/logs").put("usedBytes", 5L * (minute + 1) * MIB);
         });
         assertVerdict("40 the node's disk is running out of space. …", "logs");
     }
