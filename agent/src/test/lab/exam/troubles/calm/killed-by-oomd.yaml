@@ -2,6 +2,7 @@
 steps:
 - until: ready:true
 - run: >
+    if [[ $namespace == *-twin ]]; then exit; fi;
     cgroup=$(cgroup_of 'kill me, oomd');
     perl -e 'syscall(188, @ARGV, 1, 0) == 0 or die $!' "$cgroup" user.oomd_ooms 1;
     echo 1 >"$cgroup/cgroup.kill"

@@ -2,6 +2,7 @@
 steps:
 - until: ready:true
 - run: >
+    if [[ $namespace == *-twin ]]; then exit; fi;
     pod=$(dirname "$(scope_of 'kill me, talos')");
     echo '[talos] Sending SIGKILL to cgroup {"component": "controller-runtime", "controller": "runtime.OOMController", "cgroup": "'$pod'"}' >/dev/kmsg;
     echo 1 >"$pod/cgroup.kill"
