@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,7 +65,7 @@ class LimitsTest {
     }
 
     private ContainerState app() {
-        return node.shown().get("shop/cart/app");
+        return Objects.requireNonNull(node.shown().get("shop/cart/app"));
     }
 
     @Test
