@@ -167,6 +167,8 @@ static void limit_threads(long count, const char *level) {
   char cgroup[512], path[1024];
   FILE *own = fopen("/proc/self/cgroup", "r");
   check(own && fscanf(own, "0::%511s", cgroup) == 1, "cgroup");
+  char *inner = strstr(cgroup, ".scope/"); // crun's
+  if (inner && strcmp(level, "..") == 0) inner[strlen(".scope")] = 0;
   snprintf(path, sizeof path, "/sys/fs/cgroup%s/%s/pids.max", cgroup, level);
   check(dprintf(open(path, O_WRONLY), "%ld", count) > 0, path);
 }
