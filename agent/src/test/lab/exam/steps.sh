@@ -29,18 +29,3 @@ is_mutated() {
 # The directory of the cgroup whose program has the arguments "log TEXT", and that of its container. With crun they differ.
 cgroup_of() { echo "/sys/fs/cgroup$(cut -d: -f3 "/proc/$(pgrep -xf "/trouble log $1")/cgroup")"; } # TEXT
 scope_of() { cgroup_of "$1" | sed 's:/container$::'; }                                             # TEXT
-
-# Creates the block device /dev/$namespace, which writes nothing until resume_disk. The last close would wait, so it stays open.
-stall_disk() {
-  local below=/run/$namespace libraries=/host/usr/lib/x86_64-linux-gnu
-  mkdir "$below"
-  truncate -s 100M "$below.img"
-  $libraries/ld-linux-x86-64.so.2 --library-path $libraries /host/usr/sbin/mke2fs -q -t ext4 "$below.img" # the node has none
-  mount -o loop "$below.img" "$below"
-  truncate -s 64M "$below/disk"
-  cp -a "$(losetup --find --show "$below/disk")" "/dev/$namespace"
-  sleep infinity <"/dev/$namespace" >/dev/null 2>&1 &
-  fsfreeze --freeze "$below"
-}
-
-resume_disk() { fsfreeze --unfreeze "/run/$namespace"; }

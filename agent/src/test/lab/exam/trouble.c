@@ -14,7 +14,6 @@
 //   write MIB PATH       reread PATH           reads the file again and again
 //   take MIB PATH        leave PERCENT PATH    allocates so much disk space at once, or all but so much of the disk
 //   grow MIB PATH        appends so much every ten seconds
-//   dump MIB PATH        writes without waiting for the disk
 //   open FILES           opens so many, or as many as it can          limit-files FILES      sets its own RLIMIT_NOFILE
 //   threads COUNT        starts so many, or as many as it can         or-exit CODE           if one of these two has failed
 //   limit-threads COUNT [..]                   writes pids.max of its container, or of its pod; needs a privileged container
@@ -111,11 +110,11 @@ static long available_mib(void) {
 }
 
 // Syncs each MiB, because dirty pages cannot be reclaimed at a limit.
-static void write_file(long mib, const char *path, int syncs) {
+static void write_file(long mib, const char *path) {
   int file = creat(path, 0644);
   for (long done = sizeof block; done <= mib * MIB; done += sizeof block) {
     check(write(file, block, sizeof block) > 0, path);
-    if (syncs && done % MIB == 0) fdatasync(file);
+    if (done % MIB == 0) fdatasync(file);
   }
   close(file);
 }
@@ -197,8 +196,7 @@ static void act(char *argument) {
   ON("leak") for (;; sleep(1)) hold(number);
   ON("drip") for (;; sleep(number)) hold(1);
   ON("fill") while (available_mib() > number) hold(4);
-  ON("write") write_file(number, after + 1, 1);
-  ON("dump") write_file(number, after + 1, 0);
+  ON("write") write_file(number, after + 1);
   ON("take") take(number * MIB, after + 1);
   ON("leave") leave(number, after + 1);
   ON("grow") for (;; sleep(10)) take(number * MIB, after + 1);
