@@ -43,7 +43,8 @@ class ArchitectureTest {
                 "cgroup     > fairness kernel kubelet",
                 "procfs     > kernel cgroup",
                 "host       > fairness kernel cgroup procfs",
-                "kubelet    > ''",
+                "runtime    > ''",
+                "kubelet    > runtime",
                 "history    > json cgroup",
                 "growth     > ''",
                 "storage    > kubelet",
@@ -52,15 +53,16 @@ class ArchitectureTest {
                 "usage      > cgroup procfs kubelet advice",
                 "audit      > cgroup procfs kubelet",
                 "limits     > kernel cgroup procfs",
-                "node       > host growth storage history kernel cgroup procfs kubelet throttling advice usage audit limits",
+                "node       > runtime host growth storage history kernel cgroup procfs kubelet throttling advice usage audit limits",
+                "processes  > runtime kernel cgroup procfs history usage node",
                 "oom.log    > kernel cgroup",
                 "oom        > fairness kernel cgroup procfs kubelet node",
-                "termination > host growth fairness cgroup kubelet history throttling node oom limits",
+                "termination > runtime host growth fairness cgroup kubelet history throttling node oom limits",
                 "report     > json fairness history termination cgroup procfs kubelet throttling advice audit node oom diagnosis",
-                "sizing     > growth fairness cgroup procfs kubelet advice usage node oom",
-                "diagnosis  > host growth storage json cgroup procfs kubelet history audit node oom termination limits",
-                "reporter   > host growth storage json fairness history termination cgroup procfs kubelet throttling advice usage audit node oom diagnosis report limits",
-                "sampler    > growth storage fairness termination kernel cgroup procfs kubelet node oom sizing diagnosis report reporter",
+                "sizing     > runtime growth fairness cgroup procfs kubelet advice usage node oom",
+                "diagnosis  > runtime host growth storage json cgroup procfs kubelet history audit node oom termination limits",
+                "reporter   > runtime host growth storage json fairness history termination cgroup procfs kubelet throttling advice usage audit node oom diagnosis report limits",
+                "sampler    > processes growth storage fairness termination kernel cgroup procfs kubelet node oom sizing diagnosis report reporter",
             })
     void arrows(String from, String to) {
         String[] allowed = Arrays.stream((from + " " + to).trim().split(" +", -1))
@@ -102,6 +104,8 @@ class ArchitectureTest {
                                 "node",
                                 "oom",
                                 "report",
+                                "runtime",
+                                "processes",
                                 "sampler")
                         .map(name -> "io.kubepods." + name + "..")
                         .toArray(String[]::new))

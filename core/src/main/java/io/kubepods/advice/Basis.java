@@ -27,6 +27,11 @@ public record Basis(Kind kind, long amount) {
         REFAULTS,
         OOM_KILL,
         FLOOR,
+        /** The amount is the heap's maximum. */
+        WHOLE_HEAP,
+        ROOM_TO_COLLECT,
+        /** The amount is the memory limit that would be enough otherwise. */
+        KEEPS_COLLECTOR,
         EXCLUSIVE_CPUS,
         NODE_SIZE,
         HIGHEST_CONTAINER_LIMIT,
@@ -42,6 +47,7 @@ public record Basis(Kind kind, long amount) {
         NOT_OBSERVED,
         START_NOT_SEEN,
         HEAP_FOLLOWS_LIMIT,
+        COLLECTOR_BUSY,
         PROCESSES_HIDDEN,
         CACHE_USE_UNKNOWN,
         PEAK_UNKNOWN,

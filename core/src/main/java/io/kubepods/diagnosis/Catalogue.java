@@ -1,5 +1,8 @@
 package io.kubepods.diagnosis;
 
+import io.kubepods.diagnosis.checks.runtime.OneBusyThread;
+import io.kubepods.diagnosis.checks.runtime.HeapTooLarge;
+import io.kubepods.diagnosis.checks.runtime.HeapFull;
 import io.kubepods.audit.Finding;
 import io.kubepods.diagnosis.checks.AuditFinding;
 import io.kubepods.diagnosis.checks.Drift;
@@ -77,6 +80,9 @@ public final class Catalogue {
                             new NotRunning(),
                             new NotReady(),
                             new Restarted(),
+                            new HeapFull(),
+                            new HeapTooLarge(),
+                            new OneBusyThread(),
                             new Throttled(),
                             new PodThrottled(),
                             new ThrottledInBursts(),

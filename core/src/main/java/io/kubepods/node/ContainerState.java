@@ -1,5 +1,7 @@
 package io.kubepods.node;
 
+import io.kubepods.runtime.RuntimeFacts;
+import io.kubepods.runtime.RuntimeState;
 import io.kubepods.audit.Audit;
 import io.kubepods.audit.AuditedContainer;
 import io.kubepods.audit.Auditor;
@@ -74,6 +76,8 @@ public final class ContainerState implements AuditedContainer, LimitedContainer 
 
     /** A sandbox has none. */
     private @Nullable Advice advice;
+
+    private final RuntimeState runtime = new RuntimeState();
 
     private final Audit audit = new Audit(Auditor.CONFIRMED_AFTER_NANOS);
 
@@ -371,6 +375,14 @@ public final class ContainerState implements AuditedContainer, LimitedContainer 
 
     public void setForecast(@Nullable Forecast forecast) {
         this.forecast = forecast;
+    }
+
+    public RuntimeState runtime() {
+        return runtime;
+    }
+
+    public @Nullable RuntimeFacts runtimeFacts() {
+        return runtime.facts(pod.spec().container(name()).runtime(), Known.amount(limit(CgroupFile.MEMORY_MAX)));
     }
 
     public Advice advice() {

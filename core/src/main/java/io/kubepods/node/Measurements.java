@@ -1,5 +1,6 @@
 package io.kubepods.node;
 
+import io.kubepods.runtime.RuntimeFacts;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupSample;
@@ -30,7 +31,7 @@ public record Measurements(
         Memory memory,
         @Nullable Double ioWait,
         @Nullable Host host,
-        @Nullable Limits limits) {
+        @Nullable Limits limits, @Nullable RuntimeFacts runtime) {
     /** Throttling in the last half minute says more about an end than the whole minute. */
     private static final long BEFORE_END_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -102,7 +103,7 @@ public record Measurements(
     }
 
     public static Measurements unknown(String container) {
-        return new Measurements(container, Cpu.UNKNOWN, Memory.UNKNOWN, null, null, null);
+        return new Measurements(container, Cpu.UNKNOWN, Memory.UNKNOWN, null, null, null, null);
     }
 
     public Limits limitsOrUnknown() {
@@ -111,11 +112,19 @@ public record Measurements(
 
     /** The API may name a container only after its end. */
     public Measurements named(String name) {
-        return new Measurements(name, cpu, memory, ioWait, host, limits);
+        return new Measurements(name, cpu, memory, ioWait, host, limits, runtime);
     }
 
     public Measurements on(Host machine) {
-        return new Measurements(container, cpu, memory, ioWait, machine, limits);
+        return new Measurements(container, cpu, memory, ioWait, machine, limits, runtime);
+    }
+
+    public Measurements with(@Nullable RuntimeFacts other) {
+        return new Measurements(container, cpu, memory, ioWait, host, limits, other);
+    }
+
+    public RuntimeFacts runtimeOrUnknown() {
+        return runtime == null ? RuntimeFacts.UNKNOWN : runtime;
     }
 
     /** Its parts are null if they are unknown. */
@@ -153,7 +162,7 @@ public record Measurements(
                 memory,
                 waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE),
                 null,
-                container.limits == null ? null : container.limits.current(threads, threadLimit));
+                container.limits == null ? null : container.limits.current(threads, threadLimit), container.runtimeFacts());
     }
 
     /** Leaves out the amounts of memory, because the last sample may be minutes old. */
@@ -183,7 +192,7 @@ public record Measurements(
                         null),
                 waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE),
                 null,
-                container.limits == null ? null : container.limits.beforeEnd(now));
+                container.limits == null ? null : container.limits.beforeEnd(now), container.runtimeFacts());
     }
 
     private static Cpu cpu(ContainerState container, double byOwnQuota, double byPodsQuota) {

@@ -1,5 +1,6 @@
 package io.kubepods.procfs;
 
+import java.util.stream.IntStream;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.kernel.KernelDirectory;
 import io.kubepods.kernel.KernelFile;
@@ -16,8 +17,10 @@ public final class RuntimeFinder {
     /** A runtime starts its own threads before those of the program, and the kernel lists the oldest first. */
     private static final int MAX_SEARCHED = 64;
 
-    private static final List<KernelFile.Name> LISTS =
-            List.of(new KernelFile.Name("cgroup.procs"), new KernelFile.Name("cgroup.threads"));
+    private static final int MAX_THREADS = 512;
+
+    private static final KernelFile.Name PROCESSES = new KernelFile.Name("cgroup.procs");
+    private static final KernelFile.Name THREADS = new KernelFile.Name("cgroup.threads");
 
     private final ValueReader reader;
     private final Path procfs;
@@ -32,13 +35,8 @@ public final class RuntimeFinder {
     public @Nullable AdaptiveRuntime find(Cgroup cgroup, @Nullable AdaptiveRuntime ifEmpty, long now) {
         boolean isListed = false;
         boolean isSeen = false;
-        for (KernelFile.Name list : LISTS) {
-            ids.clear();
-            KernelFile file = new KernelFile(cgroup.directory(), list, KernelFile.Use.IN_PIECES);
-            int length;
-            for (long at = 0; (length = reader.readText(file, at, now)) > 0; at += length) { // its end closes it
-                ids.parse(reader.text(), at == 0 ? length : 0);
-            }
+        for (KernelFile.Name list : List.of(PROCESSES, THREADS)) {
+            read(cgroup, list, now);
             isListed |= ids.size() > 0 || ids.isOutsideOurNamespace();
             for (int i = 0; i < Math.min(ids.size(), MAX_SEARCHED); i++) {
                 String name = name(ids.get(i), now);
@@ -50,6 +48,31 @@ public final class RuntimeFinder {
             }
         }
         return isSeen ? null : isListed ? AdaptiveRuntime.HIDDEN : ifEmpty;
+    }
+
+    /** Returns the processes that have this runtime's name. */
+    public int[] processes(Cgroup cgroup, AdaptiveRuntime runtime, long now) {
+        read(cgroup, PROCESSES, now);
+        return first(MAX_SEARCHED).filter(id -> AdaptiveRuntime.of(name(id, now)) == runtime).toArray();
+    }
+
+    /** Returns the ids of the oldest threads. */
+    public int[] threads(Cgroup cgroup, long now) {
+        read(cgroup, THREADS, now);
+        return first(MAX_THREADS).toArray();
+    }
+
+    private IntStream first(int most) {
+        return IntStream.range(0, Math.min(ids.size(), most)).map(ids::get);
+    }
+
+    private void read(Cgroup cgroup, KernelFile.Name list, long now) {
+        ids.clear();
+        KernelFile file = new KernelFile(cgroup.directory(), list, KernelFile.Use.IN_PIECES);
+        int length;
+        for (long at = 0; (length = reader.readText(file, at, now)) > 0; at += length) { // its end closes it
+            ids.parse(reader.text(), at == 0 ? length : 0);
+        }
     }
 
     /** /proc has a directory for each thread too, although it does not list them. */

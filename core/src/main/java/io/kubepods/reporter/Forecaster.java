@@ -1,5 +1,7 @@
 package io.kubepods.reporter;
 
+import io.kubepods.runtime.RuntimeFacts;
+import io.kubepods.runtime.Heap;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupSample;
@@ -42,11 +44,23 @@ public final class Forecaster {
             ContainerState container = containers.get(i);
             container.setForecast(null);
             Trend trend = container.trend();
-            if (trend != null && !container.cgroup().isEmpty()) {
+            if (trend != null && !container.cgroup().isEmpty() && !mayBeHeap(container, trend)) {
                 node.growing.put(container, trend);
             }
         }
         node.growing.forEach((container, trend) -> container.setForecast(node.forecast(container, trend, ends)));
+    }
+
+    /** A heap grows towards its maximum and stops there, also with a leak in it. */
+    private static boolean mayBeHeap(ContainerState container, Trend trend) {
+        RuntimeFacts runtime = container.runtimeFacts();
+        Heap heap = runtime == null || !runtime.isProven() ? null : runtime.heap();
+        long limit = container.limit(CgroupFile.MEMORY_MAX);
+        return heap != null
+                && !heap.isWholeRuntime()
+                && Value.isNumber(limit)
+                && !heap.isTooLargeFor(limit)
+                && trend.toBytes() <= heap.bytes();
     }
 
     private @Nullable Forecast forecast(ContainerState container, Trend trend, TerminationLog ends) {

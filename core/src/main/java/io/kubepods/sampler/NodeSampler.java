@@ -1,5 +1,7 @@
 package io.kubepods.sampler;
 
+import java.util.concurrent.Executor;
+import io.kubepods.processes.RuntimeWatcher;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupName;
@@ -74,6 +76,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     private final NodeReader reader;
     private final NamespaceCheck namespaces;
     private final Advisor advisor;
+    private final RuntimeWatcher runtimeWatcher;
     private int ticksToSearch;
 
     /** True if there is a new cgroup, which must be read before it is shown. */
@@ -118,7 +121,9 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         oomLedger = new OomLedger(oomHistory, new NestedCgroups(directories, reader.cgroups()), pods);
         reader.cgroups().onNewEvents(oomLedger::eventsChanged);
         namespaces = new NamespaceCheck(cgroupfs, tree, reader.processes());
-        RuntimeFinder runtimes = new RuntimeFinder(new ValueReader(files, readErrors, malformed), procfs);
+        ValueReader values = new ValueReader(files, readErrors, malformed);
+        RuntimeFinder runtimes = new RuntimeFinder(values, procfs);
+        runtimeWatcher = new RuntimeWatcher(values, runtimes, procfs);
         advisor = new Advisor(model, pods, reader.cgroups(), runtimes);
     }
 
@@ -140,6 +145,11 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     /** @param latest must not block */
     public synchronized void useDiskSpace(Supplier<DiskSpace> latest) {
         diskSpace = latest;
+    }
+
+    /** For simulated time, in which a tick waits for its files. */
+    public synchronized void readCommandLinesOn(Executor executor) {
+        runtimeWatcher.readCommandLinesOn(executor);
     }
 
     /** For simulated time. */
@@ -270,6 +280,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         oomLedger.endTick(reader.cgroups(), now);
         terminations.tick(oomHistory, now, wallMillis.getAsLong());
         rename();
+        runtimeWatcher.tick(now);
         advisor.tick(now);
     }
 
@@ -382,6 +393,9 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     public void appeared(Cgroup cgroup) {
         hasNewCgroup = true;
         ContainerState container = reader.add(cgroup, walkedAt);
+        if (container != null) {
+            runtimeWatcher.add(container, walkedAt);
+        }
         switch (cgroup.role()) {
             case KUBEPODS, QOS, POD, CONTAINER -> oomLedger.added(cgroup, container);
             default -> {}
@@ -411,6 +425,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         oomLedger.removed(cgroup);
         reader.readEnd(cgroup, clock.getAsLong());
         terminations.removed(cgroup);
+        runtimeWatcher.remove(cgroup);
         reader.remove(cgroup);
     }
 }

@@ -344,6 +344,7 @@ public final class Advisor {
                     needs = kills.addTo(needs, spec, run, name, null, heldByPod);
                 }
             }
+            needs = RuntimeNeeds.afterKill(needs, container, spec.container(name));
             boolean isNew = container != null && container.cgroup().isSeenFromBirth();
             if (needs.equals(Needs.UNKNOWN) && isNew && pod.restarts(name) >= CRASH_LOOP) {
                 needs = reader.ofRunning(Objects.requireNonNull(container), now).inCrashLoop();

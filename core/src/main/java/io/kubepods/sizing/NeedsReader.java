@@ -1,5 +1,7 @@
 package io.kubepods.sizing;
 
+import java.util.Objects;
+import io.kubepods.runtime.RuntimeFacts;
 import io.kubepods.advice.AdviceSettings;
 import io.kubepods.advice.Basis;
 import io.kubepods.advice.Needs;
@@ -101,12 +103,15 @@ final class NeedsReader {
         if (advice.runtime() == null && spec.container(container.name()).isMemoryLimitInEnv()) {
             advice.setRuntime(AdaptiveRuntime.ENVIRONMENT);
         }
+        RuntimeFacts runtime = Objects.requireNonNullElse(container.runtimeFacts(), RuntimeFacts.UNKNOWN);
+        advice.setHeapFixed(RuntimeNeeds.hasFixedHeap(runtime) && !spec.container(container.name()).isMemoryLimitInEnv());
         // Containers that share the pod's resources need no floor each.
         AdviceSettings own = spec.resources() == null
                 ? settings
                 : new AdviceSettings(settings.cpuMargin(), settings.memoryMargin(), 0, 0);
-        Needs needs = advice.needs(
-                withPodsMemoryLimit(spec, container.name()), container.throttledAt(), own, isCacheUseKnown);
+        Resources now = withPodsMemoryLimit(spec, container.name());
+        Needs measured = advice.needs(now, container.throttledAt(), own, isCacheUseKnown);
+        Needs needs = RuntimeNeeds.add(measured, runtime, now, advice.memory().peakWithoutCache());
         if (container.forecast() != null) {
             return needs.withMemoryDoubted(Basis.Kind.MEMORY_GROWS);
         }

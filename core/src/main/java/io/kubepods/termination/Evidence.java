@@ -1,5 +1,9 @@
 package io.kubepods.termination;
 
+import io.kubepods.node.Known;
+import io.kubepods.runtime.RuntimeState;
+import io.kubepods.runtime.RuntimeFacts;
+import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupName;
@@ -237,10 +241,7 @@ final class Evidence {
 
     List<Measurements> measurements(Termination end) {
         return end.containers().stream()
-                .flatMap(each ->
-                        find(end.podUid(), each.containerId())
-                                .map(seen -> seen.measured.named(each.container()))
-                                .stream())
+                .flatMap(each -> measurements(end.podUid(), each).stream())
                 .toList();
     }
 
@@ -256,6 +257,20 @@ final class Evidence {
                         .spec()
                         .container(end.containers().get(0).container())
                         .memoryVolumes();
+    }
+
+    /** A container may end before a tick has seen it, or before the API has named it. Its spec still shows its heap. */
+    private Optional<Measurements> measurements(String uid, EndedContainer ended) {
+        Optional<Measurements> seen = find(uid, ended.containerId()).map(each -> each.measured.named(ended.container()));
+        Pod pod = pods.find(uid);
+        if (pod == null || seen.map(Measurements::runtime).isPresent()) {
+            return seen;
+        }
+        ContainerSpec spec = pod.info().spec().container(ended.container());
+        RuntimeFacts ofSpec = RuntimeState.ofSpec(spec.runtime(), Known.amount(spec.limits().memoryBytes()));
+        return ofSpec == null
+                ? seen
+                : Optional.of(seen.orElse(Measurements.unknown(ended.container())).with(ofSpec));
     }
 
     Timeline timeline(ContainerState container) {

@@ -93,7 +93,7 @@ public record Termination(
                 .map(each -> {
                     Measurements.Throttling own = new Measurements.Throttling(null, each.throttledRatio(), null);
                     Measurements.Cpu cpu = new Measurements.Cpu(null, own, null, null, null, each.contentionRatio());
-                    return new Measurements(each.container(), cpu, Measurements.Memory.UNKNOWN, null, null, null);
+                    return new Measurements(each.container(), cpu, Measurements.Memory.UNKNOWN, null, null, null, null);
                 })
                 .toList();
     }

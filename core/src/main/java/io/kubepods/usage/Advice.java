@@ -35,6 +35,7 @@ public final class Advice {
     private long now;
 
     private @Nullable AdaptiveRuntime runtime;
+    private boolean isHeapFixed;
     private long nextSearchAge;
     private long memoryAtSearch;
 
@@ -80,6 +81,11 @@ public final class Advice {
         memoryAtSearch = memory.peakWithoutCache();
     }
 
+    /** @param value true if an option keeps the runtime from sizing its heap by the limit */
+    public void setHeapFixed(boolean value) {
+        isHeapFixed = value;
+    }
+
     public @Nullable AdaptiveRuntime runtime() {
         return runtime;
     }
@@ -92,7 +98,7 @@ public final class Advice {
     public Needs needs(Resources spec, double throttledAt, AdviceSettings settings, boolean isCacheUseKnown) {
         Needs.Need cpuLimit = cpu.limit(Resource.CPU.limit(spec), throttledAt, settings);
         Needs.Need memoryLimit = memory.limit(Resource.MEMORY.limit(spec), settings, isCacheUseKnown);
-        if (runtime != null) {
+        if (runtime != null && !isHeapFixed) {
             memoryLimit = memoryLimit.doubted(
                     runtime == AdaptiveRuntime.HIDDEN ? Kind.PROCESSES_HIDDEN : Kind.HEAP_FOLLOWS_LIMIT);
         }

@@ -197,7 +197,7 @@ public final class MemoryAdvice {
     }
 
     /** The most memory that the kernel could not have reclaimed, in bytes. */
-    long peakWithoutCache() {
+    public long peakWithoutCache() {
         return peakWithoutCache;
     }
 

@@ -51,15 +51,14 @@ final class PodFields {
                     "initialDelaySeconds",
                     "failureThreshold",
                     "successThreshold");
-    private static final Fields VARIABLE = object().with(
-                    object().with(object().with(WORD, "containerName", "resource"), "resourceFieldRef"), "valueFrom");
     private static final Fields CONTAINER = object().with(WORD, "name", "restartPolicy")
             .with(RestartRules.FIELDS, "restartPolicyRules")
             .with(IMAGE, "image")
             .with(RESOURCES, "resources")
             .with(PROBE, "livenessProbe", "startupProbe", "readinessProbe")
             .with(list(object().with(WORD, "resourceName", "restartPolicy"), FEW), "resizePolicy")
-            .with(list(VARIABLE, PodLimits.VARIABLES, PodFields::isMemoryLimit), "env")
+            .with(RuntimeSettingsReader.ENV, "env")
+            .with(RuntimeSettingsReader.WORDS, "command", "args")
             .with(list(object().with(WORD, "name"), PodLimits.MOUNTS), "volumeMounts");
     private static final Fields VOLUME = object().with(WORD, "name")
             .with(
@@ -147,10 +146,5 @@ final class PodFields {
     /** Keeps the first object of a list that has this value. */
     private static JsonFilter first(Fields element, String field, String value) {
         return list(element, 0, each -> text(each, field).equals(value));
-    }
-
-    private static boolean isMemoryLimit(JsonNode variable) {
-        return text(variable.path("valueFrom").path("resourceFieldRef"), "resource")
-                .equals("limits.memory");
     }
 }

@@ -46,6 +46,12 @@ final class PodLimits {
     /** Mounts of a container that are searched for memory volumes. */
     static final int MOUNTS = 32;
 
+    /** Environment variables of one container that may have a runtime's options or a limit. With more, its options are unknown. */
+    static final int RUNTIME_VARIABLES = 32;
+
+    /** Characters of such a variable, and of a container's command and args. Later options are unknown. */
+    static final int OPTIONS = 4 << 10;
+
     /** Restart rules of a container. The API server allows no more. */
     static final int RESTART_RULES = 20;
 

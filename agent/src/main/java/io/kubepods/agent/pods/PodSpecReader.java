@@ -1,5 +1,6 @@
 package io.kubepods.agent.pods;
 
+import java.util.stream.Stream;
 import static io.kubepods.agent.kube.KubernetesJson.elements;
 import static io.kubepods.agent.kube.KubernetesJson.find;
 import static io.kubepods.agent.kube.KubernetesJson.text;
@@ -108,7 +109,7 @@ public final class PodSpecReader {
             return "a quantity of more than " + PodLimits.WORD + " characters";
         }
         for (JsonNode container : containers) {
-            if (container.path("env").size() > PodLimits.VARIABLES) {
+            if (memoryLimitVariables(container).count() > PodLimits.VARIABLES) {
                 return "a container with more than " + PodLimits.VARIABLES + " variables for memory limits";
             }
         }
@@ -262,12 +263,22 @@ public final class PodSpecReader {
     private static Set<String> memoryLimitsInEnv(List<JsonNode> containers) {
         Set<String> names = new HashSet<>();
         for (JsonNode reader : containers) {
-            for (JsonNode variable : reader.path("env")) { // PodFields keeps only those with a memory limit
+            memoryLimitVariables(reader).forEach(variable -> {
                 String of = text(variable.path("valueFrom").path("resourceFieldRef"), "containerName");
-                names.add(of.isEmpty() ? text(reader, "name") : of);
+                if (!text(variable, "name").equals("GOMEMLIMIT")) { // Go takes no more memory because of it
+                    names.add(of.isEmpty() ? text(reader, "name") : of);
+                }
+            });
+            if (reader.path("env").size() > PodLimits.RUNTIME_VARIABLES) {
+                names.add(text(reader, "name"));
             }
         }
         return names;
+    }
+
+    private static Stream<JsonNode> memoryLimitVariables(JsonNode container) {
+        return container.path("env").valueStream()
+                .filter(each -> text(each.path("valueFrom").path("resourceFieldRef"), "resource").equals("limits.memory"));
     }
 
     private static List<ContainerSpec> containers(
@@ -287,7 +298,8 @@ public final class PodSpecReader {
                     List.copyOf(inMemory.stream()
                             .filter(volume -> !find(container, "volumeMounts", "name", volume)
                                     .isMissingNode())
-                            .toList())));
+                            .toList()),
+                    RuntimeSettingsReader.read(container)));
         }
         return containers;
     }

@@ -29,6 +29,11 @@ final class AdviceSentences {
             case REFAULTS -> "at least, because a limit makes it read the same files again and again";
             case OOM_KILL -> "at least, because it was OOM-killed. Look again after the change";
             case FLOOR -> "a minimum, because less would save little";
+            case WHOLE_HEAP -> "it holds the whole heap of " + QuantityText.measured(amount) + " and what is beside it";
+            case ROOM_TO_COLLECT -> "twice its peak, because GOMEMLIMIT follows the limit";
+            case KEEPS_COLLECTOR ->
+                "with less, the JVM changes its garbage collector"
+                        + (amount == Value.ABSENT ? "" : "; with -XX:+UseG1GC, " + QuantityText.measured(amount) + " would do");
             case EXCLUSIVE_CPUS -> "its whole cores may be exclusive";
             case NODE_SIZE -> "it needs more, but the node is too small";
             case HIGHEST_CONTAINER_LIMIT -> "no container may have more";
@@ -38,6 +43,7 @@ final class AdviceSentences {
             case NOT_OBSERVED, SHORT_RUN -> "no advice, because it was not observed long enough";
             case START_NOT_SEEN -> "no advice, because the agent did not see its start";
             case HEAP_FOLLOWS_LIMIT -> "no advice, because a lower limit may shrink its heap";
+            case COLLECTOR_BUSY -> "no advice, because its garbage collector hides how much it needs";
             case PROCESSES_HIDDEN ->
                 "no advice, because the agent cannot see whether it runs a JVM or a similar runtime";
             case CACHE_USE_UNKNOWN ->

@@ -1,5 +1,6 @@
 package io.kubepods.agent.view;
 
+import tools.jackson.dataformat.yaml.YAMLMapper;
 import static io.kubepods.PlainNode.containerPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -61,6 +62,7 @@ class AdviceApiTest {
         pods = new PodsFile(list, "", Set.of());
         PosixFiles posix = new PosixFiles();
         sampler = new NodeSampler(posix, posix, node.cgroupfs, node.procfs, pods, now::get);
+        sampler.readCommandLinesOn(Runnable::run);
     }
 
     /** Lets the containers run. Each uses the same CPU and memory all the time. */
@@ -217,6 +219,45 @@ class AdviceApiTest {
                 "memory: 2Gi    # as now; no advice, because a lower limit may shrink its heap",
                 explain("shop/order-0/api"));
         assertEquals(Double.NaN, gauge("api", "memory_recommended_limit_bytes"));
+    }
+
+    /** The container uses 300Mi of 2Gi, and half of its two cores. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            java -XX:+UseG1GC -Xmx256m Main | args: [-Xmx256m]  | 576
+            java -XX:+UseG1GC -Xmx256m Main | args: []          | 576
+            java -Xmx256m Main              | args: [-Xmx256m]  | 1792
+            java -XX:+UseG1GC -Xmx1g Main   | args: [-Xmx1g]    | 1408
+            java -XX:+UseG1GC -Xmx1g Main   | args: [start.sh]  | NaN
+            java Main -Xmx256m              | args: [-Xmx256m]  | NaN
+            node --max-old-space-size=256 a | args: []          | 576
+            server                          | env: [{name: GOMEMLIMIT, value: 1GiB}] | 1152
+            server | env: [{name: GOMEMLIMIT, valueFrom: {resourceFieldRef: {resource: limits.memory}}}] | 608
+            """)
+    void aRuntimeKeepsItsHeap(String commandLine, String spec, double mib) throws IOException {
+        start(commandLine, spec);
+        run(610);
+        assertEquals(mib * MIB, gauge("api", "memory_recommended_limit_bytes"), () -> explain("shop/order-0/api"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"java Main, 2", "java -XX:+UseG1GC Main, 1", "server, 1"})
+    void aJvmKeepsItsCollector(String commandLine, double cores) throws IOException {
+        changePods("\"limits\": {\"cpu\": \"2\"", "\"limits\": {\"cpu\": \"4\"");
+        node.remove(containerPath(UID, API));
+        sampler.tick();
+        node.add(UID, API);
+        start(commandLine, "args: []");
+        run(610);
+        assertEquals(cores, gauge("api", "cpu_recommended_limit_cores"), () -> explain("shop/order-0/api"));
+    }
+
+    private void start(String commandLine, String spec) throws IOException {
+        String json = YAMLMapper.shared().readTree("{" + spec + "}").toString();
+        changePods("{\"name\": \"api\", \"res", json.substring(0, json.length() - 1) + ", \"name\": \"api\", \"res");
+        node.write(containerPath(UID, API), "memory.max", "2147483648\n");
+        node.init(containerPath(UID, API), 70, commandLine.split(" ", 2)[0]);
+        Files.writeString(node.procfs.resolve("70/cmdline"), commandLine.replace(' ', '\0') + "\0");
     }
 
     @Test

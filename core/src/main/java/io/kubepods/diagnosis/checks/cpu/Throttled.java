@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis.checks.cpu;
 
+import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
 import static io.kubepods.diagnosis.HumanUnits.cores;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 
@@ -42,13 +43,14 @@ public final class Throttled implements Check {
         if (own == null || !isSteady(cpu, own)) {
             return Result.FINE;
         }
-        return Result.of(
+        Problem.Builder problem =
                 Problem.titled("throttled in " + percent(own.share()) + " of periods by its CPU limit" + of(own))
                         .severity(70 * share(own))
                         .evidence(use(cpu))
                         .fix("Raise its limits.cpu, or let it run fewer threads at once.")
                         .lacks(Problem.CPU)
-                        .chart(Problem.THROTTLED));
+                        .chart(Problem.THROTTLED);
+        return Result.of(RuntimeEvidence.addToThrottling(problem, facts.measured(), own));
     }
 
     static boolean isSteady(Measurements.Cpu cpu, Measurements.Throttling limit) {

@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis.checks.cpu;
 
+import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
 import static io.kubepods.diagnosis.HumanUnits.count;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 
@@ -37,8 +38,9 @@ public final class ThrottledInBursts implements Check {
             return Result.of(problem("the pod's", cpu, pods).fix(PodThrottled.fix(facts.spec())));
         }
         if (own != null && (Throttled.hasBurst(cpu, own) || seconds(cpu) >= MANY_SECONDS)) {
-            return Result.of(problem("its", cpu, own)
-                    .fix("Raise its limits.cpu until it covers the bursts. The request can stay."));
+            Problem.Builder problem = problem("its", cpu, own)
+                    .fix("Raise its limits.cpu until it covers the bursts. The request can stay.");
+            return Result.of(RuntimeEvidence.addToThrottling(problem, facts.measured(), own));
         }
         return Result.FINE;
     }

@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis.checks.ends;
 
+import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 
@@ -35,7 +36,9 @@ public final class OomKilled implements Check {
         }
         OomIncident oom = end.oom();
         Problem.Builder problem = oom == null ? ofStatus(end) : ofKernel(oom);
-        return Result.of(GrowthEvidence.suspectLeak(OomEvidence.add(problem, end), end));
+        GrowthEvidence.suspectLeak(OomEvidence.add(problem, end), end);
+        RuntimeEvidence.addToOomKill(problem, end);
+        return Result.of(problem);
     }
 
     private static Problem.Builder ofStatus(Termination end) {

@@ -1,0 +1,64 @@
+package io.kubepods.diagnosis.checks.runtime;
+
+import static io.kubepods.diagnosis.HumanUnits.bytes;
+import static io.kubepods.diagnosis.HumanUnits.limit;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.runtime.Heap;
+import io.kubepods.runtime.RuntimeFacts;
+
+public final class HeapTooLarge implements Check {
+    static final String UNPROVEN = "The option is from the pod's spec. The agent has not seen whether the process got it.";
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "heap_too_large",
+                Scope.RUNNING_CONTAINER,
+                "The heap of a JVM, Node.js or .NET may exceed the memory limit, or leaves too little beside it: less than a sixth of a small heap,"
+                        + " or about a tenth of a large one. Or `GOMEMLIMIT` is above the limit. The container is OOM-killed before its heap is full.",
+                "Lower the heap's maximum, or raise `limits.memory`.");
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        RuntimeFacts runtime = facts.measured().runtimeOrUnknown();
+        Heap heap = runtime.heap();
+        Long limit = facts.measured().memory().limitBytes();
+        if (heap == null || limit == null || !heap.isTooLargeFor(limit)) {
+            return Result.FINE;
+        }
+        boolean exceeds = heap.bytes() > limit;
+        String title = exceeds
+                ? "its heap may grow beyond its memory limit of " + limit(limit)
+                : "its heap leaves too little of its memory limit of " + limit(limit);
+        return Result.of(Problem.titled(title)
+                .severity(exceeds ? 14 : 10)
+                .evidence(evidence(heap, limit))
+                .evidence("The kernel would kill it before the heap is full.")
+                .suspicion(runtime.isProven() ? null : UNPROVEN)
+                .fix(fix(heap, limit))
+                .lacks(Problem.MEMORY));
+    }
+
+    static String evidence(Heap heap, long limit) {
+        String maximum = heap.option() + " lets the heap grow to " + limit(heap.bytes());
+        return heap.bytes() >= limit
+                ? maximum + (heap.bytes() > limit ? ", which exceeds the limit." : ", which is the whole limit.")
+                : maximum + ". That leaves " + bytes(limit - heap.bytes()) + " for code, threads and buffers.";
+    }
+
+    /** A higher limit does not help a heap that grows with it. */
+    static String fix(Heap heap, long limit) {
+        long fitting = heap.fittingBytes(limit);
+        if (heap.option().contains("Percent")) {
+            return "Lower " + heap.option() + " to " + 100 * fitting / limit + " % or less.";
+        }
+        String lower = "Lower " + heap.option() + " to " + limit(fitting);
+        return heap.isFixed() || heap.bytes() > limit
+                ? lower + ", or raise limits.memory to " + limit(heap.fittingLimit()) + "."
+                : lower + ". A higher limit helps only if the option is not computed from it.";
+    }
+}

@@ -1,0 +1,44 @@
+package io.kubepods.diagnosis.checks.runtime;
+
+import static io.kubepods.diagnosis.HumanUnits.cores;
+import static io.kubepods.diagnosis.HumanUnits.percent;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.node.Measurements;
+import io.kubepods.runtime.ThreadUse;
+
+public final class OneBusyThread implements Check {
+    private static final double BUSY = 0.9;
+
+    /** With more, other threads do a good part of the work. */
+    private static final double MAX_CORES = 1.5;
+
+    private static final String FIX = "If it is too slow, spread the work over more threads or replicas. More CPU does not help.";
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "one_busy_thread",
+                Scope.RUNNING_CONTAINER,
+                "One thread runs at least 90 % of the time and does most of the work, under a CPU limit of 1.5 cores or more. A note, because"
+                        + " batch work looks the same.",
+                FIX);
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        ThreadUse threads = facts.measured().runtimeOrUnknown().threads();
+        Measurements.Cpu cpu = facts.measured().cpu();
+        Measurements.Throttling quota = cpu.own() != null ? cpu.own() : cpu.pods();
+        Double limit = quota == null ? null : quota.limitCores();
+        Double used = cpu.cores();
+        if (threads == null || threads.busiestCores() < BUSY || used == null || used >= MAX_CORES || limit == null || limit < MAX_CORES) {
+            return Result.FINE;
+        }
+        return Result.of(Problem.titled("one thread runs " + percent(Math.min(1, threads.busiestCores()))
+                        + " of the time, and cannot use its CPU limit of " + cores(limit))
+                .fix(FIX));
+    }
+}

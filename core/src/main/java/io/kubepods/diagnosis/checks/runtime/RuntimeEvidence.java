@@ -1,0 +1,89 @@
+package io.kubepods.diagnosis.checks.runtime;
+
+import static io.kubepods.diagnosis.HumanUnits.bytes;
+import static io.kubepods.diagnosis.HumanUnits.limit;
+
+import io.kubepods.cgroup.Value;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.node.Measurements;
+import io.kubepods.oom.OomCause;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.log.OomKill;
+import io.kubepods.runtime.Heap;
+import io.kubepods.runtime.Option;
+import io.kubepods.runtime.RuntimeFacts;
+import io.kubepods.runtime.ThreadUse;
+import io.kubepods.termination.Termination;
+import org.jspecify.annotations.Nullable;
+
+/** Adds what a runtime's settings say about an OOM kill or about throttling. */
+public final class RuntimeEvidence {
+    /** Go runs at least two threads, whatever the limit is. */
+    private static final int FEW_THREADS = 4;
+
+    private RuntimeEvidence() {}
+
+    public static void addToOomKill(Problem.Builder problem, Termination end) {
+        OomIncident oom = end.oom();
+        if (oom == null
+                || oom.cause() != OomCause.CONTAINER_LIMIT
+                || !Value.isNumber(oom.limitBytes())
+                || end.measurements().size() != 1) {
+            return;
+        }
+        RuntimeFacts runtime = end.measurements().get(0).runtimeOrUnknown();
+        Heap heap = runtime.heap();
+        long held = held(oom.victim());
+        // Files, or another process, have filled the memory.
+        if (heap == null || (held >= 0 && held < oom.limitBytes() / 2)) {
+            return;
+        }
+        long outside = heap.isWholeRuntime() ? 0 : held - heap.bytes();
+        if (heap.isTooLargeFor(oom.limitBytes())) {
+            problem.evidence(HeapTooLarge.evidence(heap, oom.limitBytes())).fix(HeapTooLarge.fix(heap, oom.limitBytes()));
+        } else if (outside > oom.limitBytes() / 10) {
+            problem.evidence("At least " + bytes(outside) + " of it were outside the heap, which " + heap.option()
+                            + " limits to " + limit(heap.bytes()) + ".")
+                    .fix("Find out what takes memory outside the heap: " + suspects(runtime)
+                            + ". If it needs that much, raise limits.memory or lower " + heap.option() + ".");
+        } else {
+            return;
+        }
+        problem.evidence(runtime.isProven() ? "" : HeapTooLarge.UNPROVEN);
+    }
+
+    /** Negative if it is unknown. ZGC keeps its heap in shared memory. */
+    private static long held(@Nullable OomKill victim) {
+        return victim == null || !Value.isNumber(victim.anonRss())
+                ? Value.ABSENT
+                : victim.anonRss() + Math.max(0, victim.shmemRss());
+    }
+
+    private static String suspects(RuntimeFacts runtime) {
+        return runtime.isJvm()
+                ? "direct buffers, threads, classes or native libraries (-XX:NativeMemoryTracking=summary)"
+                : "buffers, threads or native libraries";
+    }
+
+    /** Many threads use up the quota early in each period, and then all of them wait. */
+    public static Problem.Builder addToThrottling(
+            Problem.Builder problem, Measurements measured, Measurements.Throttling quota) {
+        Double limit = quota.limitCores();
+        RuntimeFacts runtime = measured.runtimeOrUnknown();
+        RuntimeFacts.Parallelism set = runtime.parallelism();
+        ThreadUse threads = runtime.threads();
+        int workers = threads == null ? 0 : threads.collectorWorkers();
+        int fitting = limit == null ? 0 : (int) Math.ceil(limit);
+        int most = Math.max(set == null ? 0 : set.threads(), workers);
+        if (limit == null || most <= Math.max(FEW_THREADS, 2 * fitting)) {
+            return problem;
+        }
+        boolean isSet = set != null && set.threads() > 2 * fitting;
+        String option = set != null && isSet ? set.option() : Option.ACTIVE_PROCESSORS.text();
+        String subject = set != null && isSet
+                ? option + " lets " + (runtime.isJvm() ? "the JVM" : runtime.name()) + " run " + set.threads()
+                : "The JVM's garbage collector runs " + workers;
+        return problem.evidence(subject + " threads at once. That is too many for the limit: they use it up early in each period.")
+                .fix("Set " + option + "=" + fitting + ". If it is still throttled, raise limits.cpu.");
+    }
+}

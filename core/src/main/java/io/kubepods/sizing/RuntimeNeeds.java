@@ -1,0 +1,86 @@
+package io.kubepods.sizing;
+
+import io.kubepods.runtime.RuntimeState;
+import io.kubepods.kubelet.ContainerSpec;
+import io.kubepods.node.ContainerState;
+import static io.kubepods.advice.Resource.CPU;
+import static io.kubepods.advice.Resource.MEMORY;
+
+import io.kubepods.advice.Basis;
+import io.kubepods.advice.Basis.Kind;
+import io.kubepods.advice.Needs;
+import io.kubepods.advice.Needs.Need;
+import io.kubepods.advice.Resource;
+import io.kubepods.kubelet.Resources;
+import io.kubepods.runtime.Heap;
+import io.kubepods.runtime.RuntimeFacts;
+import org.jspecify.annotations.Nullable;
+
+/** Adds what a runtime needs beyond its measured use. */
+final class RuntimeNeeds {
+    /** With less memory, or with one CPU, a JVM chooses the serial collector instead of G1 (os::is_server_class_machine, JDK 9 to 25). */
+    private static final long G1_BYTES = 1_792L << 20;
+
+    private RuntimeNeeds() {}
+
+    /** True if a lower memory limit is known to leave its heap as it is. */
+    static boolean hasFixedHeap(RuntimeFacts runtime) {
+        Heap heap = runtime.heap();
+        return heap != null && heap.isFixed() && runtime.isProven() && !heap.isWholeRuntime();
+    }
+
+    /** @param peakBytes the most memory that the kernel could not have reclaimed */
+    static Needs add(Needs needs, RuntimeFacts runtime, Resources now, long peakBytes) {
+        if (runtime.threads() != null && runtime.threads().isCollectorBusy()) {
+            Need none = Need.UNKNOWN.doubted(Kind.COLLECTOR_BUSY);
+            return new Needs(none, none, none, none, needs.observed());
+        }
+        Need cpuLimit = needs.cpuLimit();
+        Need request = needs.memoryRequest();
+        Need limit = needs.memoryLimit();
+        Heap heap = runtime.heap();
+        if (heap != null && heap.isWholeRuntime()) {
+            // Near GOMEMLIMIT, Go collects all the time.
+            limit = heap.isFixed()
+                    ? atLeast(limit, heap.fittingLimit(), MEMORY.limit(now), new Basis(Kind.WHOLE_HEAP, heap.bytes()))
+                    : atLeast(limit, 2 * peakBytes, MEMORY.limit(now), new Basis(Kind.ROOM_TO_COLLECT));
+        } else if (heap != null && heap.isFixed()) {
+            // All that was measured may be beside the heap.
+            long whole = Math.max(heap.fittingLimit(), heap.bytes() + peakBytes);
+            Basis basis = new Basis(Kind.WHOLE_HEAP, heap.bytes());
+            request = atLeast(request, whole, MEMORY.request(now), basis);
+            limit = atLeast(limit, whole, MEMORY.limit(now), basis);
+        }
+        if (runtime.choosesCollector() && isLargeForJvm(now)) {
+            cpuLimit = atLeast(cpuLimit, 2 * Resource.CORE, CPU.limit(now), new Basis(Kind.KEEPS_COLLECTOR));
+            limit = atLeast(limit, G1_BYTES, MEMORY.limit(now), new Basis(Kind.KEEPS_COLLECTOR, limit.amount()));
+        }
+        return new Needs(needs.cpuRequest(), cpuLimit, request, limit, needs.observed());
+    }
+
+    private static boolean isLargeForJvm(Resources now) {
+        return (CPU.limit(now) <= 0 || CPU.limit(now) > Resource.CORE)
+                && (MEMORY.limit(now) <= 0 || MEMORY.limit(now) >= G1_BYTES);
+    }
+
+    /** Keeps a value from falling, but does not raise it. */
+    private static Need atLeast(Need need, long least, long now, Basis basis) {
+        return need.amount() < 0 ? need : need.atLeast(new Need(now > 0 ? Math.min(least, now) : least, basis, null));
+    }
+
+    /** A fifth more does not help a heap that is far above its limit. */
+    static Needs afterKill(Needs needs, @Nullable ContainerState container, ContainerSpec spec) {
+        Need limit = needs.memoryLimit();
+        long limitNow = spec.limits().memoryBytes();
+        if (limit.basis().kind() != Kind.OOM_KILL || limitNow <= 0) {
+            return needs;
+        }
+        RuntimeFacts runtime = container == null ? RuntimeState.ofSpec(spec.runtime(), limitNow) : container.runtimeFacts();
+        Heap heap = runtime == null ? null : runtime.heap();
+        if (heap == null || !heap.isFixed() || !heap.isTooLargeFor(limitNow)) {
+            return needs;
+        }
+        Need whole = limit.withAmount(Math.max(limit.amount(), heap.fittingLimit()));
+        return new Needs(needs.cpuRequest(), needs.cpuLimit(), whole, whole, needs.observed());
+    }
+}

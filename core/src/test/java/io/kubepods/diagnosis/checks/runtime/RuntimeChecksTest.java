@@ -1,0 +1,84 @@
+package io.kubepods.diagnosis.checks.runtime;
+
+import static io.kubepods.diagnosis.FactsText.assertVerdict;
+import static io.kubepods.diagnosis.FactsText.verdict;
+
+import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.FactsText;
+import io.kubepods.diagnosis.checks.cpu.Throttled;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RuntimeChecksTest {
+    private static String runtime(String facts) {
+        return facts.replaceAll("(^|, )(name|isProven|heap\\.|threads\\.|parallelism\\.)", "$1running.0.runtime.$2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            -Xmx                 | 2048  | 1024  | 14 …beyond its memory limit of 1Gi…Lower -Xmx to 768Mi, or raise limits.memory to 2736Mi.
+            -Xmx                 | 1024  | 1024  | 10 …which is the whole limit…
+            -Xmx                 | 768   | 1024  | fine
+            -Xmx                 | 64    | 100   | 10 …leaves 36Mi…
+            -Xmx                 | 32    | 100   | fine
+            -XX:MaxRAMPercentage | 922   | 1024  | 10 …Lower -XX:MaxRAMPercentage to 75 % or less.
+            -XX:MaxRAMPercentage | 29491 | 32768 | fine
+            --max-old-space-size | 500   | 512   | 10 …Lower --max-old-space-size to 384Mi…
+            --max-old-space-size | 64    | 100   | fine
+            GOMEMLIMIT           | 2048  | 1024  | 14 …Lower GOMEMLIMIT to 921Mi…
+            GOMEMLIMIT           | 1024  | 1024  | fine
+            """)
+    void aHeapMustLeaveRoom(String option, int heap, int limit, String expected) {
+        String facts = "isProven=true, heap.isFixed=true, heap.option=%s, heap.bytes=%dMi, memory.limitBytes=%dMi";
+        assertVerdict(expected, verdict(new HeapTooLarge(), runtime(facts.formatted(option, heap, limit))));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            threads.collectorShare=0.89, threads.collectorCores=0.9  | 67 its heap is full: garbage collection takes 89 % …More CPU does not help.
+            threads.collectorShare=0.16, threads.collectorCores=0.6  | fine
+            threads.collectorShare=0.89, threads.collectorCores=0.02 | fine
+            cpu.cores=0.01                                           | fine
+            cpu.cores=0.9                                            | not checked: the JVM's garbage collector…
+            threads.collectorShare=0.6, threads.collectorCores=1, heap.option=-Xmx, heap.bytes=900Mi, memory.anonBytes=90Mi, memory.shmemBytes=0 | 45 garbage collection…System.gc()…
+            threads.collectorShare=0.6, threads.collectorCores=1, heap.option=-Xmx, heap.bytes=900Mi, memory.anonBytes=90Mi, memory.shmemBytes=900Mi | 45 its heap is full…Raise -Xmx…
+            """)
+    void aBusyCollectorMeansAFullHeap(String facts, String expected) {
+        assertVerdict(expected, verdict(new HeapFull(), runtime("name=JVM, isProven=true, " + facts)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            threads.busiestCores=0.99, cpu.cores=1.1, cpu.own.limitCores=4 | 0 one thread runs 99 % …More CPU does not help.
+            threads.busiestCores=0.3, cpu.cores=1.1, cpu.own.limitCores=4  | fine
+            threads.busiestCores=0.99, cpu.cores=3.1, cpu.own.limitCores=4 | fine
+            threads.busiestCores=0.99, cpu.cores=1, cpu.own.limitCores=1   | fine
+            """)
+    void oneBusyThreadIsANote(String facts, String expected) {
+        assertVerdict(expected, verdict(new OneBusyThread(), runtime(facts)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            name=Go, parallelism.option=GOMAXPROCS, parallelism.threads=64 | …GOMAXPROCS lets Go run 64 threads…Set GOMAXPROCS=1…
+            name=Go, parallelism.option=GOMAXPROCS, parallelism.threads=2  | …Raise its limits.cpu…
+            name=JVM, threads.collectorWorkers=43                          | …collector runs 43 threads…Set -XX:ActiveProcessorCount=1…
+            name=JVM, threads.collectorWorkers=2                           | …Raise its limits.cpu…
+            """)
+    void throttlingNamesTooManyThreads(String facts, String expected) {
+        assertVerdict(expected, verdict(new Throttled(), runtime("cpu.own.share=0.9, cpu.own.limitCores=1, " + facts)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2048 | 99 | …exceeds the limit…Lower -Xmx to 50Mi, or raise limits.memory to 2736Mi.
+            32   | 99 | …At least 67Mi of it were outside the heap…direct buffers…
+            2048 | 20 | …Find out what fills the memory…
+            """)
+    void anOomKillNamesTheHeap(int heap, int held, String expected) {
+        String facts = "cause=OOM, watched=true, oom.cause=CONTAINER_LIMIT, oom.limitBytes=100Mi, oom.victim.command=java, oom.victim.anonRss=%dMi, "
+                + "name=JVM, isProven=true, heap.isFixed=true, heap.option=-Xmx, heap.bytes=%dMi";
+        String ofEnd = runtime(facts.formatted(held, heap)).replace("running.0.", "before.0.");
+        assertVerdict(expected, FactsText.line(Ends.problem(FactsText.end(ofEnd))));
+    }
+}
