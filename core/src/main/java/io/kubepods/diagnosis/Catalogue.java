@@ -1,8 +1,5 @@
 package io.kubepods.diagnosis;
 
-import io.kubepods.diagnosis.checks.runtime.OneBusyThread;
-import io.kubepods.diagnosis.checks.runtime.HeapTooLarge;
-import io.kubepods.diagnosis.checks.runtime.HeapFull;
 import io.kubepods.audit.Finding;
 import io.kubepods.diagnosis.checks.AuditFinding;
 import io.kubepods.diagnosis.checks.Drift;
@@ -49,6 +46,9 @@ import io.kubepods.diagnosis.checks.memory.MemoryUnit;
 import io.kubepods.diagnosis.checks.memory.NodeMemoryShort;
 import io.kubepods.diagnosis.checks.memory.PodMemoryNearLimit;
 import io.kubepods.diagnosis.checks.memory.Reclaiming;
+import io.kubepods.diagnosis.checks.runtime.HeapFull;
+import io.kubepods.diagnosis.checks.runtime.HeapTooLarge;
+import io.kubepods.diagnosis.checks.runtime.OneBusyThread;
 import io.kubepods.diagnosis.checks.storage.FillsNodeDisk;
 import io.kubepods.diagnosis.checks.storage.NodeDiskShort;
 import io.kubepods.diagnosis.checks.storage.StorageNearLimit;

@@ -11,7 +11,12 @@ import java.util.List;
  * @param memoryVolumes the names of the emptyDir volumes with medium Memory that it mounts
  */
 public record ContainerSpec(
-        String name, Resources resources, boolean sidecar, boolean isMemoryLimitInEnv, List<String> memoryVolumes, RuntimeSettings runtime) {
+        String name,
+        Resources resources,
+        boolean sidecar,
+        boolean isMemoryLimitInEnv,
+        List<String> memoryVolumes,
+        RuntimeSettings runtime) {
     public ContainerSpec(String name, Resources resources, boolean sidecar) {
         this(name, resources, sidecar, false, List.of(), RuntimeSettings.NONE);
     }

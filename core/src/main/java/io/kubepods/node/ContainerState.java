@@ -1,7 +1,5 @@
 package io.kubepods.node;
 
-import io.kubepods.runtime.RuntimeFacts;
-import io.kubepods.runtime.RuntimeState;
 import io.kubepods.audit.Audit;
 import io.kubepods.audit.AuditedContainer;
 import io.kubepods.audit.Auditor;
@@ -24,6 +22,8 @@ import io.kubepods.limits.LimitedContainer;
 import io.kubepods.limits.LimitsTrack;
 import io.kubepods.limits.SharedMemory;
 import io.kubepods.procfs.InitProcess;
+import io.kubepods.runtime.RuntimeFacts;
+import io.kubepods.runtime.RuntimeState;
 import io.kubepods.throttling.Contention;
 import io.kubepods.throttling.QuotaCounters;
 import io.kubepods.throttling.StalledTime;

@@ -1,6 +1,5 @@
 package io.kubepods.node;
 
-import io.kubepods.runtime.RuntimeFacts;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupSample;
@@ -13,6 +12,7 @@ import io.kubepods.growth.Trend;
 import io.kubepods.host.Host;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.limits.Limits;
+import io.kubepods.runtime.RuntimeFacts;
 import io.kubepods.usage.Waits;
 import java.util.Comparator;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +31,8 @@ public record Measurements(
         Memory memory,
         @Nullable Double ioWait,
         @Nullable Host host,
-        @Nullable Limits limits, @Nullable RuntimeFacts runtime) {
+        @Nullable Limits limits,
+        @Nullable RuntimeFacts runtime) {
     /** Throttling in the last half minute says more about an end than the whole minute. */
     private static final long BEFORE_END_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -162,7 +163,8 @@ public record Measurements(
                 memory,
                 waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE),
                 null,
-                container.limits == null ? null : container.limits.current(threads, threadLimit), container.runtimeFacts());
+                container.limits == null ? null : container.limits.current(threads, threadLimit),
+                container.runtimeFacts());
     }
 
     /** Leaves out the amounts of memory, because the last sample may be minutes old. */
@@ -192,7 +194,8 @@ public record Measurements(
                         null),
                 waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE),
                 null,
-                container.limits == null ? null : container.limits.beforeEnd(now), container.runtimeFacts());
+                container.limits == null ? null : container.limits.beforeEnd(now),
+                container.runtimeFacts());
     }
 
     private static Cpu cpu(ContainerState container, double byOwnQuota, double byPodsQuota) {

@@ -1,22 +1,20 @@
 package io.kubepods.processes;
 
-import java.io.BufferedInputStream;
-import java.util.Queue;
-import java.util.HashMap;
-import java.util.ArrayDeque;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.kubepods.runtime.Option;
 import io.kubepods.runtime.OptionParser;
 import io.kubepods.runtime.RuntimeState;
+import java.io.BufferedInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
@@ -97,7 +95,8 @@ final class CommandLineReader {
     }
 
     private @Nullable Map<Option, Double> read(int pid) {
-        try (InputStream file = new BufferedInputStream(new FileInputStream(procfs.resolve(pid + "/cmdline").toFile()))) {
+        try (InputStream file = new BufferedInputStream(
+                new FileInputStream(procfs.resolve(pid + "/cmdline").toFile()))) {
             byte[] bytes = file.readNBytes(MAX_BYTES);
             String text = new String(bytes, ISO_8859_1) + (bytes.length < MAX_BYTES ? "" : "\0" + OptionParser.HIDDEN);
             return OptionParser.ofCommandLine(List.of(text.split("\0", -1)));

@@ -127,7 +127,8 @@ public final class RuntimeWatcher {
             return; // or it has just ended, and what was seen before explains why
         }
         each.runtime = found;
-        int[] pids = found == null || name(found) == null ? new int[0] : finder.processes(container.processes(), found, now);
+        int[] pids =
+                found == null || name(found) == null ? new int[0] : finder.processes(container.processes(), found, now);
         container.runtime().setProcesses(name(found), pids.length > 1);
         int pid = pids.length == 1 && found != AdaptiveRuntime.DOTNET ? pids[0] : 0;
         if (pid != each.pid) {
@@ -156,8 +157,8 @@ public final class RuntimeWatcher {
         each.threadsAt = now + THREADS_INTERVAL_NANOS;
         double cores = container.history().coresLastMinute();
         boolean mayBeOneThread = cores >= 0.8 && cores < 1.5 && container.effectiveCpuLimit() >= 1.5;
-        boolean isBusyJvm = each.runtime == AdaptiveRuntime.JVM
-                && (cores >= ThreadUse.MIN_CORES || container.throttledAt() > 0);
+        boolean isBusyJvm =
+                each.runtime == AdaptiveRuntime.JVM && (cores >= ThreadUse.MIN_CORES || container.throttledAt() > 0);
         ThreadSampler threads = each.threads;
         if (!mayBeOneThread && !isBusyJvm) {
             threads = null;

@@ -92,7 +92,8 @@ final class ThreadSampler {
                 ThreadTime time = new ThreadTime(procfs, id);
                 boolean exists = !Double.isNaN(time.read(reader, now));
                 boolean isWorker = WORKER.matcher(time.name()).matches();
-                boolean isCollector = isWorker || OTHER_COLLECTOR.matcher(time.name()).matches();
+                boolean isCollector =
+                        isWorker || OTHER_COLLECTOR.matcher(time.name()).matches();
                 if (exists && (readsAll || isCollector) && tracked.size() < ids.length) {
                     tracked.add(new Tracked(time, isCollector, isWorker));
                 }

@@ -1,12 +1,12 @@
 package io.kubepods.procfs;
 
-import java.util.stream.IntStream;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.kernel.KernelDirectory;
 import io.kubepods.kernel.KernelFile;
 import io.kubepods.kernel.ValueReader;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +53,9 @@ public final class RuntimeFinder {
     /** Returns the processes that have this runtime's name. */
     public int[] processes(Cgroup cgroup, AdaptiveRuntime runtime, long now) {
         read(cgroup, PROCESSES, now);
-        return first(MAX_SEARCHED).filter(id -> AdaptiveRuntime.of(name(id, now)) == runtime).toArray();
+        return first(MAX_SEARCHED)
+                .filter(id -> AdaptiveRuntime.of(name(id, now)) == runtime)
+                .toArray();
     }
 
     /** Returns the ids of the oldest threads. */

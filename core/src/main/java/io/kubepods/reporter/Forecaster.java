@@ -1,7 +1,5 @@
 package io.kubepods.reporter;
 
-import io.kubepods.runtime.RuntimeFacts;
-import io.kubepods.runtime.Heap;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupSample;
@@ -14,6 +12,8 @@ import io.kubepods.growth.Trend;
 import io.kubepods.node.ContainerState;
 import io.kubepods.node.NodeMemory;
 import io.kubepods.node.NodeModel;
+import io.kubepods.runtime.Heap;
+import io.kubepods.runtime.RuntimeFacts;
 import io.kubepods.termination.TerminationCause;
 import io.kubepods.termination.TerminationLog;
 import java.util.Comparator;

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param followsLimit true if one of the values is computed from the memory limit
  */
 public record RuntimeSettings(
-        Map<Option, Double> environment, Map<Option, Double> launch, Map<Option, Double> overrides, boolean followsLimit) {
+        Map<Option, Double> environment,
+        Map<Option, Double> launch,
+        Map<Option, Double> overrides,
+        boolean followsLimit) {
     public static final RuntimeSettings NONE = new RuntimeSettings(Map.of(), Map.of(), Map.of(), false);
 
     /** @param commandLine that of the process; null if it was not seen */

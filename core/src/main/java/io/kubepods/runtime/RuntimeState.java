@@ -103,7 +103,10 @@ public final class RuntimeState {
         // Only Node.js prefers the percentage.
         Option option = options.containsKey(Option.OLD_SPACE_PERCENTAGE) && runtime.equals(NODE)
                 ? Option.OLD_SPACE_PERCENTAGE
-                : heapOptions(runtime).stream().filter(options::containsKey).findFirst().orElse(null);
+                : heapOptions(runtime).stream()
+                        .filter(options::containsKey)
+                        .findFirst()
+                        .orElse(null);
         if (option == null) {
             return null;
         }
@@ -121,7 +124,8 @@ public final class RuntimeState {
         Option option = isJvm && limitBytes < SMALL_JVM_BYTES ? Option.MIN_RAM_PERCENTAGE : percentage;
         double bytes = Math.floor(value(options, option) / 100 * limitBytes / MIB) * MIB;
         boolean isOverridden = isJvm
-                && (options.containsKey(Option.OTHER_RAM) || !(options.getOrDefault(Option.INITIAL_HEAP, 0.0) <= bytes));
+                && (options.containsKey(Option.OTHER_RAM)
+                        || !(options.getOrDefault(Option.INITIAL_HEAP, 0.0) <= bytes));
         return bytes > 0 && bytes <= limitBytes && !isOverridden ? new Heap((long) bytes, option.text(), false) : null;
     }
 

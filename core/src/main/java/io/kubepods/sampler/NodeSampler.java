@@ -1,7 +1,5 @@
 package io.kubepods.sampler;
 
-import java.util.concurrent.Executor;
-import io.kubepods.processes.RuntimeWatcher;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupName;
@@ -30,6 +28,7 @@ import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.OomLedger;
 import io.kubepods.oom.OomState;
 import io.kubepods.oom.OomTotals;
+import io.kubepods.processes.RuntimeWatcher;
 import io.kubepods.procfs.RuntimeFinder;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.NodeReport;
@@ -44,6 +43,7 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;

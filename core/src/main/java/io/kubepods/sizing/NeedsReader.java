@@ -1,7 +1,5 @@
 package io.kubepods.sizing;
 
-import java.util.Objects;
-import io.kubepods.runtime.RuntimeFacts;
 import io.kubepods.advice.AdviceSettings;
 import io.kubepods.advice.Basis;
 import io.kubepods.advice.Needs;
@@ -17,8 +15,10 @@ import io.kubepods.kubelet.Resources;
 import io.kubepods.node.ContainerState;
 import io.kubepods.procfs.AdaptiveRuntime;
 import io.kubepods.procfs.RuntimeFinder;
+import io.kubepods.runtime.RuntimeFacts;
 import io.kubepods.usage.Advice;
 import io.kubepods.usage.MemoryAdvice;
+import java.util.Objects;
 
 /** Finds the {@link Needs} of one instance of a container, with what only its processes and its pod's cgroup show. */
 final class NeedsReader {
@@ -104,7 +104,8 @@ final class NeedsReader {
             advice.setRuntime(AdaptiveRuntime.ENVIRONMENT);
         }
         RuntimeFacts runtime = Objects.requireNonNullElse(container.runtimeFacts(), RuntimeFacts.UNKNOWN);
-        advice.setHeapFixed(RuntimeNeeds.hasFixedHeap(runtime) && !spec.container(container.name()).isMemoryLimitInEnv());
+        advice.setHeapFixed(RuntimeNeeds.hasFixedHeap(runtime)
+                && !spec.container(container.name()).isMemoryLimitInEnv());
         // Containers that share the pod's resources need no floor each.
         AdviceSettings own = spec.resources() == null
                 ? settings

@@ -1,8 +1,5 @@
 package io.kubepods.sizing;
 
-import io.kubepods.runtime.RuntimeState;
-import io.kubepods.kubelet.ContainerSpec;
-import io.kubepods.node.ContainerState;
 import static io.kubepods.advice.Resource.CPU;
 import static io.kubepods.advice.Resource.MEMORY;
 
@@ -11,9 +8,12 @@ import io.kubepods.advice.Basis.Kind;
 import io.kubepods.advice.Needs;
 import io.kubepods.advice.Needs.Need;
 import io.kubepods.advice.Resource;
+import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.kubelet.Resources;
+import io.kubepods.node.ContainerState;
 import io.kubepods.runtime.Heap;
 import io.kubepods.runtime.RuntimeFacts;
+import io.kubepods.runtime.RuntimeState;
 import org.jspecify.annotations.Nullable;
 
 /** Adds what a runtime needs beyond its measured use. */
@@ -75,7 +75,8 @@ final class RuntimeNeeds {
         if (limit.basis().kind() != Kind.OOM_KILL || limitNow <= 0) {
             return needs;
         }
-        RuntimeFacts runtime = container == null ? RuntimeState.ofSpec(spec.runtime(), limitNow) : container.runtimeFacts();
+        RuntimeFacts runtime =
+                container == null ? RuntimeState.ofSpec(spec.runtime(), limitNow) : container.runtimeFacts();
         Heap heap = runtime == null ? null : runtime.heap();
         if (heap == null || !heap.isFixed() || !heap.isTooLargeFor(limitNow)) {
             return needs;

@@ -1,9 +1,5 @@
 package io.kubepods.termination;
 
-import io.kubepods.node.Known;
-import io.kubepods.runtime.RuntimeState;
-import io.kubepods.runtime.RuntimeFacts;
-import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupName;
@@ -17,11 +13,13 @@ import io.kubepods.history.MemoryHistory;
 import io.kubepods.history.Series;
 import io.kubepods.history.Timeline;
 import io.kubepods.kubelet.ContainerExit;
+import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.kubelet.EvictionOrder;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.kubelet.Quantities;
 import io.kubepods.node.ContainerState;
+import io.kubepods.node.Known;
 import io.kubepods.node.Measurements;
 import io.kubepods.node.MemoryReader;
 import io.kubepods.node.NodeModel;
@@ -29,6 +27,8 @@ import io.kubepods.node.PodState;
 import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.log.OomKill;
+import io.kubepods.runtime.RuntimeFacts;
+import io.kubepods.runtime.RuntimeState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -261,16 +261,19 @@ final class Evidence {
 
     /** A container may end before a tick has seen it, or before the API has named it. Its spec still shows its heap. */
     private Optional<Measurements> measurements(String uid, EndedContainer ended) {
-        Optional<Measurements> seen = find(uid, ended.containerId()).map(each -> each.measured.named(ended.container()));
+        Optional<Measurements> seen =
+                find(uid, ended.containerId()).map(each -> each.measured.named(ended.container()));
         Pod pod = pods.find(uid);
         if (pod == null || seen.map(Measurements::runtime).isPresent()) {
             return seen;
         }
         ContainerSpec spec = pod.info().spec().container(ended.container());
-        RuntimeFacts ofSpec = RuntimeState.ofSpec(spec.runtime(), Known.amount(spec.limits().memoryBytes()));
+        RuntimeFacts ofSpec =
+                RuntimeState.ofSpec(spec.runtime(), Known.amount(spec.limits().memoryBytes()));
         return ofSpec == null
                 ? seen
-                : Optional.of(seen.orElse(Measurements.unknown(ended.container())).with(ofSpec));
+                : Optional.of(
+                        seen.orElse(Measurements.unknown(ended.container())).with(ofSpec));
     }
 
     Timeline timeline(ContainerState container) {

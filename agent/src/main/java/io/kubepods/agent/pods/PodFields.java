@@ -9,7 +9,6 @@ import io.kubepods.agent.kube.JsonFilter;
 import io.kubepods.agent.kube.JsonFilter.Fields;
 import io.kubepods.kubelet.CrioAnnotations;
 import java.util.Set;
-import tools.jackson.databind.JsonNode;
 
 /** The fields of a pod that are parsed, with their {@link PodLimits}. A field that is not listed here is missing for the readers. */
 final class PodFields {

@@ -1,6 +1,5 @@
 package io.kubepods.agent.pods;
 
-import java.util.stream.Stream;
 import static io.kubepods.agent.kube.KubernetesJson.elements;
 import static io.kubepods.agent.kube.KubernetesJson.find;
 import static io.kubepods.agent.kube.KubernetesJson.text;
@@ -22,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
@@ -277,8 +277,11 @@ public final class PodSpecReader {
     }
 
     private static Stream<JsonNode> memoryLimitVariables(JsonNode container) {
-        return container.path("env").valueStream()
-                .filter(each -> text(each.path("valueFrom").path("resourceFieldRef"), "resource").equals("limits.memory"));
+        return container
+                .path("env")
+                .valueStream()
+                .filter(each -> text(each.path("valueFrom").path("resourceFieldRef"), "resource")
+                        .equals("limits.memory"));
     }
 
     private static List<ContainerSpec> containers(

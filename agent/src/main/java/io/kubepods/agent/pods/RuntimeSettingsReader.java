@@ -33,7 +33,9 @@ final class RuntimeSettingsReader {
     private static final JsonFilter TEXT = value(PodLimits.OPTIONS);
     private static final JsonFilter VARIABLE = object().with(WORD, "name")
             .with(TEXT, "value")
-            .with(object().with(object().with(WORD, "containerName", "resource", "divisor"), "resourceFieldRef"), "valueFrom");
+            .with(
+                    object().with(object().with(WORD, "containerName", "resource", "divisor"), "resourceFieldRef"),
+                    "valueFrom");
 
     static final JsonFilter ENV = list(VARIABLE, PodLimits.RUNTIME_VARIABLES, RuntimeSettingsReader::isWanted);
 
@@ -46,7 +48,8 @@ final class RuntimeSettingsReader {
     private static final String OVERRIDES = "_JAVA_OPTIONS";
 
     /** Start scripts pass on variables such as JAVA_OPTS, CATALINA_OPTS and KAFKA_HEAP_OPTS. */
-    private static final Pattern PASSED_ON = Pattern.compile("\\w*(JAVA|JVM|CATALINA|HEAP)_(OPTS|ARGS|OPTIONS|FLAGS)\\w*");
+    private static final Pattern PASSED_ON =
+            Pattern.compile("\\w*(JAVA|JVM|CATALINA|HEAP)_(OPTS|ARGS|OPTIONS|FLAGS)\\w*");
 
     /** Options may refer to these: -Xmx$(HEAP_SIZE). */
     private static final Pattern AMOUNT = Pattern.compile("HEAP|MEM|XMX|RAM_|CPU");
@@ -162,7 +165,8 @@ final class RuntimeSettingsReader {
         String[] path = resource.split("\\.", 2);
         BigDecimal amount = path.length < 2
                 ? null
-                : QuantityReader.amount(container.path("resources").path(path[0]).path(path[1]));
+                : QuantityReader.amount(
+                        container.path("resources").path(path[0]).path(path[1]));
         BigDecimal divisor = QuantityReader.amount(reference.path("divisor"));
         if (amount == null || !(of.isEmpty() || of.equals(text(container, "name")))) {
             return HIDDEN;

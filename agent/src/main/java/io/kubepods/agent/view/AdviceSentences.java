@@ -33,7 +33,9 @@ final class AdviceSentences {
             case ROOM_TO_COLLECT -> "twice its peak, because GOMEMLIMIT follows the limit";
             case KEEPS_COLLECTOR ->
                 "with less, the JVM changes its garbage collector"
-                        + (amount == Value.ABSENT ? "" : "; with -XX:+UseG1GC, " + QuantityText.measured(amount) + " would do");
+                        + (amount == Value.ABSENT
+                                ? ""
+                                : "; with -XX:+UseG1GC, " + QuantityText.measured(amount) + " would do");
             case EXCLUSIVE_CPUS -> "its whole cores may be exclusive";
             case NODE_SIZE -> "it needs more, but the node is too small";
             case HIGHEST_CONTAINER_LIMIT -> "no container may have more";

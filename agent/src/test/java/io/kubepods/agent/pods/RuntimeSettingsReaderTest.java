@@ -73,7 +73,8 @@ class RuntimeSettingsReaderTest {
 
     @Test
     void keepsNoText() {
-        String fields = "command: [java, -Dkey=hunter2, -Xmx1g, Main], env: [{name: JAVA_TOOL_OPTIONS, value: -Dk=hunter2}]";
+        String fields =
+                "command: [java, -Dkey=hunter2, -Xmx1g, Main], env: [{name: JAVA_TOOL_OPTIONS, value: -Dk=hunter2}]";
         assertFalse(container(fields).toString().contains("hunter2"));
     }
 
@@ -85,6 +86,7 @@ class RuntimeSettingsReaderTest {
                 .collect(Collectors.joining(","));
         assertEquals(
                 "unknown",
-                heap("command: [java, -Xmx2g, '$(HEAP39)', Main], env: [{name: HEAP0, value: '-Da '}, " + doubling + "]"));
+                heap("command: [java, -Xmx2g, '$(HEAP39)', Main], env: [{name: HEAP0, value: '-Da '}, " + doubling
+                        + "]"));
     }
 }

@@ -60,7 +60,10 @@ class KernelLabRuntimesLiveTest {
                 id == null ? List.of() : List.of(id),
                 problems.stream().map(each -> each.required("id").asString()).toList(),
                 problems::toString);
-        assertTrue(id == null || Pattern.compile(words).matcher(problems.toString()).find(), problems::toString);
+        assertTrue(
+                id == null
+                        || Pattern.compile(words).matcher(problems.toString()).find(),
+                problems::toString);
     }
 
     @ParameterizedTest

@@ -1,6 +1,5 @@
 package io.kubepods.agent.lab.kernel;
 
-import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +7,7 @@ import io.kubepods.agent.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +24,9 @@ class KernelLabServicesLiveTest {
     /** A line of runs.tsv, after the service's name. */
     private record Run(long requestMib, long limitMib, long failures, long collections, long collectorMillis) {
         static Run of(String line) {
-            long[] values = Stream.of(line.split("\t", -1)).skip(1).mapToLong(Long::parseLong)
+            long[] values = Stream.of(line.split("\t", -1))
+                    .skip(1)
+                    .mapToLong(Long::parseLong)
                     .toArray();
             return new Run(values[0], values[1], values[2], values[3], values[4]);
         }
@@ -41,11 +43,17 @@ class KernelLabServicesLiveTest {
     @ParameterizedTest
     @ValueSource(strings = {"tomcat", "node", "prometheus"})
     void itSavesMemoryAndStaysHealthy(String service) throws IOException {
-        List<Run> runs = lab.text("runs.tsv").lines().filter(line -> line.startsWith(service)).map(Run::of).toList();
+        List<Run> runs = lab.text("runs.tsv")
+                .lines()
+                .filter(line -> line.startsWith(service))
+                .map(Run::of)
+                .toList();
         System.out.println(service + " " + runs);
         assertEquals(4, runs.size());
         Run first = runs.get(0);
         assertTrue(first.collections > 0 && runs.get(3).requestMib <= 0.7 * first.requestMib, runs::toString);
-        assertTrue(runs.stream().allMatch(run -> run.failures == 0 && run.collections <= 2 * first.collections), runs::toString);
+        assertTrue(
+                runs.stream().allMatch(run -> run.failures == 0 && run.collections <= 2 * first.collections),
+                runs::toString);
     }
 }

@@ -1,12 +1,12 @@
 package io.kubepods.diagnosis.checks.cpu;
 
-import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
 import static io.kubepods.diagnosis.HumanUnits.cores;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
 import io.kubepods.node.Measurements;
 import java.util.Objects;
 import java.util.Set;
@@ -43,13 +43,13 @@ public final class Throttled implements Check {
         if (own == null || !isSteady(cpu, own)) {
             return Result.FINE;
         }
-        Problem.Builder problem =
-                Problem.titled("throttled in " + percent(own.share()) + " of periods by its CPU limit" + of(own))
-                        .severity(70 * share(own))
-                        .evidence(use(cpu))
-                        .fix("Raise its limits.cpu, or let it run fewer threads at once.")
-                        .lacks(Problem.CPU)
-                        .chart(Problem.THROTTLED);
+        Problem.Builder problem = Problem.titled(
+                        "throttled in " + percent(own.share()) + " of periods by its CPU limit" + of(own))
+                .severity(70 * share(own))
+                .evidence(use(cpu))
+                .fix("Raise its limits.cpu, or let it run fewer threads at once.")
+                .lacks(Problem.CPU)
+                .chart(Problem.THROTTLED);
         return Result.of(RuntimeEvidence.addToThrottling(problem, facts.measured(), own));
     }
 

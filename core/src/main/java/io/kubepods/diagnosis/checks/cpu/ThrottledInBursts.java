@@ -1,12 +1,12 @@
 package io.kubepods.diagnosis.checks.cpu;
 
-import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
 import static io.kubepods.diagnosis.HumanUnits.count;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
 import io.kubepods.node.Measurements;
 import java.util.Objects;
 import java.util.Set;

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** What the kernel log, the history and the status say about an OOM kill. */
 final class OomEvidence {
     /** What always happens just before a kill. */
-    static final Set<String> EXPLAINS = Set.of("reclaiming", "node_memory_short", "memory_high", "io_wait", "heap_too_large");
+    static final Set<String> EXPLAINS =
+            Set.of("reclaiming", "node_memory_short", "memory_high", "io_wait", "heap_too_large");
 
     private OomEvidence() {}
 

@@ -1,6 +1,5 @@
 package io.kubepods.diagnosis.checks.ends;
 
-import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 
@@ -8,6 +7,7 @@ import io.kubepods.cgroup.Value;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.termination.EndedContainer;
 import io.kubepods.termination.Termination;

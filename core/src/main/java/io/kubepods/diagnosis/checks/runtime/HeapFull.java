@@ -49,12 +49,14 @@ public final class HeapFull implements Check {
         Long shared = measured.memory().shmemBytes(); // ZGC keeps its heap there
         if (heap != null && anon != null && shared != null && anon + shared < heap.bytes() / 2) {
             return Result.of(problem.title(takes)
-                    .evidence("It uses " + bytes(anon + shared) + ", although its heap may grow to " + limit(heap.bytes()) + ".")
+                    .evidence("It uses " + bytes(anon + shared) + ", although its heap may grow to "
+                            + limit(heap.bytes()) + ".")
                     .suspicion("The program calls System.gc(), or its young generation or metaspace is too small.")
                     .fix("Find the cause of the collections with -Xlog:gc."));
         }
-        return Result.of(problem.evidence(heap == null ? "" : heap.option() + " limits the heap to " + limit(heap.bytes()) + ".")
-                .fix(fix(heap) + " If the heap fills again, look for a leak. More CPU does not help."));
+        return Result.of(
+                problem.evidence(heap == null ? "" : heap.option() + " limits the heap to " + limit(heap.bytes()) + ".")
+                        .fix(fix(heap) + " If the heap fills again, look for a leak. More CPU does not help."));
     }
 
     private static String fix(@Nullable Heap heap) {

@@ -10,7 +10,8 @@ import io.kubepods.runtime.Heap;
 import io.kubepods.runtime.RuntimeFacts;
 
 public final class HeapTooLarge implements Check {
-    static final String UNPROVEN = "The option is from the pod's spec. The agent has not seen whether the process got it.";
+    static final String UNPROVEN =
+            "The option is from the pod's spec. The agent has not seen whether the process got it.";
 
     @Override
     public Kind kind() {

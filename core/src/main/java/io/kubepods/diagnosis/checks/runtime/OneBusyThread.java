@@ -15,7 +15,8 @@ public final class OneBusyThread implements Check {
     /** With more, other threads do a good part of the work. */
     private static final double MAX_CORES = 1.5;
 
-    private static final String FIX = "If it is too slow, spread the work over more threads or replicas. More CPU does not help.";
+    private static final String FIX =
+            "If it is too slow, spread the work over more threads or replicas. More CPU does not help.";
 
     @Override
     public Kind kind() {
@@ -34,7 +35,12 @@ public final class OneBusyThread implements Check {
         Measurements.Throttling quota = cpu.own() != null ? cpu.own() : cpu.pods();
         Double limit = quota == null ? null : quota.limitCores();
         Double used = cpu.cores();
-        if (threads == null || threads.busiestCores() < BUSY || used == null || used >= MAX_CORES || limit == null || limit < MAX_CORES) {
+        if (threads == null
+                || threads.busiestCores() < BUSY
+                || used == null
+                || used >= MAX_CORES
+                || limit == null
+                || limit < MAX_CORES) {
             return Result.FINE;
         }
         return Result.of(Problem.titled("one thread runs " + percent(Math.min(1, threads.busiestCores()))

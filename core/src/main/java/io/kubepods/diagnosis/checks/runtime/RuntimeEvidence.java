@@ -40,7 +40,8 @@ public final class RuntimeEvidence {
         }
         long outside = heap.isWholeRuntime() ? 0 : held - heap.bytes();
         if (heap.isTooLargeFor(oom.limitBytes())) {
-            problem.evidence(HeapTooLarge.evidence(heap, oom.limitBytes())).fix(HeapTooLarge.fix(heap, oom.limitBytes()));
+            problem.evidence(HeapTooLarge.evidence(heap, oom.limitBytes()))
+                    .fix(HeapTooLarge.fix(heap, oom.limitBytes()));
         } else if (outside > oom.limitBytes() / 10) {
             problem.evidence("At least " + bytes(outside) + " of it were outside the heap, which " + heap.option()
                             + " limits to " + limit(heap.bytes()) + ".")
@@ -83,7 +84,8 @@ public final class RuntimeEvidence {
         String subject = set != null && isSet
                 ? option + " lets " + (runtime.isJvm() ? "the JVM" : runtime.name()) + " run " + set.threads()
                 : "The JVM's garbage collector runs " + workers;
-        return problem.evidence(subject + " threads at once. That is too many for the limit: they use it up early in each period.")
+        return problem.evidence(subject
+                        + " threads at once. That is too many for the limit: they use it up early in each period.")
                 .fix("Set " + option + "=" + fitting + ". If it is still throttled, raise limits.cpu.");
     }
 }

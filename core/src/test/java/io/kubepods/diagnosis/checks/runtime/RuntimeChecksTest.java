@@ -76,8 +76,9 @@ class RuntimeChecksTest {
             2048 | 20 | …Find out what fills the memory…
             """)
     void anOomKillNamesTheHeap(int heap, int held, String expected) {
-        String facts = "cause=OOM, watched=true, oom.cause=CONTAINER_LIMIT, oom.limitBytes=100Mi, oom.victim.command=java, oom.victim.anonRss=%dMi, "
-                + "name=JVM, isProven=true, heap.isFixed=true, heap.option=-Xmx, heap.bytes=%dMi";
+        String facts =
+                "cause=OOM, watched=true, oom.cause=CONTAINER_LIMIT, oom.limitBytes=100Mi, oom.victim.command=java, oom.victim.anonRss=%dMi, "
+                        + "name=JVM, isProven=true, heap.isFixed=true, heap.option=-Xmx, heap.bytes=%dMi";
         String ofEnd = runtime(facts.formatted(held, heap)).replace("running.0.", "before.0.");
         assertVerdict(expected, FactsText.line(Ends.problem(FactsText.end(ofEnd))));
     }
