@@ -40,7 +40,7 @@ class CommandLineReaderTest {
             if (Thread.interrupted()) {
                 throw new InterruptedException("the command line was not read");
             }
-            Thread.yield();
+            Thread.onSpinWait();
         }
     }
 }
