@@ -56,8 +56,12 @@ public final class RuntimeWatcher {
         Watched(ContainerState container, long now) {
             this.container = container;
             seenAt = now;
-            searchAt = now;
+            searchAt = now + (container.cgroup().isSeenFromBirth() ? SECOND / 2 : 0);
             threadsAt = now + (container.cgroup().isSeenFromBirth() ? START_NANOS : 0);
+        }
+
+        boolean isYoung(long now) {
+            return container.cgroup().isSeenFromBirth() && now - seenAt < YOUNG_NANOS;
         }
     }
 
@@ -94,7 +98,7 @@ public final class RuntimeWatcher {
         int searchesLeft = SEARCHES_PER_TICK;
         for (int i = all.size() - 1; i >= 0 && searchesLeft > 0; i--) { // a new container may not live long
             Watched each = all.get(i);
-            if (now - each.searchAt >= 0 && needsSearch(each)) {
+            if (each.isYoung(now) && needsSearch(each, now)) {
                 search(each, now);
                 searchesLeft--;
             }
@@ -110,9 +114,22 @@ public final class RuntimeWatcher {
         }
     }
 
+    /** Searches the older containers, and looks for new threads. Both allocate, so a steady tick does neither. */
+    public void beforeSample(long now) {
+        for (Watched each : all) {
+            if (!each.isYoung(now) && needsSearch(each, now)) {
+                search(each, now);
+            }
+            if (each.threads != null && readsLeft > 0 && each.threads.isListOld()) {
+                readsLeft -= each.threads.list(reader, finder, procfs, now);
+            }
+        }
+    }
+
     /** Recommendations look for a runtime too, whenever the memory has grown. */
-    private static boolean needsSearch(Watched each) {
-        return !each.container.isSandbox()
+    private static boolean needsSearch(Watched each, long now) {
+        return now - each.searchAt >= 0
+                && !each.container.isSandbox()
                 && (!each.isSearchOver || name(each.container.advice().runtime()) != null);
     }
 
@@ -120,7 +137,7 @@ public final class RuntimeWatcher {
         ContainerState container = each.container;
         AdaptiveRuntime found = finder.find(container.processes(), AdaptiveRuntime.HIDDEN, now);
         long age = now - each.seenAt;
-        boolean isYoung = container.cgroup().isSeenFromBirth() && age < YOUNG_NANOS;
+        boolean isYoung = each.isYoung(now);
         each.searchAt = now + (isYoung ? Math.max(SECOND / 2, age) : SEARCH_AGAIN_NANOS);
         each.isSearchOver = !isYoung && name(found) == null;
         if (found == AdaptiveRuntime.HIDDEN) {
@@ -159,18 +176,14 @@ public final class RuntimeWatcher {
         boolean mayBeOneThread = cores >= 0.8 && cores < 1.5 && container.effectiveCpuLimit() >= 1.5;
         boolean isBusyJvm =
                 each.runtime == AdaptiveRuntime.JVM && (cores >= ThreadUse.MIN_CORES || container.throttledAt() > 0);
-        ThreadSampler threads = each.threads;
         if (!mayBeOneThread && !isBusyJvm) {
-            threads = null;
-        } else if (threads == null || (mayBeOneThread && !threads.readsAll)) {
-            threads = new ThreadSampler(container, mayBeOneThread);
+            each.threads = null;
+        } else if (each.threads == null || (mayBeOneThread && !each.threads.readsAll)) {
+            each.threads = new ThreadSampler(container, mayBeOneThread, now);
+            readsLeft -= each.threads.list(reader, finder, procfs, now);
+        } else {
+            readsLeft -= each.threads.read(reader, now);
         }
-        each.threads = threads;
-        if (threads != null) {
-            readsLeft -= threads.read(reader, finder, procfs, now);
-        }
-        if (threads == null || threads.use() != null) {
-            container.runtime().setThreads(threads == null ? null : threads.use());
-        }
+        container.runtime().setThreads(each.threads);
     }
 }

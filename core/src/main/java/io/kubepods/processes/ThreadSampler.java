@@ -1,5 +1,6 @@
 package io.kubepods.processes;
 
+import io.kubepods.runtime.RuntimeState;
 import io.kubepods.cgroup.CpuStat;
 import io.kubepods.kernel.ValueReader;
 import io.kubepods.node.ContainerState;
@@ -14,7 +15,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Measures the threads of one container: all of them, or only those of a JVM's garbage collector. */
-final class ThreadSampler {
+final class ThreadSampler implements RuntimeState.Threads {
     /** HotSpot 11 to 25, and OpenJ9. */
     private static final Pattern WORKER =
             Pattern.compile("(GC Thread#|ParGC Thread#|[XZ]Worker|Shenandoah GC|GC Worker|GC Slave).*");
@@ -32,58 +33,76 @@ final class ThreadSampler {
     private final ContainerState container;
     private final List<Tracked> tracked = new ArrayList<>();
     private int[] listed = new int[0];
-    private int reads;
+    private int readsSinceListing;
     private long readAt;
     private long usageMicros;
-    private @Nullable ThreadUse last;
-    private @Nullable ThreadUse use;
+    private Interval last = new Interval();
+    private Interval before = new Interval();
 
-    ThreadSampler(ContainerState container, boolean readsAll) {
+    private static final class Interval {
+        boolean isMeasured;
+        double collectorCores;
+        double collectorShare;
+        double busiestCores;
+    }
+
+    ThreadSampler(ContainerState container, boolean readsAll, long now) {
         this.container = container;
         this.readsAll = readsAll;
-    }
-
-    /** Null before the third read. */
-    @Nullable
-    ThreadUse use() {
-        return use;
-    }
-
-    /** Returns the number of files that it has read. */
-    int read(ValueReader reader, RuntimeFinder finder, Path procfs, long now) {
-        int files = tracked.size();
-        long usage = container.cgroup().sample().cpuStat(CpuStat.USAGE_USEC);
-        if (reads > 0) {
-            ThreadUse interval = measure(reader, (usage - usageMicros) / 1e6, now);
-            use = last == null ? null : interval.lower(last);
-            last = interval;
-        }
         readAt = now;
-        usageMicros = usage;
-        return files + (reads++ % READS_PER_LISTING == 0 ? addNew(reader, finder, procfs, now) : 0);
+        usageMicros = container.cgroup().sample().cpuStat(CpuStat.USAGE_USEC);
     }
 
-    private ThreadUse measure(ValueReader reader, double cpuSeconds, long now) {
-        double seconds = (now - readAt) / 1e9;
+    @Override
+    public @Nullable ThreadUse use() {
+        if (!before.isMeasured || tracked.isEmpty()) {
+            return null;
+        }
+        return new ThreadUse(
+                Math.min(last.collectorCores, before.collectorCores),
+                Math.min(last.collectorShare, before.collectorShare),
+                (int) tracked.stream().filter(Tracked::isWorker).count(),
+                Math.min(last.busiestCores, before.busiestCores));
+    }
+
+    /** Ends an interval. Returns the number of files that it has read. */
+    int read(ValueReader reader, long now) {
+        int files = tracked.size();
         double collector = 0;
         double busiest = 0;
-        int workers = 0;
-        for (int i = tracked.size() - 1; i >= 0; i--) {
+        for (int i = files - 1; i >= 0; i--) {
             Tracked thread = tracked.get(i);
             double used = thread.time.read(reader, now);
             if (Double.isNaN(used)) {
                 tracked.remove(i);
+            } else if (thread.isCollector) {
+                collector += used;
             } else {
-                collector += thread.isCollector ? used : 0;
-                busiest = Math.max(busiest, thread.isCollector ? 0 : used);
-                workers += thread.isWorker ? 1 : 0;
+                busiest = Math.max(busiest, used);
             }
         }
-        double share = collector == 0 ? 0 : collector / Math.max(collector, cpuSeconds);
-        return new ThreadUse(collector / seconds, share, workers, busiest / seconds);
+        long usage = container.cgroup().sample().cpuStat(CpuStat.USAGE_USEC);
+        double seconds = (now - readAt) / 1e9;
+        Interval next = before;
+        next.isMeasured = true;
+        next.collectorCores = collector / seconds;
+        next.collectorShare = collector == 0 ? 0 : collector / Math.max(collector, (usage - usageMicros) / 1e6);
+        next.busiestCores = busiest / seconds;
+        before = last;
+        last = next;
+        readAt = now;
+        usageMicros = usage;
+        readsSinceListing++;
+        return files;
     }
 
-    private int addNew(ValueReader reader, RuntimeFinder finder, Path procfs, long now) {
+    boolean isListOld() {
+        return readsSinceListing >= READS_PER_LISTING;
+    }
+
+    /** Adds the threads that are new. Returns the number of files that it has read. */
+    int list(ValueReader reader, RuntimeFinder finder, Path procfs, long now) {
+        readsSinceListing = 0;
         int[] ids = finder.threads(container.processes(), now);
         Arrays.sort(ids);
         int files = 1;

@@ -24,7 +24,14 @@ public final class RuntimeState {
     private @Nullable String name;
     private boolean hasSeveralProcesses;
     private volatile @Nullable Map<Option, Double> commandLine;
-    private @Nullable ThreadUse threads;
+    private @Nullable Threads sampler;
+
+    /** Measures a container's threads. */
+    public interface Threads {
+        /** Null until it has two intervals. */
+        @Nullable
+        ThreadUse use();
+    }
 
     /** For a container whose processes were not seen. */
     public static @Nullable RuntimeFacts ofSpec(RuntimeSettings spec, @Nullable Long limitBytes) {
@@ -46,12 +53,13 @@ public final class RuntimeState {
         return commandLine != null;
     }
 
-    public void setThreads(@Nullable ThreadUse use) {
-        threads = use;
+    public void setThreads(@Nullable Threads value) {
+        sampler = value;
     }
 
     /** @param limitBytes the container's memory limit; null if it has none */
     public @Nullable RuntimeFacts facts(RuntimeSettings spec, @Nullable Long limitBytes) {
+        ThreadUse threads = sampler == null ? null : sampler.use();
         if (name == null && threads == null && spec.equals(RuntimeSettings.NONE)) {
             return null;
         }

@@ -17,12 +17,4 @@ public record ThreadUse(double collectorCores, double collectorShare, int collec
     public boolean isCollectorBusy() {
         return collectorShare >= BUSY_SHARE && collectorCores >= MIN_CORES;
     }
-
-    public ThreadUse lower(ThreadUse before) {
-        return new ThreadUse(
-                Math.min(collectorCores, before.collectorCores),
-                Math.min(collectorShare, before.collectorShare),
-                collectorWorkers,
-                Math.min(busiestCores, before.busiestCores));
-    }
 }

@@ -316,6 +316,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
                 reader.read(extra, sampledAt);
             }
         }
+        runtimeWatcher.beforeSample(now);
         Forecaster.update(model, terminations.log());
         model.setDiskSpace(diskSpace.get());
         advisor.update(ooms(), now);
