@@ -1,5 +1,7 @@
 package io.kubepods.processes;
 
+import io.kubepods.cgroup.CpuStat;
+import io.kubepods.cgroup.Value;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.kernel.ValueReader;
 import io.kubepods.node.ContainerState;
@@ -49,6 +51,8 @@ public final class RuntimeWatcher {
         int pid;
 
         long threadsAt;
+        long usageMicros = Value.ABSENT;
+        long usageAt;
 
         @Nullable
         ThreadSampler threads;
@@ -57,7 +61,16 @@ public final class RuntimeWatcher {
             this.container = container;
             seenAt = now;
             searchAt = now + (container.cgroup().isSeenFromBirth() ? SECOND / 2 : 0);
-            threadsAt = now + (container.cgroup().isSeenFromBirth() ? START_NANOS : 0);
+            threadsAt = now + (container.cgroup().isSeenFromBirth() ? START_NANOS - THREADS_INTERVAL_NANOS : 0);
+        }
+
+        /** NaN at the first call. */
+        double coresSinceLastCall(long now) {
+            long before = usageMicros;
+            usageMicros = container.cgroup().sample().cpuStat(CpuStat.USAGE_USEC);
+            double cores = before < 0 ? Double.NaN : (usageMicros - before) * 1e3 / (now - usageAt);
+            usageAt = now;
+            return cores;
         }
 
         boolean isYoung(long now) {
@@ -172,10 +185,10 @@ public final class RuntimeWatcher {
     private void readThreads(Watched each, long now) {
         ContainerState container = each.container;
         each.threadsAt = now + THREADS_INTERVAL_NANOS;
-        double cores = container.history().coresLastMinute();
+        double cores = each.coresSinceLastCall(now);
         boolean mayBeOneThread = cores >= 0.8 && cores < 1.5 && container.effectiveCpuLimit() >= 1.5;
         boolean isBusyJvm =
-                each.runtime == AdaptiveRuntime.JVM && (cores >= ThreadUse.MIN_CORES || container.throttledAt() > 0);
+                each.runtime == AdaptiveRuntime.JVM && (cores >= ThreadUse.MIN_CORES || (cores >= 0 && container.throttledAt() > 0));
         if (!mayBeOneThread && !isBusyJvm) {
             each.threads = null;
         } else if (each.threads == null || (mayBeOneThread && !each.threads.readsAll)) {
