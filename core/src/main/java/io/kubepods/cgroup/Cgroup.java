@@ -77,14 +77,17 @@ public final class Cgroup {
         return new Cgroup(directory, null, CgroupName.OUTSIDE, 0, false);
     }
 
+    /** For a cgroup inside a container, which the tree does not hold. So nothing would close its directory. */
     public Cgroup child(String childName, long inode) {
-        return child(childName, name.child(childName), inode);
+        return child(childName, name.child(childName), inode, false);
     }
 
+    /** There may be thousands of cgroups outside the pods. They are listed rarely, and not kept open. */
     Cgroup child(String childName, CgroupName named, long inode) {
-        // There may be thousands of cgroups outside the pods, and inside a container. They are listed rarely, and not
-        // kept open.
-        boolean isKept = named.role().isWatched();
+        return child(childName, named, inode, named.role().isWatched());
+    }
+
+    private Cgroup child(String childName, CgroupName named, long inode, boolean isKept) {
         KernelDirectory below = isKept ? directory.child(childName) : directory.passing(childName);
         boolean isNew = (known || seenFromBirth) && !hasLeftOutChildren() && !isAbandoned(inode) && inode > newestDead;
         return new Cgroup(below, this, named, inode, isNew);

@@ -1,8 +1,8 @@
 package io.kubepods.processes;
 
+import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CpuStat;
 import io.kubepods.cgroup.Value;
-import io.kubepods.cgroup.Cgroup;
 import io.kubepods.kernel.ValueReader;
 import io.kubepods.node.ContainerState;
 import io.kubepods.procfs.AdaptiveRuntime;
@@ -187,8 +187,8 @@ public final class RuntimeWatcher {
         each.threadsAt = now + THREADS_INTERVAL_NANOS;
         double cores = each.coresSinceLastCall(now);
         boolean mayBeOneThread = cores >= 0.8 && cores < 1.5 && container.effectiveCpuLimit() >= 1.5;
-        boolean isBusyJvm =
-                each.runtime == AdaptiveRuntime.JVM && (cores >= ThreadUse.MIN_CORES || (cores >= 0 && container.throttledAt() > 0));
+        boolean isBusyJvm = each.runtime == AdaptiveRuntime.JVM
+                && (cores >= ThreadUse.MIN_CORES || (cores >= 0 && container.throttledAt() > 0));
         if (!mayBeOneThread && !isBusyJvm) {
             each.threads = null;
         } else if (each.threads == null || (mayBeOneThread && !each.threads.readsAll)) {

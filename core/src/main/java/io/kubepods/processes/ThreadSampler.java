@@ -1,11 +1,11 @@
 package io.kubepods.processes;
 
-import io.kubepods.runtime.RuntimeState;
 import io.kubepods.cgroup.CpuStat;
 import io.kubepods.kernel.ValueReader;
 import io.kubepods.node.ContainerState;
 import io.kubepods.procfs.RuntimeFinder;
 import io.kubepods.procfs.ThreadTime;
+import io.kubepods.runtime.RuntimeState;
 import io.kubepods.runtime.ThreadUse;
 import java.nio.file.Path;
 import java.util.ArrayList;

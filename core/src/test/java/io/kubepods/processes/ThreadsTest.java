@@ -59,7 +59,10 @@ class ThreadsTest {
     /** The second thread has this name and share of the core, and the first has the rest. */
     private void run(String program, int threads, String name, int percent) throws IOException {
         node.init(CONTAINER, PID, program);
-        node.write(CONTAINER, "cgroup.threads", IntStream.range(PID, PID + threads).mapToObj(id -> id + "\n").collect(Collectors.joining()));
+        node.write(
+                CONTAINER,
+                "cgroup.threads",
+                IntStream.range(PID, PID + threads).mapToObj(id -> id + "\n").collect(Collectors.joining()));
         for (int id = PID; id < PID + threads; id++) {
             thread(id, "idle", 0);
         }
@@ -76,16 +79,25 @@ class ThreadsTest {
 
     private void thread(int id, String name, long ticks) throws IOException {
         Path directory = Files.createDirectories(node.procfs.resolve(id + "/task/" + id));
-        Files.writeString(directory.resolve("stat"), id + " (" + name + ") S 1 1 1 0 -1 4194368 9 0 0 0 " + ticks + " 0 0 0 20 0 25 0\n");
+        Files.writeString(
+                directory.resolve("stat"),
+                id + " (" + name + ") S 1 1 1 0 -1 4194368 9 0 0 0 " + ticks + " 0 0 0 20 0 25 0\n");
     }
 
     private ThreadUse use() {
-        RuntimeFacts facts = sampler.sample(model -> Objects.requireNonNull(model.containers().get(0).runtimeFacts()));
+        RuntimeFacts facts = sampler.sample(
+                model -> Objects.requireNonNull(model.containers().get(0).runtimeFacts()));
         return Objects.requireNonNull(facts.threads());
     }
 
     @ParameterizedTest
-    @CsvSource({"GC Thread#0, 89, heap_full", "VM Thread, 59, heap_full", "GC Thread#0, 16, ''", "G1 Refine#0, 59, ''", "worker, 89, ''"})
+    @CsvSource({
+        "GC Thread#0, 89, heap_full",
+        "VM Thread, 59, heap_full",
+        "GC Thread#0, 16, ''",
+        "G1 Refine#0, 59, ''",
+        "worker, 89, ''"
+    })
     void theCollectorIsKnownByItsThreads(String name, int percent, String problem) throws IOException {
         run("java", 20, name, percent);
         List<Problem> problems = sampler.nodeReport().containers().get(0).problems();
