@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <ul>
  *   <li>{@code benchmark.minutes}, 15 by default. The first third is the warm-up.
- *   <li>{@code benchmark.pods}, 250 by default, and {@code benchmark.nodes}, {@code calm,churn} by default.
+ *   <li>{@code benchmark.pods}, 250 by default, and {@code benchmark.nodes}, {@code calm,churn} by default. {@code jvms} is a calm node with a JVM in each pod.
  *   <li>{@code benchmark.other}: built checkouts of other versions, separated by commas. Each runs with the options of its own image.
  *   <li>{@code benchmark.formats=TEXT,PROTOBUF} runs one agent for each format, and {@code benchmark.profiles=lean,alerts} one more for each
  *       profile.
@@ -107,6 +107,9 @@ class NodeBenchmark {
     private void startNode(String kind, List<Variant> variants) throws Exception {
         BenchmarkNode node =
                 closeLater(new BenchmarkNode(temporary.resolve(kind), Integer.getInteger("benchmark.pods", 250)));
+        if (kind.equals("jvms")) {
+            node.addJvms();
+        }
         RealisticPod.enlargeAll(node.directory().resolve("pods.json"));
         ApiServerProcess api = closeLater(new ApiServerProcess(node));
         if (kind.equals("churn")) {

@@ -223,6 +223,24 @@ public final class BenchmarkNode implements AutoCloseable {
         return number == 0 ? List.of() : counting(cgroup, number == 1 ? 1 + pod % 7 : 0);
     }
 
+    /** Makes the throttled container of each pod a JVM with 200 threads, of which eight collect garbage. */
+    public void addJvms() throws IOException {
+        for (int pod = 0; pod < pods; pod++) {
+            int pid = FIRST_PID + pod * cgroupsInPod + 1;
+            Path process = node.procfs.resolve(Integer.toString(pid));
+            Files.writeString(process.resolve("status"), Files.readString(process.resolve("status")).replace("server", "java"));
+            Files.writeString(process.resolve("cmdline"), "java\0-Xmx256m\0-jar\0app.jar\0");
+            StringBuilder ids = new StringBuilder();
+            for (int thread = 0; thread < 200; thread++) {
+                int id = 1_000_000 + 200 * pod + thread;
+                String stat = Files.readString(process.resolve("stat")).replace("server", thread < 8 ? "GC Thread#" + thread : "worker");
+                Files.writeString(Files.createDirectories(node.procfs.resolve(id + "/task/" + id)).resolve("stat"), stat);
+                ids.append(id).append('\n');
+            }
+            node.write(scope(pod, 1), "cgroup.threads", ids.toString());
+        }
+    }
+
     /** Replaces a pod's containers. */
     public synchronized void makeAnew(int pod) throws IOException {
         for (int number = 1; number < cgroupsInPod; number++) {
