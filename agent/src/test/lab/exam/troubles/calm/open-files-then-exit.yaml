@@ -1,6 +1,6 @@
 until: phase:Failed
 problem: error
-facts: [could not open another file, ulimit]
+facts: [could not open another file, raise its hard limit]
 says: [200 of at most 200 open files]
 twin: {change: {open 300: open 100}}
 ---
