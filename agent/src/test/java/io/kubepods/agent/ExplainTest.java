@@ -99,7 +99,8 @@ class ExplainTest {
                 No problem found.
 
                 Not checked: CPU throttling (not watched long enough); waits for CPU, memory and I/O (the kernel has no pressure files);
-                             growth of memory (not watched long enough); the pod's Events (kubectl kubepods explain reads them).
+                             growth of memory (not watched long enough); open files (the agent sees no process of the pod); the pod's
+                             Events (kubectl kubepods explain reads them).
 
                 Burstable, because container api has a CPU request of 100m, but a limit of 200m.
                 When memory is short: evicted as number 1 of 4.

@@ -25,6 +25,7 @@ public record Basis(Kind kind, long amount) {
         MEMORY_NEED,
         MEMORY_PRESSURE,
         REFAULTS,
+        /** The amount is the growth in a minute, if it goes on. */
         OOM_KILL,
         FLOOR,
         /** The amount is the heap's maximum. */

@@ -112,6 +112,15 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
         return new Needs(cpuRequest, cpuLimit, more, more, observed);
     }
 
+    /** Says that a raise after a kill only delays the next one. */
+    public Needs withGrowth(double bytesPerSecond) {
+        if (memoryLimit.basis.kind() != Kind.OOM_KILL) {
+            return this;
+        }
+        Need more = new Need(memoryLimit.amount, new Basis(Kind.OOM_KILL, (long) (60 * bytesPerSecond)), memoryLimit.doubt);
+        return new Needs(cpuRequest, cpuLimit, more, more, observed);
+    }
+
     public Needs withMemoryDoubted(Kind reason) {
         return new Needs(cpuRequest, cpuLimit, memoryRequest.doubted(reason), memoryLimit.doubted(reason), observed);
     }

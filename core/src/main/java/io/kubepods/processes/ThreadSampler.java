@@ -62,7 +62,8 @@ final class ThreadSampler implements RuntimeState.Threads {
                 Math.min(last.collectorCores, before.collectorCores),
                 Math.min(last.collectorShare, before.collectorShare),
                 (int) tracked.stream().filter(Tracked::isWorker).count(),
-                Math.min(last.busiestCores, before.busiestCores));
+                Math.min(last.busiestCores, before.busiestCores),
+ container.history().coresLastMinute() >= 0.9 * container.effectiveCpuLimit());
     }
 
     /** Ends an interval. Returns the number of files that it has read. */

@@ -29,6 +29,8 @@ public final class Forecaster {
     /** The share of a limit that is negligible. */
     private static final double LITTLE = 0.02;
 
+    private static final long USUALLY_BESIDE_HEAP = 256 << 20;
+
     private final NodeModel model;
     private final Map<ContainerState, Trend> growing = new HashMap<>();
 
@@ -44,7 +46,7 @@ public final class Forecaster {
             ContainerState container = containers.get(i);
             container.setForecast(null);
             Trend trend = container.trend();
-            if (trend != null && !container.cgroup().isEmpty() && !mayBeHeap(container, trend)) {
+            if (trend != null && !container.cgroup().isEmpty() && !node.mayBeHeap(container, trend)) {
                 node.growing.put(container, trend);
             }
         }
@@ -52,15 +54,16 @@ public final class Forecaster {
     }
 
     /** A heap grows towards its maximum and stops there, also with a leak in it. */
-    private static boolean mayBeHeap(ContainerState container, Trend trend) {
+    private boolean mayBeHeap(ContainerState container, Trend trend) {
         RuntimeFacts runtime = container.runtimeFacts();
         Heap heap = runtime == null || !runtime.isProven() ? null : runtime.heap();
         long limit = container.limit(CgroupFile.MEMORY_MAX);
-        return heap != null
-                && !heap.isWholeRuntime()
-                && Value.isNumber(limit)
-                && !heap.isTooLargeFor(limit)
-                && trend.toBytes() <= heap.bytes();
+        if (heap == null || heap.isWholeRuntime()) {
+            return false;
+        }
+        long most = Value.isNumber(limit) ? limit : trend.toBytes() + model.node().get(0).memory().available();
+        long beside = Math.min(USUALLY_BESIDE_HEAP, (most - heap.bytes()) * 3 / 4);
+        return !heap.isTooLargeFor(most) && trend.toBytes() <= heap.bytes() + beside;
     }
 
     private @Nullable Forecast forecast(ContainerState container, Trend trend, TerminationLog ends) {

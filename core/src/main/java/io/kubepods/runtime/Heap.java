@@ -1,12 +1,15 @@
 package io.kubepods.runtime;
 
+import java.util.Locale;
+
 /**
  * The most memory that a runtime's heap may take.
  *
  * @param option the one that sets it
  * @param isFixed true if it is known to stay the same under another memory limit
+ * @param initialBytes the JVM's -Xms; 0 if it is unknown
  */
-public record Heap(long bytes, String option, boolean isFixed) {
+public record Heap(long bytes, String option, boolean isFixed, long initialBytes) {
     private static final long MIB = 1 << 20;
 
     /** A JVM that does nothing takes about this for classes, compiled code and threads. */
@@ -17,6 +20,22 @@ public record Heap(long bytes, String option, boolean isFixed) {
     /** GOMEMLIMIT covers all memory of Go's runtime, not only the heap. */
     public boolean isWholeRuntime() {
         return option.equals(Option.GO_MEMORY.text());
+    }
+
+    public boolean isPercentage() {
+        return option.toLowerCase(Locale.ROOT).contains("percent");
+    }
+
+    /** Returns the option with this size, as its runtime accepts it. */
+    public String optionFor(long otherBytes, long limitBytes) {
+        long value = isPercentage() ? 100 * otherBytes / limitBytes : otherBytes / MIB;
+        if (option.startsWith("DOTNET")) {
+            return option + "=0x" + Long.toHexString(isPercentage() ? value : otherBytes).toUpperCase(Locale.ROOT);
+        }
+        String maximum = option.equals(Option.MAX_HEAP.text())
+                ? option + value + "m"
+                : option + "=" + value + (isWholeRuntime() ? "MiB" : "");
+        return initialBytes > otherBytes ? "-Xms" + otherBytes / MIB + "m " + maximum : maximum;
     }
 
     /** True if a full heap leaves too little of this limit for the rest of the process. */

@@ -6,8 +6,9 @@ package io.kubepods.runtime;
  * @param collectorShare the part of the container's CPU time that the threads of a JVM's garbage collector took
  * @param collectorWorkers those of them that run in parallel
  * @param busiestCores of one thread; 0 unless all threads were read
+ * @param isThrottled true if the container uses all of its CPU limit, however small that is
  */
-public record ThreadUse(double collectorCores, double collectorShare, int collectorWorkers, double busiestCores) {
+public record ThreadUse(double collectorCores, double collectorShare, int collectorWorkers, double busiestCores, boolean isThrottled) {
     /** Collectors took 2 to 16 % with a roomy heap, and 59 % and more with a full one (JDK 17 and 25). */
     private static final double BUSY_SHARE = 0.4;
 
@@ -15,6 +16,6 @@ public record ThreadUse(double collectorCores, double collectorShare, int collec
     public static final double MIN_CORES = 0.1;
 
     public boolean isCollectorBusy() {
-        return collectorShare >= BUSY_SHARE && collectorCores >= MIN_CORES;
+        return collectorShare >= BUSY_SHARE && (collectorCores >= MIN_CORES || isThrottled);
     }
 }

@@ -1,5 +1,6 @@
 package io.kubepods.sizing;
 
+import io.kubepods.growth.Trend;
 import static io.kubepods.kubelet.Quantities.ABSENT;
 
 import io.kubepods.advice.AdviceSettings;
@@ -345,6 +346,8 @@ public final class Advisor {
                 }
             }
             needs = RuntimeNeeds.afterKill(needs, container, spec.container(name));
+            Trend trend = container == null || container.forecast() == null ? null : container.trend();
+            needs = trend == null ? needs : needs.withGrowth(trend.bytesPerSecond());
             boolean isNew = container != null && container.cgroup().isSeenFromBirth();
             if (needs.equals(Needs.UNKNOWN) && isNew && pod.restarts(name) >= CRASH_LOOP) {
                 needs = reader.ofRunning(Objects.requireNonNull(container), now).inCrashLoop();

@@ -48,7 +48,7 @@ final class RuntimeNeeds {
             // All that was measured may be beside the heap.
             long whole = Math.max(heap.fittingLimit(), heap.bytes() + peakBytes);
             Basis basis = new Basis(Kind.WHOLE_HEAP, heap.bytes());
-            request = atLeast(request, whole, MEMORY.request(now), basis);
+            request = MEMORY.request(now) > 0 ? atLeast(request, whole, MEMORY.request(now), basis) : request;
             limit = atLeast(limit, whole, MEMORY.limit(now), basis);
         }
         if (runtime.choosesCollector() && isLargeForJvm(now)) {
@@ -68,7 +68,7 @@ final class RuntimeNeeds {
         return need.amount() < 0 ? need : need.atLeast(new Need(now > 0 ? Math.min(least, now) : least, basis, null));
     }
 
-    /** A fifth more does not help a heap that is far above its limit. */
+    /** A fifth more may not hold the heap. Twice the limit is the most, because the option may be the mistake. */
     static Needs afterKill(Needs needs, @Nullable ContainerState container, ContainerSpec spec) {
         Need limit = needs.memoryLimit();
         long limitNow = spec.limits().memoryBytes();
@@ -81,7 +81,7 @@ final class RuntimeNeeds {
         if (heap == null || !heap.isFixed() || !heap.isTooLargeFor(limitNow)) {
             return needs;
         }
-        Need whole = limit.withAmount(Math.max(limit.amount(), heap.fittingLimit()));
+        Need whole = limit.withAmount(Math.max(limit.amount(), Math.min(2 * limitNow, heap.fittingLimit())));
         return new Needs(needs.cpuRequest(), needs.cpuLimit(), whole, whole, needs.observed());
     }
 }

@@ -7,12 +7,19 @@ final class Trend {
     /** A window is cut into this many parts, and each must have a higher floor than the one before. */
     private static final int PARTS = 4;
 
+    private static final long DAY_SECONDS = 86_400;
+
     /** Growth levels off if its last rate is below this share of its first. */
     private static final double LEVELS_OFF = 0.4;
 
     private final long[] seconds = new long[SIZE];
     private final long[] amounts = new long[SIZE];
     private int count;
+
+    /** The largest drop of the last day. A cycle can be longer than the measurements reach back. */
+    private long drop;
+
+    private long droppedAt;
 
     /** Ignores a repeated measurement. The kubelet measures volumes only every one or two minutes. */
     void add(long second, long amount) {
@@ -21,6 +28,11 @@ final class Trend {
                 return;
             }
             count = 0; // the clock was set back
+        }
+        long fall = count == 0 ? 0 : Math.max(0, amounts[count - 1] - amount);
+        if (fall >= drop || second - droppedAt > DAY_SECONDS) {
+            drop = fall;
+            droppedAt = second;
         }
         if (count == SIZE) {
             count--;
@@ -70,10 +82,6 @@ final class Trend {
 
     /** A program that has deleted as much before will probably do so again. */
     private boolean outgrowsDrops(int from) {
-        long drop = 0;
-        for (int i = 1; i < count; i++) {
-            drop = Math.max(drop, amounts[i - 1] - amounts[i]);
-        }
         return amounts[count - 1] - amounts[from] > 2 * drop;
     }
 

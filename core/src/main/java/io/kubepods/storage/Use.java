@@ -17,6 +17,9 @@ public record Use(long amount, double perSecond, long seconds) {
 
     private static final Duration LONGEST_FORECAST = Duration.ofHours(2);
 
+    /** Short growth far below a limit often ends by itself. It counts only if the limit is this close in time. */
+    private static final Duration SOON = Duration.ofMinutes(20);
+
     public Use plus(Use other) {
         return new Use(amount + other.amount, perSecond + other.perSecond, Math.max(seconds, other.seconds));
     }
@@ -25,10 +28,11 @@ public record Use(long amount, double perSecond, long seconds) {
         return new Use(amount, 0, 0);
     }
 
-    /** Returns null if it does not grow, or if the limit is too far away for a forecast. */
+    /** Returns null if it does not grow, or if the limit is too far away. */
     public @Nullable Duration timeUntil(long limit) {
         double left = Math.max(0, limit - amount) / perSecond;
-        return perSecond > 0 && left <= Math.min(FORECAST_PER_WATCHED * seconds, LONGEST_FORECAST.toSeconds())
+        boolean mayBeDownload = 2 * amount < limit && seconds < SOON.toSeconds() && left > SOON.toSeconds();
+        return perSecond > 0 && !mayBeDownload && left <= Math.min(FORECAST_PER_WATCHED * seconds, LONGEST_FORECAST.toSeconds())
                 ? Duration.ofSeconds((long) left)
                 : null;
     }

@@ -54,9 +54,19 @@ class TrendTest {
 
     @Test
     void aForecastReachesTenTimesAsFarAsTheGrowth() {
-        Use use = new Use(0, 1, 180);
-        assertEquals(Duration.ofMinutes(30), use.timeUntil(1_800));
-        assertNull(use.timeUntil(1_801));
+        Use use = new Use(5_000, 1, 180);
+        assertEquals(Duration.ofMinutes(30), use.timeUntil(6_800));
+        assertNull(use.timeUntil(6_801));
+        assertNull(new Use(240, 1, 240).timeUntil(1_800), "a download");
         assertNull(use.withoutGrowth().timeUntil(0));
+    }
+
+    @Test
+    void aCycleOfTwoHoursGrowsOnlyInItsFirstRound() {
+        Trend trend = new Trend();
+        for (int minute = 0; minute < 24 * 60; minute++) {
+            trend.add(60L * minute, 6_000 + 20 * (minute % 120));
+            assertEquals(minute >= 3 && minute < 120, trend.use().perSecond() > 0, "minute " + minute);
+        }
     }
 }

@@ -232,7 +232,7 @@ final class PluginCommands {
             footer = {
                 "  kubectl kubepods advise -n shop",
                 "  kubectl kubepods advise deploy/cart -o patch",
-                "  kubectl kubepods advise -n shop -o kustomize >sizes/kustomization.yaml"
+                "  kubectl kubepods advise -n shop -o kustomize >new.yaml && mv new.yaml sizes/kustomization.yaml"
             })
     int advise(
             @Parameters(

@@ -187,7 +187,7 @@ class ProfilesTest {
         List<Sample> served = cadvisor(sampler, settings);
         assertFalse(Exposition.of(served, "container_threads").isEmpty());
         assertEquals(List.of(), Exposition.of(served, "container_fs_reads_total"));
-        assertEquals(0, sampler.reads(CgroupFile.IO_STAT));
+        assertEquals(2, sampler.reads(CgroupFile.IO_STAT), "only for recommendations, where there is much page cache");
     }
 
     @Test

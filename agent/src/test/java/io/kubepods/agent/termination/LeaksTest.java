@@ -1,5 +1,7 @@
 package io.kubepods.agent.termination;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.podPath;
@@ -59,6 +61,17 @@ class LeaksTest extends EndsNode {
         grow(0, 10);
         assertFalse(explain().contains("grow"), explain());
         assertHas("pod=\"p1\"", series("kubepods_container_memory_recommended_request"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"160, false", "240, true"})
+    void aHeapThatFitsIsNoLeak(int heap, boolean isReported) throws IOException {
+        sampler.readCommandLinesOn(Runnable::run);
+        node.init(containerPath(1, 1), 70, "java");
+        Files.writeString(node.procfs.resolve("70/cmdline"), "java\0-Xmx" + heap + "m\0Main\0");
+        mebibytes = 36;
+        grow(11, 14);
+        assertEquals(isReported, !series(TIME_LEFT).isEmpty(), explain());
     }
 
     @Test

@@ -39,9 +39,9 @@ class KernelLabRuntimesLiveTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            above-limit    | oom_killed     | grow to 2Gi, which exceeds the limit.*Lower -Xmx to 50Mi, or raise limits.memory to 2736Mi
+            above-limit    | oom_killed     | grow to 2Gi, which exceeds the limit.*with -Xmx50m, or raise limits.memory to 2736Mi
             direct-buffers | oom_killed     | At least 6[\\d.]+Mi of it were outside the heap
-            nine-tenths    | heap_too_large | grow to 460Mi.*Lower -XX:MaxRAMPercentage to 75 %
+            nine-tenths    | heap_too_large | grow to 460Mi.*with -XX:MaxRAMPercentage=75
             three-quarters |                |
             small-heap     |                |
             full-heap      | heap_full      | its heap is full

@@ -83,7 +83,7 @@ final class OomParts {
         } else {
             String which = (volumes.size() == 1 ? "volume " : "volumes ") + listed(volumes);
             problem.suspicion("Files in the memory " + which + " (emptyDir with medium: Memory) fill the limit.")
-                    .fix("Delete files there, move them to a volume on disk, or " + raise);
+                    .fix("Let it keep less there, use a volume on disk, or " + raise);
         }
     }
 }

@@ -33,7 +33,7 @@ public final class OpenFilesNearLimit implements Check {
         Long hard = files.hardLimit();
         String raise = hard != null && hard > files.limit()
                 ? "raise its limit with ulimit -n. Its hard limit allows " + hard + "."
-                : "raise its hard limit. Unless the container lowers it, the runtime's LimitNOFILE sets it.";
+                : "raise its hard limit: remove any ulimit -n from its start script, or ask the node's operator to raise LimitNOFILE of containerd or CRI-O.";
         return Result.of(Problem.titled("has " + files.count() + " of at most " + files.limit() + " open files")
                 .severity(share >= 1 ? 65 : 55 * share)
                 .evidence("The process is " + files.command() + " (pid " + files.pid() + " on the node).")

@@ -25,8 +25,7 @@ public final class SharedMemoryFull implements Check {
                 Scope.POD,
                 "90 % of the pod's `/dev/shm` are used. It has 64 MiB unless a volume replaces it. Below the level `full` and before Linux 5.12,"
                         + " the agent can only suspect this, if the pod's shared memory has just that size.",
-                "Mount an `emptyDir` with `medium: Memory` at `/dev/shm`, or raise its `sizeLimit`.",
-                Set.of("leftover_files"));
+                "Mount an `emptyDir` with `medium: Memory` at `/dev/shm`, or raise its `sizeLimit`.");
     }
 
     @Override

@@ -21,8 +21,8 @@ public final class HeapFull implements Check {
         return new Kind(
                 "heap_full",
                 Scope.RUNNING_CONTAINER,
-                "The threads of a JVM's garbage collector took at least 40 % of the container's CPU time and 100m, in two intervals of 20 s."
-                        + " The first minute does not count.",
+                "The threads of a JVM's garbage collector took at least 40 % of the container's CPU time, in two intervals of 20 s."
+                        + " The first minute does not count, and neither does a container that is nearly idle.",
                 "Give the heap more room, or look for a leak. More CPU does not help.",
                 Set.of("throttled", "throttled_in_bursts", "pod_throttled", "listen_overflows"));
     }
@@ -63,7 +63,7 @@ public final class HeapFull implements Check {
         if (heap == null) {
             return "Give the heap more room: raise -Xmx, or without that option limits.memory.";
         }
-        return heap.option().contains("Percent")
+        return heap.isPercentage()
                 ? "Raise limits.memory, of which the heap gets a share."
                 : "Raise " + heap.option() + ", and limits.memory if the larger heap does not fit.";
     }

@@ -54,12 +54,16 @@ public final class HeapTooLarge implements Check {
     /** A higher limit does not help a heap that grows with it. */
     static String fix(Heap heap, long limit) {
         long fitting = heap.fittingBytes(limit);
-        if (heap.option().contains("Percent")) {
-            return "Lower " + heap.option() + " to " + 100 * fitting / limit + " % or less.";
+        String lower = "Lower the heap with " + heap.optionFor(fitting, limit);
+        String raise = "limits.memory to " + limit(heap.fittingLimit()) + ".";
+        if (heap.isPercentage()) {
+            return lower + ".";
         }
-        String lower = "Lower " + heap.option() + " to " + limit(fitting);
+        if (fitting >= heap.bytes()) {
+            return "Raise " + raise;
+        }
         return heap.isFixed() || heap.bytes() > limit
-                ? lower + ", or raise limits.memory to " + limit(heap.fittingLimit()) + "."
+                ? lower + ", or raise " + raise
                 : lower + ". A higher limit helps only if the option is not computed from it.";
     }
 }

@@ -84,8 +84,10 @@ public final class RuntimeEvidence {
         String subject = set != null && isSet
                 ? option + " lets " + (runtime.isJvm() ? "the JVM" : runtime.name()) + " run " + set.threads()
                 : "The JVM's garbage collector runs " + workers;
+        boolean mayChangeCollector = runtime.choosesCollector() && option.equals(Option.ACTIVE_PROCESSORS.text());
+        int advised = mayChangeCollector ? Math.max(2, fitting) : fitting;
         return problem.evidence(subject
                         + " threads at once. That is too many for the limit: they use it up early in each period.")
-                .fix("Set " + option + "=" + fitting + ". If it is still throttled, raise limits.cpu.");
+                .fix("Set " + option + "=" + advised + ". If it is still throttled, raise limits.cpu.");
     }
 }

@@ -111,7 +111,7 @@ public final class StorageNearLimit implements Check {
                     new Use(pod.bytes(), parts.perSecond(), parts.seconds()),
                     part -> true,
                     isPartial
-                            ? "It is the sum of the containers' limits, but containers without a limit count too."
+                            ? "The limit is the sum of the containers' limits. Files of containers without one count against it too."
                             : "",
                     "limits.ephemeral-storage of its containers"));
         }

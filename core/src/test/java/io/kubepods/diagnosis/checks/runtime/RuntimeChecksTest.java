@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis.checks.runtime;
 
+import org.junit.jupiter.api.Test;
 import static io.kubepods.diagnosis.FactsText.assertVerdict;
 import static io.kubepods.diagnosis.FactsText.verdict;
 
@@ -11,21 +12,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RuntimeChecksTest {
     private static String runtime(String facts) {
-        return facts.replaceAll("(^|, )(name|isProven|heap\\.|threads\\.|parallelism\\.)", "$1running.0.runtime.$2");
+        return facts.replaceAll("(^|, )(name|choosesCollector|isProven|heap\\.|threads\\.|parallelism\\.)", "$1running.0.runtime.$2");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            -Xmx                 | 2048  | 1024  | 14 …beyond its memory limit of 1Gi…Lower -Xmx to 768Mi, or raise limits.memory to 2736Mi.
+            -Xmx                 | 2048  | 1024  | 14 …beyond its memory limit of 1Gi…with -Xmx768m, or raise limits.memory to 2736Mi.
             -Xmx                 | 1024  | 1024  | 10 …which is the whole limit…
             -Xmx                 | 768   | 1024  | fine
             -Xmx                 | 64    | 100   | 10 …leaves 36Mi…
             -Xmx                 | 32    | 100   | fine
-            -XX:MaxRAMPercentage | 922   | 1024  | 10 …Lower -XX:MaxRAMPercentage to 75 % or less.
+            -XX:MaxRAMPercentage | 922   | 1024  | 10 …with -XX:MaxRAMPercentage=75.
             -XX:MaxRAMPercentage | 29491 | 32768 | fine
-            --max-old-space-size | 500   | 512   | 10 …Lower --max-old-space-size to 384Mi…
+            --max-old-space-size | 500   | 512   | 10 …with --max-old-space-size=384,…
             --max-old-space-size | 64    | 100   | fine
-            GOMEMLIMIT           | 2048  | 1024  | 14 …Lower GOMEMLIMIT to 921Mi…
+            -Xmx                 | 32    | 64    | 10 …Raise limits.memory to 160Mi.
+            DOTNET_GCHeapHardLimitPercent | 1000 | 1024 | 10 …with DOTNET_GCHeapHardLimitPercent=0x4B.
+            --max-old-space-size-percentage | 1000 | 1024 | 10 …with --max-old-space-size-percentage=75.
+            GOMEMLIMIT           | 2048  | 1024  | 14 …with GOMEMLIMIT=921MiB,…
             GOMEMLIMIT           | 1024  | 1024  | fine
             """)
     void aHeapMustLeaveRoom(String option, int heap, int limit, String expected) {
@@ -38,6 +42,7 @@ class RuntimeChecksTest {
             threads.collectorShare=0.89, threads.collectorCores=0.9  | 67 its heap is full: garbage collection takes 89 % …More CPU does not help.
             threads.collectorShare=0.16, threads.collectorCores=0.6  | fine
             threads.collectorShare=0.89, threads.collectorCores=0.02 | fine
+            threads.collectorShare=0.89, threads.collectorCores=0.08, threads.isThrottled=true | 67 its heap is full…
             cpu.cores=0.01                                           | fine
             cpu.cores=0.9                                            | not checked: the JVM's garbage collector…
             threads.collectorShare=0.6, threads.collectorCores=1, heap.option=-Xmx, heap.bytes=900Mi, memory.anonBytes=90Mi, memory.shmemBytes=0 | 45 garbage collection…System.gc()…
@@ -62,7 +67,7 @@ class RuntimeChecksTest {
     @CsvSource(delimiter = '|', textBlock = """
             name=Go, parallelism.option=GOMAXPROCS, parallelism.threads=64 | …GOMAXPROCS lets Go run 64 threads…Set GOMAXPROCS=1…
             name=Go, parallelism.option=GOMAXPROCS, parallelism.threads=2  | …Raise its limits.cpu…
-            name=JVM, threads.collectorWorkers=43                          | …collector runs 43 threads…Set -XX:ActiveProcessorCount=1…
+            name=JVM, choosesCollector=true, threads.collectorWorkers=43                          | …collector runs 43 threads…Set -XX:ActiveProcessorCount=2…
             name=JVM, threads.collectorWorkers=2                           | …Raise its limits.cpu…
             """)
     void throttlingNamesTooManyThreads(String facts, String expected) {
@@ -71,7 +76,7 @@ class RuntimeChecksTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            2048 | 99 | …exceeds the limit…Lower -Xmx to 50Mi, or raise limits.memory to 2736Mi.
+            2048 | 99 | …exceeds the limit…with -Xmx50m, or raise limits.memory to 2736Mi.
             32   | 99 | …At least 67Mi of it were outside the heap…direct buffers…
             2048 | 20 | …Find out what fills the memory…
             """)
@@ -81,5 +86,12 @@ class RuntimeChecksTest {
                         + "name=JVM, isProven=true, heap.isFixed=true, heap.option=-Xmx, heap.bytes=%dMi";
         String ofEnd = runtime(facts.formatted(held, heap)).replace("running.0.", "before.0.");
         assertVerdict(expected, FactsText.line(Ends.problem(FactsText.end(ofEnd))));
+    }
+
+    /** The JVM does not start with an initial heap above its maximum. */
+    @Test
+    void theInitialHeapFallsToo() {
+        String facts = "heap.option=-Xmx, heap.bytes=512Mi, heap.initialBytes=512Mi, memory.limitBytes=512Mi";
+        assertVerdict("…with -Xms384m -Xmx384m…", verdict(new HeapTooLarge(), runtime(facts)));
     }
 }
