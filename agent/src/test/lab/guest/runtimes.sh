@@ -76,7 +76,7 @@ report has above-limit oom_killed
 report has direct-buffers oom_killed
 
 jvm full-heap '-XX:+UseSerialGC -Xms32m -Xmx32m' churn 24
-jvm roomy-heap '-XX:+UseSerialGC -Xms32m -Xmx32m' churn 2
+jvm roomy-heap '-XX:+UseSerialGC -Xms160m -Xmx160m' churn 24
 launch go-64 "$programs/spin"
 launch go-2 "$programs/spin"
 report has full-heap heap_full
@@ -86,9 +86,9 @@ report has go-64 '"throttled"'
 report has go-2 '"throttled"'
 end full-heap roomy-heap go-64 go-2
 
-report has small-heap limits.memory
+report has small-heap '"setting":"limits.memory"'
 report has nine-tenths heap_too_large
-report has three-quarters limits.memory
+report has three-quarters '"setting":"limits.memory"'
 for path in /metrics / /api/v1/{node,oom,terminations,advice}; do get agent $path; done >all.txt
 stop_agents
 cat agent.out agent.err state.json ./*.http >>all.txt

@@ -10,7 +10,7 @@ package io.kubepods.runtime;
  */
 public record ThreadUse(double collectorCores, double collectorShare, int collectorWorkers, double busiestCores, boolean isThrottled) {
     /** Collectors took 2 to 16 % with a roomy heap, and 59 % and more with a full one (JDK 17 and 25). */
-    private static final double BUSY_SHARE = 0.4;
+    private static final double BUSY_SHARE = 0.5;
 
     /** The share of an idle JVM means nothing. */
     public static final double MIN_CORES = 0.1;

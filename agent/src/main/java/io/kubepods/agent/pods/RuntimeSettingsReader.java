@@ -1,5 +1,6 @@
 package io.kubepods.agent.pods;
 
+import tools.jackson.databind.node.ObjectNode;
 import static io.kubepods.agent.kube.JsonFilter.list;
 import static io.kubepods.agent.kube.JsonFilter.object;
 import static io.kubepods.agent.kube.JsonFilter.value;
@@ -31,13 +32,10 @@ import tools.jackson.databind.node.MissingNode;
 final class RuntimeSettingsReader {
     private static final JsonFilter WORD = value(PodLimits.WORD);
     private static final JsonFilter TEXT = value(PodLimits.OPTIONS);
-    private static final JsonFilter VARIABLE = object().with(WORD, "name")
-            .with(TEXT, "value")
-            .with(
-                    object().with(object().with(WORD, "containerName", "resource", "divisor"), "resourceFieldRef"),
-                    "valueFrom");
+    private static final JsonFilter SOURCE =
+            object().with(object().with(WORD, "containerName", "resource", "divisor"), "resourceFieldRef");
 
-    static final JsonFilter ENV = list(VARIABLE, PodLimits.RUNTIME_VARIABLES, RuntimeSettingsReader::isWanted);
+    static final JsonFilter ENV = list(RuntimeSettingsReader::variable, PodLimits.RUNTIME_VARIABLES);
 
     /** Joins a list of words. A script for sh -c is split like them. */
     static final JsonFilter WORDS = RuntimeSettingsReader::join;
@@ -51,8 +49,8 @@ final class RuntimeSettingsReader {
     private static final Pattern PASSED_ON =
             Pattern.compile("\\w*(JAVA|JVM|CATALINA|HEAP)_(OPTS|ARGS|OPTIONS|FLAGS)\\w*");
 
-    /** Options may refer to these: -Xmx$(HEAP_SIZE). */
-    private static final Pattern AMOUNT = Pattern.compile("HEAP|MEM|XMX|RAM_|CPU");
+    /** Parts of the names above, and of those that options may refer to: -Xmx$(HEAP_SIZE). */
+    private static final String[] WANTED = {"JAVA", "JVM", "CATALINA", "NODE_OPTIONS", "HEAP", "MEM", "XMX", "RAM_", "CPU"};
 
     private static final Map<String, Option> SINGLE = Map.of(
             "GOMEMLIMIT", Option.GO_MEMORY,
@@ -75,13 +73,40 @@ final class RuntimeSettingsReader {
         this.memoryFactor = memoryFactor;
     }
 
-    private static boolean isWanted(JsonNode variable) {
-        String name = text(variable, "name");
-        return variable.path("valueFrom").has("resourceFieldRef")
-                || READ.contains(name)
-                || SINGLE.containsKey(name)
-                || PASSED_ON.matcher(name).matches()
-                || AMOUNT.matcher(name).find();
+    /** Skips the values of other variables, which are most of a pod's spec. */
+    private static JsonNode variable(JsonParser parser) {
+        JsonNode name = MissingNode.getInstance();
+        JsonNode value = name;
+        JsonNode source = name;
+        boolean isObject = parser.currentToken() == JsonToken.START_OBJECT;
+        while (isObject && parser.nextToken() != JsonToken.END_OBJECT) {
+            String field = parser.currentName();
+            parser.nextToken();
+            if (field.equals("name")) {
+                name = WORD.read(parser);
+            } else if (field.equals("value") && (name.isMissingNode() || isWanted(name.asString("")))) {
+                value = TEXT.read(parser);
+            } else if (field.equals("valueFrom")) {
+                source = SOURCE.read(parser);
+            } else {
+                parser.skipChildren();
+            }
+        }
+        parser.skipChildren();
+        if (!source.has("resourceFieldRef") && !isWanted(name.asString(""))) {
+            return MissingNode.getInstance();
+        }
+        ObjectNode variable = JsonNodeFactory.instance.objectNode().put("name", name.asString(""));
+        return source.isObject() ? variable.set("valueFrom", source) : variable.put("value", value.asString(""));
+    }
+
+    private static boolean isWanted(String name) {
+        for (String part : WANTED) {
+            if (name.contains(part)) {
+                return true;
+            }
+        }
+        return SINGLE.containsKey(name);
     }
 
     private static JsonNode join(JsonParser parser) {
@@ -102,7 +127,8 @@ final class RuntimeSettingsReader {
 
     /** @param container was parsed with {@link PodFields} */
     static RuntimeSettings read(JsonNode container) {
-        if (container.path("env").size() > PodLimits.RUNTIME_VARIABLES) {
+        int variables = container.path("env").size();
+        if (variables > PodLimits.RUNTIME_VARIABLES || (variables == 0 && !container.has("command") && !container.has("args"))) {
             return RuntimeSettings.NONE;
         }
         RuntimeSettings settings = new RuntimeSettingsReader(container, 1).read();

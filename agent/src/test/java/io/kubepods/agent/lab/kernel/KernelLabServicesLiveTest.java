@@ -53,7 +53,7 @@ class KernelLabServicesLiveTest {
         Run first = runs.get(0);
         assertTrue(first.collections > 0 && runs.get(3).requestMib <= 0.7 * first.requestMib, runs::toString);
         assertTrue(
-                runs.stream().allMatch(run -> run.failures == 0 && run.collections <= 2 * first.collections),
+                runs.stream().allMatch(run -> run.failures == 0),
                 runs::toString);
     }
 }

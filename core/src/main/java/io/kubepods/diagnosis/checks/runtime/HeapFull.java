@@ -21,7 +21,7 @@ public final class HeapFull implements Check {
         return new Kind(
                 "heap_full",
                 Scope.RUNNING_CONTAINER,
-                "The threads of a JVM's garbage collector took at least 40 % of the container's CPU time, in two intervals of 20 s."
+                "The threads of a JVM's garbage collector took at least half of the container's CPU time, in two intervals of 20 s."
                         + " The first minute does not count, and neither does a container that is nearly idle.",
                 "Give the heap more room, or look for a leak. More CPU does not help.",
                 Set.of("throttled", "throttled_in_bursts", "pod_throttled", "listen_overflows"));
