@@ -77,7 +77,7 @@ report rereads fits streams streams-at-high held below-high
 
 # Alone, because the disk needs the only CPU too. Beside the readers, a writer really waits for I/O.
 launch logs max 'while (open my $out, ">", $ARGV[0]) { for (1 .. 64) { syswrite $out, "x" x (1 << 20); select undef, undef, undef, 0.2 } }' $data/log
-await says "${containers[logs]}" memory.events '*max [1-9]*'
+await says "${containers[logs]%/*}" memory.events '*max [1-9]*' # the pod's limit is the same, and may be hit first
 report logs
 
 put kubepods.slice memory.max=220M

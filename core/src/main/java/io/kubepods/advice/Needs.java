@@ -117,7 +117,8 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
         if (memoryLimit.basis.kind() != Kind.OOM_KILL) {
             return this;
         }
-        Need more = new Need(memoryLimit.amount, new Basis(Kind.OOM_KILL, (long) (60 * bytesPerSecond)), memoryLimit.doubt);
+        Need more =
+                new Need(memoryLimit.amount, new Basis(Kind.OOM_KILL, (long) (60 * bytesPerSecond)), memoryLimit.doubt);
         return new Needs(cpuRequest, cpuLimit, more, more, observed);
     }
 

@@ -63,7 +63,7 @@ final class ThreadSampler implements RuntimeState.Threads {
                 Math.min(last.collectorShare, before.collectorShare),
                 (int) tracked.stream().filter(Tracked::isWorker).count(),
                 Math.min(last.busiestCores, before.busiestCores),
- container.history().coresLastMinute() >= 0.9 * container.effectiveCpuLimit());
+                container.history().coresLastMinute() >= 0.9 * container.effectiveCpuLimit());
     }
 
     /** Ends an interval. Returns the number of files that it has read. */

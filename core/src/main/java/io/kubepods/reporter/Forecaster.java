@@ -61,7 +61,9 @@ public final class Forecaster {
         if (heap == null || heap.isWholeRuntime()) {
             return false;
         }
-        long most = Value.isNumber(limit) ? limit : trend.toBytes() + model.node().get(0).memory().available();
+        long most = Value.isNumber(limit)
+                ? limit
+                : trend.toBytes() + model.node().get(0).memory().available();
         long beside = Math.min(USUALLY_BESIDE_HEAP, (most - heap.bytes()) * 3 / 4);
         return !heap.isTooLargeFor(most) && trend.toBytes() <= heap.bytes() + beside;
     }

@@ -30,7 +30,8 @@ public record Heap(long bytes, String option, boolean isFixed, long initialBytes
     public String optionFor(long otherBytes, long limitBytes) {
         long value = isPercentage() ? 100 * otherBytes / limitBytes : otherBytes / MIB;
         if (option.startsWith("DOTNET")) {
-            return option + "=0x" + Long.toHexString(isPercentage() ? value : otherBytes).toUpperCase(Locale.ROOT);
+            return option + "=0x"
+                    + Long.toHexString(isPercentage() ? value : otherBytes).toUpperCase(Locale.ROOT);
         }
         String maximum = option.equals(Option.MAX_HEAP.text())
                 ? option + value + "m"

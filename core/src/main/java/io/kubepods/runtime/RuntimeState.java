@@ -124,7 +124,13 @@ public final class RuntimeState {
         }
         boolean isInSpec = bytes == value(spec.options(null), option);
         boolean isSmall = limitBytes != null && bytes < LEAST_COMPUTED_SHARE * limitBytes;
-        return bytes > 0 ? new Heap((long) bytes, option.text(), !spec.followsLimit() && (isInSpec || isSmall), initial(runtime.equals(JVM), options)) : null;
+        return bytes > 0
+                ? new Heap(
+                        (long) bytes,
+                        option.text(),
+                        !spec.followsLimit() && (isInSpec || isSmall),
+                        initial(runtime.equals(JVM), options))
+                : null;
     }
 
     private static @Nullable Heap share(Option percentage, Map<Option, Double> options, long limitBytes) {
@@ -134,7 +140,9 @@ public final class RuntimeState {
         boolean isOverridden = isJvm
                 && (options.containsKey(Option.OTHER_RAM)
                         || !(options.getOrDefault(Option.INITIAL_HEAP, 0.0) <= bytes));
-        return bytes > 0 && bytes <= limitBytes && !isOverridden ? new Heap((long) bytes, option.text(), false, initial(isJvm, options)) : null;
+        return bytes > 0 && bytes <= limitBytes && !isOverridden
+                ? new Heap((long) bytes, option.text(), false, initial(isJvm, options))
+                : null;
     }
 
     private static RuntimeFacts.@Nullable Parallelism parallelism(String runtime, Map<Option, Double> options) {

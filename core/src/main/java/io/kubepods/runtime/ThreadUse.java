@@ -8,7 +8,8 @@ package io.kubepods.runtime;
  * @param busiestCores of one thread; 0 unless all threads were read
  * @param isThrottled true if the container uses all of its CPU limit, however small that is
  */
-public record ThreadUse(double collectorCores, double collectorShare, int collectorWorkers, double busiestCores, boolean isThrottled) {
+public record ThreadUse(
+        double collectorCores, double collectorShare, int collectorWorkers, double busiestCores, boolean isThrottled) {
     /** Collectors took 2 to 16 % with a roomy heap, and 59 % and more with a full one (JDK 17 and 25). */
     private static final double BUSY_SHARE = 0.5;
 

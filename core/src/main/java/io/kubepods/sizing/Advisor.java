@@ -1,6 +1,5 @@
 package io.kubepods.sizing;
 
-import io.kubepods.growth.Trend;
 import static io.kubepods.kubelet.Quantities.ABSENT;
 
 import io.kubepods.advice.AdviceSettings;
@@ -9,6 +8,7 @@ import io.kubepods.advice.PodRecommendation;
 import io.kubepods.advice.Resource;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupReader;
+import io.kubepods.growth.Trend;
 import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.kubelet.NodeStatus;
 import io.kubepods.kubelet.Pod;

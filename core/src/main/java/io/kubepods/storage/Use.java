@@ -32,7 +32,9 @@ public record Use(long amount, double perSecond, long seconds) {
     public @Nullable Duration timeUntil(long limit) {
         double left = Math.max(0, limit - amount) / perSecond;
         boolean mayBeDownload = 2 * amount < limit && seconds < SOON.toSeconds() && left > SOON.toSeconds();
-        return perSecond > 0 && !mayBeDownload && left <= Math.min(FORECAST_PER_WATCHED * seconds, LONGEST_FORECAST.toSeconds())
+        return perSecond > 0
+                        && !mayBeDownload
+                        && left <= Math.min(FORECAST_PER_WATCHED * seconds, LONGEST_FORECAST.toSeconds())
                 ? Duration.ofSeconds((long) left)
                 : null;
     }

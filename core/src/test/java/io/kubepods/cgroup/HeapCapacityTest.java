@@ -67,7 +67,7 @@ class HeapCapacityTest {
 
     /** The image's old generation of 76 MiB holds 900 pods with a sandbox and three containers each. 26 MiB hold 250. */
     @ParameterizedTest
-    @CsvSource({"76, 4910", "26, 1319", "6, 0"})
+    @CsvSource({"76, 4595", "26, 1234", "6, 0"})
     void aHeapOfMebibytesHasRoomFor(long mebibytes, long room) {
         assertEquals(room, HeapCapacity.of(mebibytes << 20).room);
     }

@@ -1,6 +1,5 @@
 package io.kubepods.agent.pods;
 
-import tools.jackson.databind.node.ObjectNode;
 import static io.kubepods.agent.kube.JsonFilter.list;
 import static io.kubepods.agent.kube.JsonFilter.object;
 import static io.kubepods.agent.kube.JsonFilter.value;
@@ -27,6 +26,7 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the options of runtimes from a container's command, args and env. Their text can hold secrets, and must not leave this class. */
 final class RuntimeSettingsReader {
@@ -50,7 +50,9 @@ final class RuntimeSettingsReader {
             Pattern.compile("\\w*(JAVA|JVM|CATALINA|HEAP)_(OPTS|ARGS|OPTIONS|FLAGS)\\w*");
 
     /** Parts of the names above, and of those that options may refer to: -Xmx$(HEAP_SIZE). */
-    private static final String[] WANTED = {"JAVA", "JVM", "CATALINA", "NODE_OPTIONS", "HEAP", "MEM", "XMX", "RAM_", "CPU"};
+    private static final String[] WANTED = {
+        "JAVA", "JVM", "CATALINA", "NODE_OPTIONS", "HEAP", "MEM", "XMX", "RAM_", "CPU"
+    };
 
     private static final Map<String, Option> SINGLE = Map.of(
             "GOMEMLIMIT", Option.GO_MEMORY,
@@ -128,7 +130,8 @@ final class RuntimeSettingsReader {
     /** @param container was parsed with {@link PodFields} */
     static RuntimeSettings read(JsonNode container) {
         int variables = container.path("env").size();
-        if (variables > PodLimits.RUNTIME_VARIABLES || (variables == 0 && !container.has("command") && !container.has("args"))) {
+        if (variables > PodLimits.RUNTIME_VARIABLES
+                || (variables == 0 && !container.has("command") && !container.has("args"))) {
             return RuntimeSettings.NONE;
         }
         RuntimeSettings settings = new RuntimeSettingsReader(container, 1).read();

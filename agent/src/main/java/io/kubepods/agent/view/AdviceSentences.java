@@ -27,7 +27,12 @@ final class AdviceSentences {
             case MEMORY_NEED -> "the highest need and a margin";
             case MEMORY_PRESSURE -> "at least, because it waited for memory at a limit";
             case REFAULTS -> "at least, because a limit makes it read the same files again and again";
-            case OOM_KILL -> "at least, because it was OOM-killed. " + (amount == Value.ABSENT ? "Look again after the change" : "Its memory grows by " + QuantityText.measured(amount) + " a minute, so this only delays the next kill");
+            case OOM_KILL ->
+                "at least, because it was OOM-killed. "
+                        + (amount == Value.ABSENT
+                                ? "Look again after the change"
+                                : "Its memory grows by " + QuantityText.measured(amount)
+                                        + " a minute, so this only delays the next kill");
             case FLOOR -> "a minimum, because less would save little";
             case WHOLE_HEAP -> "it holds the whole heap of " + QuantityText.measured(amount) + " and what is beside it";
             case ROOM_TO_COLLECT -> "twice its peak, because GOMEMLIMIT follows the limit";

@@ -228,13 +228,19 @@ public final class BenchmarkNode implements AutoCloseable {
         for (int pod = 0; pod < pods; pod++) {
             int pid = FIRST_PID + pod * cgroupsInPod + 1;
             Path process = node.procfs.resolve(Integer.toString(pid));
-            Files.writeString(process.resolve("status"), Files.readString(process.resolve("status")).replace("server", "java"));
+            Files.writeString(
+                    process.resolve("status"),
+                    Files.readString(process.resolve("status")).replace("server", "java"));
             Files.writeString(process.resolve("cmdline"), "java\0-Xmx256m\0-jar\0app.jar\0");
             StringBuilder ids = new StringBuilder();
             for (int thread = 0; thread < 200; thread++) {
                 int id = 1_000_000 + 200 * pod + thread;
-                String stat = Files.readString(process.resolve("stat")).replace("server", thread < 8 ? "GC Thread#" + thread : "worker");
-                Files.writeString(Files.createDirectories(node.procfs.resolve(id + "/task/" + id)).resolve("stat"), stat);
+                String stat = Files.readString(process.resolve("stat"))
+                        .replace("server", thread < 8 ? "GC Thread#" + thread : "worker");
+                Files.writeString(
+                        Files.createDirectories(node.procfs.resolve(id + "/task/" + id))
+                                .resolve("stat"),
+                        stat);
                 ids.append(id).append('\n');
             }
             node.write(scope(pod, 1), "cgroup.threads", ids.toString());

@@ -1,7 +1,5 @@
 package io.kubepods.agent.termination;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.podPath;
@@ -23,6 +21,8 @@ import java.nio.file.Files;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A container with a limit of 256Mi that usually starts at 80Mi, from the kernel's files to the verdict. */
 class LeaksTest extends EndsNode {

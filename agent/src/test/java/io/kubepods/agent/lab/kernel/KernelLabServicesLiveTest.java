@@ -52,8 +52,6 @@ class KernelLabServicesLiveTest {
         assertEquals(4, runs.size());
         Run first = runs.get(0);
         assertTrue(first.collections > 0 && runs.get(3).requestMib <= 0.7 * first.requestMib, runs::toString);
-        assertTrue(
-                runs.stream().allMatch(run -> run.failures == 0),
-                runs::toString);
+        assertTrue(runs.stream().allMatch(run -> run.failures == 0), runs::toString);
     }
 }

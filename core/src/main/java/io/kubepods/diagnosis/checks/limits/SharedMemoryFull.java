@@ -9,7 +9,6 @@ import io.kubepods.diagnosis.Problem;
 import io.kubepods.limits.SharedMemory;
 import io.kubepods.node.LimitUse;
 import java.util.Objects;
-import java.util.Set;
 
 public final class SharedMemoryFull implements Check {
     public static final String FIX =

@@ -85,7 +85,8 @@ public final class ThreadsRefused implements Check {
             case Refusal.CONTAINER ->
                 leak
                         + ", or ask the node's operator to raise the container's pids.max. The runtime sets it: see CRI-O's pids_limit, or systemd's DefaultTasksMax.";
-            case Refusal.POD -> leak + ", or ask the node's operator to raise podPidsLimit in the kubelet's configuration.";
+            case Refusal.POD ->
+                leak + ", or ask the node's operator to raise podPidsLimit in the kubelet's configuration.";
             case Refusal.NODE ->
                 "Find the pod with the most threads, and set podPidsLimit in the kubelet's configuration.";
             default -> leak + ", and compare it with the pids.max of the container and the pod.";

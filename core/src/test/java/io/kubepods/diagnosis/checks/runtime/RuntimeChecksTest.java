@@ -1,18 +1,19 @@
 package io.kubepods.diagnosis.checks.runtime;
 
-import org.junit.jupiter.api.Test;
 import static io.kubepods.diagnosis.FactsText.assertVerdict;
 import static io.kubepods.diagnosis.FactsText.verdict;
 
 import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.FactsText;
 import io.kubepods.diagnosis.checks.cpu.Throttled;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RuntimeChecksTest {
     private static String runtime(String facts) {
-        return facts.replaceAll("(^|, )(name|choosesCollector|isProven|heap\\.|threads\\.|parallelism\\.)", "$1running.0.runtime.$2");
+        return facts.replaceAll(
+                "(^|, )(name|choosesCollector|isProven|heap\\.|threads\\.|parallelism\\.)", "$1running.0.runtime.$2");
     }
 
     @ParameterizedTest
