@@ -94,6 +94,8 @@ class KubepodsExporterJarIT {
                 .filter(name -> !names.contains(name))
                 // Each OOM of the demo has a container.
                 .filter(name -> !name.equals("kubepods_pod_unattributed_oom_last_timestamp_seconds"))
+                // It has no kubelet that measures disk space.
+                .filter(name -> !name.startsWith("kubepods_pod_ephemeral_storage_"))
                 .toList();
     }
 
