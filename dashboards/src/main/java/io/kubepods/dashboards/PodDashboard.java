@@ -61,7 +61,7 @@ final class PodDashboard {
                             column("Memory peak", "bytes", "kubepods_container_memory_peak_bytes{@}"),
                             column("oom_score_adj", "none", "kubepods_container_oom_score_adj{@}"),
                             column("OOM rank", "none", "kubepods_container_oom_rank{@}"),
-                            column("OOM kills", "short", "kubepods_container_oom_kills_total{@}" + Worst.OR_ZERO)),
+                            column("OOM kills", "short", "kubepods_container_oom_kills_total{@} > 0" + Worst.OR_ZERO)),
                     Panel.of(
                             Panel.Kind.LINES,
                             "CPU usage and limit",

@@ -1,5 +1,6 @@
 package io.kubepods.agent.lab.prometheus;
 
+import java.time.Duration;
 import static io.kubepods.agent.lab.prometheus.TroubledNodes.SCRAPE_SECONDS;
 import static io.kubepods.agent.lab.prometheus.TroubledNodes.SECONDS;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -48,7 +49,9 @@ class PrometheusProfilesLiveTest {
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         start = Instant.now().getEpochSecond() - SECONDS;
+        // If a first OOM is counted only after the scrape that follows it, lean shows it one step shorter.
         new TroubledNodes(directory, Instant.ofEpochSecond(start))
+                .withDemoLead(Duration.ofSeconds(20))
                 .record(List.of("full", "lean", "alerts"), SECONDS, (agent, second) -> {});
         Path copy = Files.createDirectory(directory.resolve("copy"));
         assertEquals(

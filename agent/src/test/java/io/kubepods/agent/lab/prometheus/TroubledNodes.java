@@ -60,6 +60,7 @@ final class TroubledNodes {
     private final Path directory;
     private final Instant start;
     private final PlainNode plain;
+    private Duration demoLead = Duration.ZERO;
     private int second;
     private long stalledMicros;
 
@@ -148,6 +149,12 @@ final class TroubledNodes {
         plain.writePods(Stream.concat(Stream.of(node), pods), start);
     }
 
+    /** Starts the demo before the agents, which moves its troubles between the scrapes. */
+    TroubledNodes withDemoLead(Duration lead) {
+        demoLead = lead;
+        return this;
+    }
+
     private static String container(String pod) {
         return containerPath(PODS.indexOf(pod), PODS.indexOf(pod));
     }
@@ -197,8 +204,11 @@ final class TroubledNodes {
 
     private void writeScrapes(Path file, List<String> profiles, int seconds, Observer observer) throws IOException {
         List<Agent> agents = new ArrayList<>();
-        try (DemoNode demo = DemoNode.create(directory.resolve("demo"), start);
+        try (DemoNode demo = DemoNode.create(directory.resolve("demo"), start.minus(demoLead));
                 Writer out = Files.newBufferedWriter(file)) {
+            if (!demoLead.isZero()) {
+ demo.step(demoLead);
+}
             for (String profile : profiles) {
                 agents.add(new Agent("demo", profile));
                 agents.add(new Agent("plain", profile));
