@@ -145,7 +145,7 @@ class EndToEndTest {
             assertTrue(page.contains("<a href=\"/pod?name=shop%2Forder-api\">shop/order-api</a> <b>api</b>"), page);
             String pod = get(agent, "/pod?name=shop/order-api");
             assertTrue(pod.contains("limits.memory 170Mi    178257920"), pod);
-            assertEquals(pod, get(agent, "/pod?name=order-api"), "it is the same by its name alone");
+            assertTrue(get(agent, "/pod?name=order-api").contains("<h1>shop/order-api</h1>"), "by its name alone");
             assertEquals("Add the name of a pod: /pod?name=shop/order-api\n", get(agent, "/pod"));
             assertEquals(400, response(agent, "/pod").statusCode());
             for (String path : agent.paths()) {

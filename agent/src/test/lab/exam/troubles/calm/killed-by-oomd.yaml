@@ -1,6 +1,7 @@
 # Does what systemd-oomd does: it marks the container's cgroup (system call 188 is setxattr), and kills its processes.
 steps:
 - until: ready:true
+- run: sleep 15 # the agent must have seen its cgroup
 - run: >
     if [[ $namespace == *-twin ]]; then exit; fi;
     cgroup=$(cgroup_of 'kill me, oomd');

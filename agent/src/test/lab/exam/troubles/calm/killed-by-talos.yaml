@@ -1,6 +1,7 @@
 # Does what the OOM handler of Talos does: it writes a line to the kernel log, and kills the whole pod with its sandbox.
 steps:
 - until: ready:true
+- run: sleep 15 # the agent must have seen its cgroup
 - run: >
     if [[ $namespace == *-twin ]]; then exit; fi;
     pod=$(dirname "$(scope_of 'kill me, talos')");

@@ -3,7 +3,7 @@ until: restartCount:[1-9]
 problem: probe_failed
 facts: [liveness, throttled|CPU limit]
 describe: [Timeout exceeded|deadline exceeded]
-also: [throttled]
+also: [throttled, throttled_in_bursts] # in the first seconds of the next instance
 ---
 kind: Pod
 spec:

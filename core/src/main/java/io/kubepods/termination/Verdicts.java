@@ -22,7 +22,7 @@ public final class Verdicts {
 
     private static final Duration KILL_TO_REMOVAL = Duration.ofSeconds(10);
 
-    /** After its first run, and after a run of this length, the kubelet restarts a container without a back-off. */
+    /** After a run of this length, the kubelet restarts a container without a back-off. A short run can also end before the status shows its sandbox. */
     private static final Duration LONG_RUN = Duration.ofMinutes(10);
 
     private Verdicts() {}
@@ -94,13 +94,10 @@ public final class Verdicts {
         if (sandbox == null || exit == null || startedAt == null || pod.info().hasEnded() || lifecycle.isDeleted()) {
             return false;
         }
-        int earlierRuns = pod.restarts(container.name()) - (container.current() ? 0 : 1);
-        boolean mayHaveBackedOff =
-                earlierRuns != 0 && Duration.between(startedAt, time).compareTo(LONG_RUN) < 0;
         return sandbox.since().isAfter(time)
                 && !exit.isLost()
                 && lifecycle.container(container.name()).restartsAfter(exit)
-                && !mayHaveBackedOff
+                && Duration.between(startedAt, time).compareTo(LONG_RUN) >= 0
                 && (container.current() || current(pod, container.name()).allMatch(each -> each.exit() == null));
     }
 

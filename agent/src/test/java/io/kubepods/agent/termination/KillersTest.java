@@ -94,12 +94,11 @@ class KillersTest extends EndsNode {
 
     @ParameterizedTest
     @CsvSource({
-        "6.18.1-talos, NOW+1, killed oom_handler_killed",
-        "6.18.1-talos, NOW-101, killed probe_failed",
-        "6.18.1, NOW+1, stopped stopped"
+        "6.18.1-talos, NOW+1, oom_handler_killed",
+        "6.18.1-talos, NOW-101, probe_failed",
+        "6.18.1, NOW+1, probe_failed"
     })
-    void withoutTheLogALostSandboxOnTalosIsAHint(String kernel, String sandboxSince, String verdict)
-            throws IOException {
+    void withoutTheLogALostSandboxOnTalosIsAHint(String kernel, String sandboxSince, String id) throws IOException {
         Files.writeString(node.procfs.resolve("sys/kernel/osrelease"), kernel);
         installAgent();
         ticks(20);
@@ -108,8 +107,8 @@ class KillersTest extends EndsNode {
                 SPEC,
                 "conditions: [{type: PodReadyToStartContainers, status: 'True', lastTransitionTime: " + sandboxSince
                         + "}], " + exit(1, 137, "Error, startedAt: NOW-100"));
-        assertEquals(verdict, verdict());
-        assertEquals(verdict.startsWith("killed"), line().contains("Suspicion"));
+        assertEquals("killed " + id, verdict());
+        assertHas("Suspicion", line());
     }
 
     @ParameterizedTest

@@ -250,7 +250,7 @@ class EndEvidenceTest {
         "2, 50, 9000, 4, stopped",
         "0, 9000, 9000, 4, exited",
         "2, 50, 110, 4, error",
-        "2, 50, 110, 1, stopped",
+        "2, 99, 100, 1, error",
         "2, 120, 110, 1, error"
     })
     void aRebootIsNoFaultOfTheProgram(int code, int sandboxAge, int startAge, int restarts, String id) {

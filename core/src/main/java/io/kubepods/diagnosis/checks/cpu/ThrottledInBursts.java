@@ -52,7 +52,7 @@ public final class ThrottledInBursts implements Check {
                 .chart(Problem.THROTTLED);
         if (Throttled.hasBurst(cpu, limit)) {
             problem.evidence("In the worst second of the last minute, " + percent(limit.worst())
-                    + " of its periods were throttled. The average was " + percent(Throttled.share(limit)) + ".");
+                    + " of its periods were throttled." + (limit.share() == null ? "" : " The average was " + percent(limit.share()) + "."));
         }
         if (seconds(cpu) > 0) {
             problem.evidence(
