@@ -192,7 +192,7 @@ class ReleasesLiveTest {
 
     /** The store says that 100M were enough for a week. */
     @ParameterizedTest
-    @CsvSource({"100, 1Gi → 100M", "1020, 1Gi +no advice.*explain"})
+    @CsvSource({"100, 1Gi → 100M", "1020, 1Gi +no advice.*problem"})
     void neitherPluginLowersWhatHasAProblem(long usedMib, String expected) throws Exception {
         PlainNode node = nodeWithOnePod();
         String container = PlainNode.containerPath(PlainNode.uid(1), PlainNode.id(1));

@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 public final class HeapCapacity {
     private static final Logger log = LoggerFactory.getLogger(HeapCapacity.class);
 
-    /** Heap that the agent needs without any pod, in bytes. 1 MB of it is for records of ended containers. */
-    private static final long WITHOUT_PODS = 8_000_000;
+    /** Heap that the agent needs without any pod, in bytes. 4 MB of it are for records and histories of ended containers. */
+    private static final long WITHOUT_PODS = 11_000_000;
 
     /**
      * Heap for each pod or container, in bytes. An exported one takes 11,000, of which 1,000 can be freed if the heap is full (measured as

@@ -65,9 +65,9 @@ class HeapCapacityTest {
         assertEquals(8, seen(new HeapCapacity(8), 2).size());
     }
 
-    /** The image's old generation of 76 MiB holds 900 pods with a sandbox and three containers each. 26 MiB hold 250. */
+    /** The image's old generation of 82 MiB holds 900 pods with a sandbox and three containers each. 32 MiB hold 250. */
     @ParameterizedTest
-    @CsvSource({"76, 4595", "26, 1234", "6, 0"})
+    @CsvSource({"82, 4806", "32, 1445", "6, 0"})
     void aHeapOfMebibytesHasRoomFor(long mebibytes, long room) {
         assertEquals(room, HeapCapacity.of(mebibytes << 20).room);
     }

@@ -1,6 +1,5 @@
 package io.kubepods.agent.lab.prometheus;
 
-import java.time.Duration;
 import static io.kubepods.agent.lab.prometheus.TroubledNodes.SCRAPE_SECONDS;
 import static io.kubepods.agent.lab.prometheus.TroubledNodes.SECONDS;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -14,6 +13,7 @@ import io.kubepods.dashboards.Query;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

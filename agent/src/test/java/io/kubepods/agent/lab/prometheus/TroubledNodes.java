@@ -207,8 +207,8 @@ final class TroubledNodes {
         try (DemoNode demo = DemoNode.create(directory.resolve("demo"), start.minus(demoLead));
                 Writer out = Files.newBufferedWriter(file)) {
             if (!demoLead.isZero()) {
- demo.step(demoLead);
-}
+                demo.step(demoLead);
+            }
             for (String profile : profiles) {
                 agents.add(new Agent("demo", profile));
                 agents.add(new Agent("plain", profile));

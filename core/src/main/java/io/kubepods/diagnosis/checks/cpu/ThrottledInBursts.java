@@ -52,7 +52,8 @@ public final class ThrottledInBursts implements Check {
                 .chart(Problem.THROTTLED);
         if (Throttled.hasBurst(cpu, limit)) {
             problem.evidence("In the worst second of the last minute, " + percent(limit.worst())
-                    + " of its periods were throttled." + (limit.share() == null ? "" : " The average was " + percent(limit.share()) + "."));
+                    + " of its periods were throttled."
+                    + (limit.share() == null ? "" : " The average was " + percent(limit.share()) + "."));
         }
         if (seconds(cpu) > 0) {
             problem.evidence(
