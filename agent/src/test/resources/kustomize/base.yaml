@@ -6,7 +6,7 @@ spec:
   template:
     metadata: {labels: {app: a}}
     spec:
-      initContainers: [{name: "no", image: a, resources: {requests: {cpu: "1", memory: 1Gi}, limits: {memory: 2Gi}}}]
+      initContainers: [{name: first, image: a}, {name: "no", image: a, resources: {requests: {cpu: "1", memory: 1Gi}, limits: {memory: 2Gi}}}]
       containers: [{name: c, image: a, resources: {requests: {cpu: "1", memory: 1Gi}, limits: {memory: 2Gi}}}, {name: log, image: a}]
 ---
 apiVersion: apps/v1

@@ -51,6 +51,8 @@ spec:
         name: log
       initContainers:
       - image: a
+        name: first
+      - image: a
         name: "no"
         resources:
           limits:

@@ -72,6 +72,7 @@ patches:
       template:
         spec:
           initContainers:
+          - name: "first"
           - name: "no"
             resources:
               requests:
@@ -87,6 +88,7 @@ patches:
                 memory: "1Gi"
               limits:
                 memory: "3Gi"
+          - name: "log"
 
 # Rollout/x?resources: [injected.yaml] cannot be patched. Change it by hand.
 #   Container c, limits.memory from 2Gi to 4Gi: why.

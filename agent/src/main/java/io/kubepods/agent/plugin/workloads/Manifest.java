@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -141,8 +142,22 @@ record Manifest(String path, PodSpec template, String owner, List<String> inComp
                             IN_COMPONENT,
                             sized.stream().map(Manifest::nameInAnnotation).collect(Collectors.joining(",")));
             sized.forEach(each -> write(each, patch));
+            keepOrder(patch.withObject(path), "initContainers", template.initContainers());
+            keepOrder(patch.withObject(path), "containers", template.containers());
         }
         return patch;
+    }
+
+    /** Kustomize puts the entries of a patch first, and init containers run in their order. So the patch names all of them. */
+    private static void keepOrder(ObjectNode spec, String list, List<ContainerSpec> all) {
+        if (spec.has(list)) {
+            JsonNode patched = spec.deepCopy();
+            ArrayNode ordered = spec.putArray(list);
+            for (ContainerSpec each : all) {
+                JsonNode entry = KubernetesJson.find(patched, list, "name", each.name());
+                ordered.add(entry.isObject() ? entry : spec.objectNode().put("name", each.name()));
+            }
+        }
     }
 
     private static String nameInAnnotation(WorkloadAdvice.Container container) {

@@ -76,7 +76,7 @@ class KustomizeTest extends AdviseFixture {
         assertEquals(1, patches.size());
         JsonNode patch = YAMLMapper.shared().readTree(patches.at("/0/patch").asString());
         assertEquals(
-                "[" + container("c", "1 1Gi - 3Gi") + "]",
+                "[" + container("c", "1 1Gi - 3Gi") + ",{\"name\":\"log\"}]",
                 patch.at("/spec/template/spec/containers").toString());
         assertEquals("c", patch.findPath("kubepods-exporter/sized").asString());
     }
