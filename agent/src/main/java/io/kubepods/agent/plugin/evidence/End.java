@@ -188,7 +188,14 @@ record End(Problem problem, Termination facts) {
         if (instance.startedAt() != null) {
             problem.evidence("It had run for " + duration(Duration.between(instance.startedAt(), end.time())) + ".");
         }
-        if (end.cause() == TerminationCause.OOM) {
+        if (instance.exit() != null
+                && instance.exit().code() == ContainerExit.SIGKILL
+                && end.cause() == TerminationCause.KILLED
+                && !pod.isOlder(end.time(), UNRECORDED.multipliedBy(2))) {
+            // An agent first waits for the kernel's counters, which may show an OOM kill.
+            problem.suspicion(
+                    "No agent has examined this end yet, so it may be an OOM kill. Ask again in a few seconds.");
+        } else if (end.cause() == TerminationCause.OOM) {
             String limit = pod.specOf(instance.container())
                     .at("/resources/limits/memory")
                     .asString("not set");

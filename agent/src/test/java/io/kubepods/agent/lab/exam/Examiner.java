@@ -126,14 +126,20 @@ public final class Examiner {
         }
     }
 
-    /** Asks again while the plugin is silent. A wrong answer counts at once. */
+    /** Asks again while the plugin is silent, or says to do so. Any other wrong answer counts at once. */
     private Grade grade(Trouble trouble) throws IOException, InterruptedException {
         Path directory = Files.createDirectories(out.resolve("troubles").resolve(trouble.name()));
         long deadline = System.nanoTime() + PATIENCE.toNanos();
-        Grade grade = trouble.expected().grade(ask(trouble, directory));
-        while (grade.mark() == Grade.Mark.SILENT && System.nanoTime() - deadline < 0) {
+        Grade grade;
+        while (true) {
+            Answer answer = ask(trouble, directory);
+            grade = trouble.expected().grade(answer);
+            boolean isEarly =
+                    grade.mark() == Grade.Mark.WRONG && answer.json().toString().contains("Ask again");
+            if (!(grade.mark() == Grade.Mark.SILENT || isEarly) || System.nanoTime() - deadline >= 0) {
+                break;
+            }
             Thread.sleep(RETRY.toMillis());
-            grade = trouble.expected().grade(ask(trouble, directory));
         }
         if (grade.mark() != Grade.Mark.RIGHT) {
             saveObjects(trouble, directory);

@@ -74,7 +74,7 @@ class BrowserLiveTest {
 
             pictures(demo, browser);
             for (String pod : List.of("checkout", "pricing", "sessions")) {
-                browser.show(1_200, pod.equals("pricing") ? 515 : pod.equals("sessions") ? 460 : 435, false);
+                browser.show(1_200, pod.equals("pricing") ? 515 : pod.equals("sessions") ? 460 : 590, false);
                 browser.open("http://127.0.0.1:" + demo.port() + "/pod?name=" + pod);
                 browser.until("document.querySelector('.verdict ~ .charts .line')?.getBBox().width > 200");
                 browser.screenshot(picture(pod + ".png"));

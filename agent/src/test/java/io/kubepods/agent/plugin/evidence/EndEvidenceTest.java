@@ -276,6 +276,16 @@ class EndEvidenceTest {
                 .expect(id);
     }
 
+    @ParameterizedTest
+    @CsvSource({"20, Ask again", "300, A process sent that signal"})
+    void aKillThatNoAgentHasExaminedMayBeAnOomKill(int age, String words) {
+        new Scene()
+                .status(
+                        "state: {terminated: {containerID: 'containerd://new', exitCode: 137, startedAt: @900, finishedAt: @"
+                                + age + "}}")
+                .expect("killed", words);
+    }
+
     @Test
     void aSidecarsCrashIsOverWhenItsJobHasSucceeded() {
         new Scene()
