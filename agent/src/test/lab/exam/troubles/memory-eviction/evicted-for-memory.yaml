@@ -1,6 +1,7 @@
 # A neighbour fills the node, and this pod is evicted first. It answers SIGTERM with 0.
 steps:
 - until: ready:true
+- run: sleep 20 # the kubelet ranks pods by statistics that can be 15 s old
 - create: pod/hog
 until: ^main .*phase:(Failed|Succeeded)
 ask: pod/main
