@@ -1,6 +1,7 @@
 # It is throttled, and the raise that would help waits for room on the node.
 steps:
 - until: (?s)\A(?=.*^main [^\n]*ready:true).*^other [^\n]*ready:true
+- run: sleep 10 # until it is throttled steadily
 - run: >
     kubectl patch pod main --subresource resize -p '{"spec": {"containers": [{"name": "main",
     "resources": {"requests": {"memory": "400Mi"}, "limits": {"cpu": "500m"}}}]}}'

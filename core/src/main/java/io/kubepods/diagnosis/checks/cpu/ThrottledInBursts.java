@@ -15,6 +15,9 @@ public final class ThrottledInBursts implements Check {
     /** 1 % of an hour, as in the alert KubepodsThrottledInBursts. */
     private static final int MANY_SECONDS = 36;
 
+    /** Steady throttling begins like a burst, before there are enough periods for an average. */
+    private static final int MIN_WATCHED_SECONDS = 30;
+
     @Override
     public Kind kind() {
         return new Kind(
@@ -32,6 +35,10 @@ public final class ThrottledInBursts implements Check {
         Measurements.Throttling own = cpu.own();
         Measurements.Throttling pods = cpu.pods();
         if ((own != null && Throttled.isSteady(cpu, own)) || (pods != null && Throttled.isSteady(cpu, pods))) {
+            return Result.FINE;
+        }
+        Long watched = facts.measured().memory().historySeconds();
+        if (cpu.throttled() == null && watched != null && watched < MIN_WATCHED_SECONDS) {
             return Result.FINE;
         }
         if (pods != null && Throttled.hasBurst(cpu, pods)) {

@@ -42,6 +42,8 @@ class ThrottledTest {
             cpu.own.limitCores=1, cpu.own.share=0.9, cpu.own.worst=1, cpu.burstsOfHour=999 | fine
             cpu.pods.limitCores=1, cpu.pods.share=0.02, cpu.pods.worst=0.6 | 16 throttled in bursts by the pod's CPU limit…
             cpu.burstsOfHour=99 | fine
+            cpu.own.limitCores=1, cpu.own.worst=0.88, memory.historySeconds=1 | fine
+            cpu.own.limitCores=1, cpu.own.worst=0.88, memory.historySeconds=600 | 15 throttled in bursts…were throttled. Raise…
             """)
     void inBursts(String facts, String verdict) {
         FactsText.assertVerdict(verdict, FactsText.verdict(new ThrottledInBursts(), facts));
