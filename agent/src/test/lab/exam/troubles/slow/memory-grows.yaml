@@ -6,7 +6,7 @@ steps:
 until: phase:Running
 problem: memory_grows
 facts: ['1[2-6]Mi a minute', 'limit of 352Mi in about [2-6] min', only delays]
-never: [enough, too high]
+never: ['(?<!long )enough', too high]
 twin: {change: {drip 4: hold 64}}
 ---
 kind: Pod

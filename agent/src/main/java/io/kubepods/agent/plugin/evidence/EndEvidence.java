@@ -101,6 +101,11 @@ final class EndEvidence {
                                     ? end.problem().title()
                                     : "preempted by the pod " + event.related() + ", which has a higher priority");
         }
+        if (end.facts().cause() == TerminationCause.EVICTED
+                && disruption != null
+                && disruption.message().isEmpty()) {
+            return problem.evidence(events.withReason("Evicted").sentence(now));
+        }
         if (disruption != null && disruption.reason().equals("DeadlineExceeded")) {
             String seconds = pod == null ? "" : text(pod.spec(), "activeDeadlineSeconds");
             return problem.id(PluginKind.DEADLINE_EXCEEDED.id())
