@@ -309,6 +309,15 @@ class EndEvidenceTest {
     }
 
     @Test
+    void anEventNamesTheLimitOfAnEvictionWithoutAReason() {
+        new Scene()
+                .set("/status", "phase: Succeeded")
+                .status("state: {terminated: {containerID: 'containerd://new', exitCode: 0, finishedAt: @5}}")
+                .event("Evicted", "Usage exceeds the total limit of containers 20Mi", 6, 6, 1)
+                .expect("evicted", "20Mi");
+    }
+
+    @Test
     void aStaticPodIsNeverEvicted() {
         new Scene()
                 .set("/metadata", "annotations: {kubernetes.io/config.mirror: hash}")
