@@ -31,7 +31,7 @@ final class GrowthFile {
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException | JacksonException e) {
-            log.warn("Ignoring {}: it is damaged, or cannot be read. The histories of memory start anew.", file);
+            log.warn("Ignoring {}: it is damaged, or cannot be read. The memory histories start empty.", file);
             return Optional.empty();
         }
     }

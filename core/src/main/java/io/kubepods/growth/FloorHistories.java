@@ -21,7 +21,7 @@ public final class FloorHistories {
                 history.restore(Base64.getDecoder().decode(saved), now);
             }
         } catch (IllegalArgumentException e) {
-            // A damaged history starts anew.
+            // A damaged history starts empty.
         }
         return history;
     }

@@ -85,7 +85,7 @@ public final class FloorHistory {
         return isGrowing ? found.toTrend(lastBytes) : null;
     }
 
-    /** Also returns growth that has just stopped: memory stands still at a limit, and the last values may be from after the kill. */
+    /** Also returns growth that has just stopped: memory cannot grow at a limit, and the last values may be from after the kill. */
     public @Nullable Trend trendBeforeEnd() {
         boolean isRecent = found.seconds > 0 && second - foundAt <= Math.max(60, found.seconds / 4);
         return isRecent ? found.toTrend(0) : null;
@@ -147,7 +147,7 @@ public final class FloorHistory {
 
     /**
      * Continues a saved history, unless it is damaged. {@link System#nanoTime()} is CLOCK_MONOTONIC, which all processes of a boot share, and which
-     * nobody can set.
+     * cannot be set.
      */
     void restore(byte[] bytes, long now) {
         if (bytes.length != SAVED_BYTES) {

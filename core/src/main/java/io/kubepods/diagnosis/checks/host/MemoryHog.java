@@ -72,7 +72,7 @@ public final class MemoryHog implements Check {
         return requireNonNullElse(node.podsLimitBytes(), requireNonNullElse(node.totalBytes(), 0L));
     }
 
-    /** Returns nobody unless the pod is further above its request than half of the others together. */
+    /** Returns no victims unless the pod is further above its request than half of the others together. */
     private static List<String> waiting(Facts facts, long excess) {
         long ofOthers = facts.neighbours().stream()
                 .mapToLong(pod -> Math.max(0, requireNonNullElse(pod.workingSetBytes(), 0L) - pod.requestBytes()))
