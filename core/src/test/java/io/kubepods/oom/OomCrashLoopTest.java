@@ -1,5 +1,6 @@
 package io.kubepods.oom;
 
+import io.kubepods.LiveHeap;
 import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.uid;
@@ -39,22 +40,15 @@ class OomCrashLoopTest {
             oom.node.name(uid(1), "shop-0", Map.of(id(i), "api~", id(i + 1), "api"));
             oom.tick();
             oom.node.reads.clear();
+            oom.node.sampler.takeNewOoms(); // as the agent does, for its log
             if (i == SECONDS / 6) {
-                heap = used();
+                heap = LiveHeap.bytes();
             }
         }
-        long grown = used() - heap;
+        long grown = LiveHeap.bytes() - heap;
         assertTrue(grown < SLACK, grown + " bytes more in use than after " + SECONDS / 6 + " kills");
         assertEquals(series, oom.shown().keySet());
         oom.settle();
         assertEquals("1200 container_limit=600", oom.shown().get("shop-0/api"));
-    }
-
-    private static long used() {
-        Runtime runtime = Runtime.getRuntime();
-        for (int i = 0; i < 3; i++) {
-            System.gc();
-        }
-        return runtime.totalMemory() - runtime.freeMemory();
     }
 }

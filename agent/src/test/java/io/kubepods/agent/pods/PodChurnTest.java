@@ -1,5 +1,6 @@
 package io.kubepods.agent.pods;
 
+import io.kubepods.LiveHeap;
 import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.podPath;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -351,12 +352,12 @@ class PodChurnTest {
         watcher.start();
         catchUp();
         generation(0, staying);
-        long after100 = heap();
+        long after100 = LiveHeap.bytes();
         int cgroups = sampler.status().cgroups();
         for (int generation = 1; generation < 100; generation++) {
             generation(generation, staying);
         }
-        long after10000 = heap();
+        long after10000 = LiveHeap.bytes();
         System.out.printf("PodChurnTest: heap after 100 pods %,d, after 10,000 %,d bytes%n", after100, after10000);
         assertEquals(1, watcher.all().size());
         assertEquals(cgroups, sampler.status().cgroups());
@@ -380,12 +381,5 @@ class PodChurnTest {
         catchUp();
         advanceTime(PodStore.GRACE, staying);
         assertEquals(4, exportedNames(collect()).size());
-    }
-
-    private static long heap() {
-        for (int i = 0; i < 4; i++) {
-            System.gc();
-        }
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 }

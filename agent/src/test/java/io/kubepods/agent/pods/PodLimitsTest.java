@@ -1,5 +1,6 @@
 package io.kubepods.agent.pods;
 
+import io.kubepods.LiveHeap;
 import static io.kubepods.agent.pods.WatchCostTest.allocatedBytes;
 import static io.kubepods.agent.pods.WatchCostTest.times;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -248,19 +249,12 @@ class PodLimitsTest {
         List<String> pods =
                 List.of(times(count, pod("p\0", metadata, spec, status).replace("\0", "#")));
         read(Source.LIST, pods); // loads classes
-        long before = liveHeap();
+        long before = LiveHeap.bytes();
         PodSource source = read(Source.LIST, pods);
-        long bytes = (liveHeap() - before) / count;
+        long bytes = (LiveHeap.bytes() - before) / count;
         assertEquals(count, source.all().size());
         assertEquals(1, pods.size()); // keeps the input alive
         return bytes;
-    }
-
-    private static long liveHeap() {
-        for (int i = 0; i < 4; i++) {
-            System.gc(); // the serial collector leaves some garbage, except in every fourth run
-        }
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 
     /** Everything is at or above its limit, as far as the spec stays known. */

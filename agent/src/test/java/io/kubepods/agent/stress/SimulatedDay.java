@@ -1,5 +1,6 @@
 package io.kubepods.agent.stress;
 
+import io.kubepods.LiveHeap;
 import io.kubepods.agent.Node;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.exposition.Format;
@@ -266,14 +267,6 @@ final class SimulatedDay implements AutoCloseable {
                 open + " descriptors are open, and " + status);
     }
 
-    private static long usedHeap() {
-        for (int i = 0; i < 3; i++) {
-            System.gc();
-        }
-        Runtime runtime = Runtime.getRuntime();
-        return runtime.totalMemory() - runtime.freeMemory();
-    }
-
     @Override
     public void close() {
         scrapers.shutdownNow();
@@ -293,14 +286,14 @@ final class SimulatedDay implements AutoCloseable {
                     day.second();
                     if (i % SECONDS_OF_A_CHECK == 0 || i == seconds) {
                         day.settle();
-                        heap = heap == 0 ? usedHeap() : heap;
+                        heap = heap == 0 ? LiveHeap.bytes() : heap;
                     }
                 }
             } catch (Exception | AssertionError e) {
                 System.out.println(day.happenings);
                 throw e;
             }
-            long grown = usedHeap() - heap;
+            long grown = LiveHeap.bytes() - heap;
             check(grown < HEAP_SLACK, "the heap has grown by " + grown + " bytes");
             System.out.printf(
                     "%d seconds, %d kills in %d OOMs, %d times a counter and its last value, heap %+d KiB, %s%n",

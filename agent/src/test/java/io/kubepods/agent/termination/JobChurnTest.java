@@ -1,5 +1,6 @@
 package io.kubepods.agent.termination;
 
+import io.kubepods.LiveHeap;
 import static io.kubepods.PlainNode.podPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -32,9 +33,9 @@ class JobChurnTest extends EndsNode {
             }
             second += 10;
             ticks(1);
-            heapAfterFirst = first == 5_100 ? liveHeap() : heapAfterFirst;
+            heapAfterFirst = first == 5_100 ? LiveHeap.bytes() : heapAfterFirst;
         }
-        long growth = liveHeap() - heapAfterFirst;
+        long growth = LiveHeap.bytes() - heapAfterFirst;
         ticks(15);
         restartAgent();
         System.out.printf(
@@ -45,12 +46,5 @@ class JobChurnTest extends EndsNode {
         assertEquals(TerminationLog.MAX_COUNTS - 1, counted());
         assertEquals(1, log().counts().evictions().size());
         assertHas("evicted", causes());
-    }
-
-    private static long liveHeap() {
-        for (int i = 0; i < 4; i++) { // only every fourth collection leaves no gaps (MarkSweepAlwaysCompactCount)
-            System.gc();
-        }
-        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 }

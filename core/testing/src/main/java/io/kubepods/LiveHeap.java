@@ -1,0 +1,20 @@
+package io.kubepods;
+
+import java.lang.management.ManagementFactory;
+
+/** Measures the objects that are still reachable. */
+public final class LiveHeap {
+    /** The serial collector leaves up to 5 % of garbage, except in one of this many runs (MarkSweepAlwaysCompactCount). */
+    private static final int COLLECTIONS = 4;
+
+    private LiveHeap() {}
+
+    public static long bytes() {
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < COLLECTIONS; i++) {
+            System.gc();
+            least = Math.min(least, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+        }
+        return least;
+    }
+}
