@@ -1,5 +1,6 @@
 package io.kubepods.agent.plugin.evidence;
 
+import io.kubepods.diagnosis.checks.ends.Stopped;
 import static io.kubepods.agent.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 import static io.kubepods.diagnosis.HumanUnits.duration;
@@ -163,13 +164,19 @@ final class EndEvidence {
             return problem.toBuilder()
                     .evidence(during.withReason("SandboxChanged").sentence(now));
         }
+        Events sandbox = during.withReason("SandboxChanged");
+        // Without the second Event, the container may have ended by itself just before its sandbox.
+        if (!sandbox.isEmpty()
+                && !during.ofContainer(instance.container()).withReason("Killing").isEmpty()) {
+            return replace(end, instance, Stopped.sandboxLost().id(Stopped.ID)).evidence(sandbox.sentence(now));
+        }
         Event precedent = probe.precedent().orElse(null);
         if (precedent != null) {
             return replace(end, instance, probe.problem(precedent, "probably killed", problem.before(), now))
                     .suspicion(
                             "The kubelet has killed it for this probe at other times. No Event shows the time of this end, because Kubernetes merges repeated Events.");
         }
-        return unproven(end, probe).evidence(during.withReason("SandboxChanged").sentence(now));
+        return unproven(end, probe).evidence(sandbox.sentence(now));
     }
 
     /** A container whose hook fails at once ends within its grace period. */

@@ -177,6 +177,18 @@ class EndEvidenceTest {
     }
 
     @Test
+    void eventsProveALostSandboxBeforeTheAgentHasRecordedTheEnd() {
+        String changed = "Pod sandbox changed, it will be killed and re-created.";
+        failed().event("SandboxChanged", changed, 61, 61, 1)
+                .event("Killing", "Stopping container app", 61, 61, 1)
+                .expect("stopped", "sandbox was lost", "exit code 1");
+        failed().event("SandboxChanged", changed, 60, 60, 1).expect("error", "exit code 1");
+        failed().event("SandboxChanged", changed, 10, 10, 1)
+                .event("Killing", "Stopping container app", 10, 10, 1)
+                .expect("error", "exit code 1");
+    }
+
+    @Test
     void aKilledContainerThatExitsWith0HasNotCompleted() {
         succeeded().expect("", "Completed");
         succeeded()

@@ -9,10 +9,12 @@ import io.kubepods.termination.Termination;
 import java.util.Objects;
 
 public final class Stopped implements Check {
+    public static final String ID = "stopped";
+
     @Override
     public Kind kind() {
         return new Kind(
-                "stopped",
+                ID,
                 Scope.END,
                 "Kubernetes stopped the pod or a container for another reason: a taint, a deadline, the node's shutdown, a failed admission, a"
                         + " lost sandbox or a failed postStart hook.",
@@ -68,14 +70,17 @@ public final class Stopped implements Check {
         };
     }
 
+    public static Problem.Builder sandboxLost() {
+        return byOperator(
+                        "stopped because the pod's sandbox was lost",
+                        "If the node has not restarted, look at the logs of its container runtime and network plugin.")
+                .evidence("The kubelet stops all containers if the sandbox ends or loses its address.")
+                .severity(30);
+    }
+
     private static Problem.Builder ofContainer(String stoppedFor) {
         return switch (stoppedFor) {
-            case EndedContainer.SANDBOX ->
-                byOperator(
-                                "stopped because the pod's sandbox was lost",
-                                "If the node has not restarted, look at the logs of its container runtime and network plugin.")
-                        .evidence("The kubelet stops all containers if the sandbox ends or loses its address.")
-                        .severity(30);
+            case EndedContainer.SANDBOX -> sandboxLost();
             case EndedContainer.POST_START_HOOK ->
                 Problem.titled("stopped because its postStart hook failed")
                         .fix(
