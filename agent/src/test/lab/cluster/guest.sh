@@ -59,8 +59,6 @@ try_tokens() { for path; do echo "$path $(status "$path") $(status "$path" "$unb
 await kubectl apply --server-side --validate=false -f "$share/objects.yaml"
 run_pod old Always 'memory: 32Mi' "mkdir /tmp/once && exec $allocate; sleep 3600"
 run_pod spinner Always 'cpu: 50m' 'while :; do :; done'
-image=$(ctr -n k8s.io images list -q | grep library/kubepods-exporter:)
-ctr -n k8s.io images tag "$image" "registry.example.com/${image##*/}" # instead of docker push
 start_prometheus
 await pod_has old '.status.containerStatuses[0].restartCount > 0'
 

@@ -36,7 +36,9 @@ public final class Main implements Launcher {
                 config.demo() ? "a simulated node" : "this node",
                 text(agent.address()));
         if (config.demo() && config.web().configFile() == null) {
-            log.info("Open http://{} in a browser.", text(agent.address()));
+            String url = "http://" + text(agent.address());
+            log.info("To see why a pod was OOM-killed, open {}/pod?name=shop/checkout in a browser.", url);
+            log.info("All containers of the node are at {}", url);
         }
         Thread.currentThread().join(); // until stop() ends the process
     }

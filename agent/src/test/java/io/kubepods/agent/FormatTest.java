@@ -5,11 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.exposition.MetricSource;
 import io.kubepods.agent.metrics.CadvisorMetrics;
-import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
@@ -24,7 +22,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -94,7 +91,7 @@ class FormatTest {
     /** Compares the names of all series, because values change between scrapes. */
     @Test
     void everyFamilyOfTheDemoInEachFormat() throws Exception {
-        try (Agent agent = Agent.start(demo())) {
+        try (Agent agent = Agent.start(Fixtures.demoConfig())) {
             ProtobufExposition protobuf = ProtobufExposition.parse(get(agent, "/metrics", PROTOBUF));
             while (protobuf.nativeHistograms() == 0) { // until the first ticks
                 protobuf = ProtobufExposition.parse(get(agent, "/metrics", PROTOBUF));
@@ -207,20 +204,6 @@ class FormatTest {
         } catch (RuntimeException e) {
             return true;
         }
-    }
-
-    private static Config demo() {
-        return new Config(
-                Path.of("/"),
-                Path.of("/"),
-                Path.of("/"),
-                null,
-                null,
-                new Config.Web(io.kubepods.agent.http.ListenAddress.parse("127.0.0.1:0"), "/metrics", null, false),
-                java.time.Duration.ofSeconds(1),
-                null,
-                true,
-                MetricSettings.DEFAULT);
     }
 
     /** Without creation times, which the text format does not have. */

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.kubepods.PlainNode;
-import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.kube.Wait;
 import io.kubepods.agent.plugin.SimulatedCluster;
 import io.kubepods.agent.plugin.SimulatedCluster.Result;
@@ -265,19 +264,7 @@ class ReleasesLiveTest {
 
     /** The demo has ends of every kind, but keeps no state itself. */
     private static void writeStateOfDemo(StateFile file) throws IOException {
-        Config any = Fixtures.config(Fixtures.node("worked-examples"));
-        Config config = new Config(
-                any.cgroupfs(),
-                any.procfs(),
-                any.kmsg(),
-                null,
-                null,
-                any.web(),
-                any.sampleInterval(),
-                null,
-                true,
-                any.metrics());
-        try (Node demo = new Node(config)) {
+        try (Node demo = new Node(Fixtures.demoConfig())) {
             demo.sampler.markStateUnsaved();
             assertTrue(file.write(
                     new StateFile.State(

@@ -1,12 +1,12 @@
 package io.kubepods.oom;
 
-import io.kubepods.LiveHeap;
 import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.LiveHeap;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;

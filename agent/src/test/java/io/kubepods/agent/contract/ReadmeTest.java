@@ -3,10 +3,14 @@ package io.kubepods.agent.contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.GoldenFile;
+import io.kubepods.agent.Node;
 import io.kubepods.agent.cli.Options;
 import io.kubepods.agent.exposition.Family;
 import io.kubepods.agent.metrics.AllFamilies;
+import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.Level;
+import io.kubepods.agent.view.ExplainText;
+import io.kubepods.agent.view.PodSearch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,9 +23,18 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Checks that tables in the documentation match the code. {@code -Dgolden.update} rewrites them. */
+/** Checks that the README's answer and the tables in the documentation match the code. {@code -Dgolden.update} rewrites them. */
 class ReadmeTest {
     private static final Path METRICS = Path.of("METRICS.md");
+
+    @Test
+    void theAnswerInTheReadmeIsThatOfTheDemo() throws IOException {
+        try (Node demo = new Node(Fixtures.demoConfig(), () -> 0)) {
+            String answer = ExplainText.of(PodSearch.explain(demo.sampler(), "shop/checkout"), 130);
+            String problems = answer.substring(0, answer.indexOf("\nNot checked"));
+            check(Path.of("../README.md"), "answer", "```\n" + problems + "```\n");
+        }
+    }
 
     @Test
     void theTableOfMetricsIsTheCodes() throws IOException {

@@ -1,6 +1,5 @@
 package io.kubepods.agent.pods;
 
-import io.kubepods.LiveHeap;
 import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.podPath;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -11,6 +10,7 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.kubepods.LiveHeap;
 import io.kubepods.PlainNode;
 import io.kubepods.Seed;
 import io.kubepods.agent.exposition.Format;
@@ -24,7 +24,6 @@ import io.kubepods.kernel.PosixFiles;
 import io.kubepods.sampler.NodeSampler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

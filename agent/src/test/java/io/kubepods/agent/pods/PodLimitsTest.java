@@ -1,6 +1,5 @@
 package io.kubepods.agent.pods;
 
-import io.kubepods.LiveHeap;
 import static io.kubepods.agent.pods.WatchCostTest.allocatedBytes;
 import static io.kubepods.agent.pods.WatchCostTest.times;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.LiveHeap;
 import io.kubepods.agent.kube.RequestSender;
 import io.kubepods.agent.kube.ResponseBody;
 import io.kubepods.kubelet.Lifecycle.RestartPolicy;
@@ -16,7 +16,6 @@ import io.kubepods.kubelet.PodResources;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.kubelet.Workload;
 import java.io.ByteArrayInputStream;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -72,4 +72,18 @@ public final class Fixtures {
                 false,
                 MetricSettings.DEFAULT);
     }
+
+    public static Config demoConfig() {
+        return new Config(
+                Path.of("/"),
+                Path.of("/"),
+                Path.of("/"),
+                null,
+                null,
+                new Config.Web(ListenAddress.parse("127.0.0.1:0"), "/metrics", null, false),
+                Duration.ofSeconds(1),
+                null,
+                true,
+                MetricSettings.DEFAULT);
+    }
 }

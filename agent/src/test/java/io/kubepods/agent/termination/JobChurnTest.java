@@ -1,10 +1,10 @@
 package io.kubepods.agent.termination;
 
-import io.kubepods.LiveHeap;
 import static io.kubepods.PlainNode.podPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.LiveHeap;
 import io.kubepods.termination.TerminationLog;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.kubepods.agent.plugin.evidence;
 
-import io.kubepods.diagnosis.checks.ends.Stopped;
 import static io.kubepods.agent.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 import static io.kubepods.diagnosis.HumanUnits.duration;
 
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.ends.Stopped;
 import io.kubepods.diagnosis.checks.limits.SharedMemoryFull;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Lifecycle;
@@ -167,7 +167,9 @@ final class EndEvidence {
         Events sandbox = during.withReason("SandboxChanged");
         // Without the second Event, the container may have ended by itself just before its sandbox.
         if (!sandbox.isEmpty()
-                && !during.ofContainer(instance.container()).withReason("Killing").isEmpty()) {
+                && !during.ofContainer(instance.container())
+                        .withReason("Killing")
+                        .isEmpty()) {
             return replace(end, instance, Stopped.sandboxLost().id(Stopped.ID)).evidence(sandbox.sentence(now));
         }
         Event precedent = probe.precedent().orElse(null);
