@@ -23,6 +23,10 @@ final class StatusFamilies {
                 .help("Delay between the planned and the actual start of the last tick.");
         all.add("tick_failures_total", status -> loop.failures())
                 .help("Ticks that failed because of a bug in the agent.");
+        all.add(
+                        "diagnosis_failures_total",
+                        status -> node.sampler.checkFailures().count())
+                .help("Diagnoses of a pod that failed because of a bug in the agent.");
         all.add("ticks_skipped_total", status -> loop.skipped())
                 .help("Ticks skipped because earlier ones took too long.");
         PodsFile pods = node.pods;
@@ -87,6 +91,7 @@ final class StatusFamilies {
                 status -> sampler.terminations(ends -> ends.log().droppedCounts()));
         all.with("termination_log_lines", status -> sampler.terminations(Terminations::droppedNews));
         all.with("ended_needs", status -> sampler.advisor().droppedInstances());
+        all.with("problem_series", status -> sampler.droppedProblems());
         if (events != null) {
             all.with("events", status -> events.dropped());
         }

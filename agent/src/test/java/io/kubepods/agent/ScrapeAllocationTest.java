@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.kubepods.agent.exposition.Format;
+import io.kubepods.agent.metrics.MetricGroup;
+import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.support.BenchmarkNode;
 import io.kubepods.agent.support.Fixtures;
@@ -13,6 +15,8 @@ import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +47,8 @@ class ScrapeAllocationTest {
     void aSteadyScrapeMakesHardlyAnythingForASeries(Format format) throws Exception {
         try (BenchmarkNode files = new BenchmarkNode(directory.resolve("node"), PODS);
                 Node node = new Node(Fixtures.config(files.directory()), () -> now)) {
-            NodeMetrics metrics = new NodeMetrics(node.sampler);
+            NodeMetrics metrics =
+                    new NodeMetrics(node.sampler, new MetricSettings(Map.of(), Set.of(MetricGroup.PROBLEMS)));
             ByteArrayOutputStream text = new ByteArrayOutputStream();
             Format.TEXT.write(metrics, text);
             long series = text.toString(StandardCharsets.UTF_8)

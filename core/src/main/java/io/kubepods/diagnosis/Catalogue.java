@@ -55,6 +55,7 @@ import io.kubepods.diagnosis.checks.storage.StorageNearLimit;
 import io.kubepods.diagnosis.checks.storage.VolumeFull;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -119,7 +120,15 @@ public final class Catalogue {
     private static final Map<String, Check.Kind> KINDS =
             CHECKS.stream().map(Check::kind).collect(Collectors.toMap(Check.Kind::id, kind -> kind));
 
+    private static final Map<Check, Check.Scope> SCOPES = CHECKS.stream()
+            .collect(Collectors.toMap(check -> check, check -> check.kind().scope()));
+
     private Catalogue() {}
+
+    /** Unlike {@link Check#kind}, this allocates nothing. */
+    static Check.Scope scope(Check check) {
+        return Objects.requireNonNull(SCOPES.get(check));
+    }
 
     static boolean explains(Problem cause, Problem effect) {
         Check.Kind kind = KINDS.get(cause.id());

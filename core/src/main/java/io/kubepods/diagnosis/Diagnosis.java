@@ -22,6 +22,14 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
             .thenComparing(Problem::time, Comparator.nullsLast(Comparator.naturalOrder()))
             .reversed();
 
+    /** With a suspicion, these problems are themselves in doubt. For all others, only the cause is. */
+    private static final Set<String> UNPROVEN = Set.of(
+            "probe_failed", "stopped_for_cgroup_drivers", "oom_handler_killed", "heap_too_large", "shared_memory_full");
+
+    public static boolean isSuspected(Problem problem) {
+        return problem.suspicion() != null && UNPROVEN.contains(problem.id());
+    }
+
     /**
      * @param current those of the pod and of each container
      * @param ends from {@link Ends#summarize}
@@ -31,7 +39,7 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
         Set<String> notChecked = new LinkedHashSet<>();
         for (Facts facts : current) {
             for (Check check : Catalogue.CHECKS) {
-                Check.Result result = applies(check.kind().scope(), facts) ? check.run(facts) : Check.Result.FINE;
+                Check.Result result = applies(Catalogue.scope(check), facts) ? check.run(facts) : Check.Result.FINE;
                 Problem problem = result.problem();
                 if (problem != null) {
                     found.add(problem.toBuilder()

@@ -92,7 +92,7 @@ public final class Ends {
         Facts facts = Facts.ofEnd(end, container);
         for (Check check : Catalogue.CHECKS) {
             Problem found =
-                    check.kind().scope() == Check.Scope.END ? check.run(facts).problem() : null;
+                    Catalogue.scope(check) == Check.Scope.END ? check.run(facts).problem() : null;
             if (found != null) {
                 Problem problem = found.toBuilder()
                         .id(check.kind().id())

@@ -151,14 +151,22 @@ public record Facts(
     }
 
     public boolean isRunning() {
-        return running.stream().anyMatch(each -> each.container().equals(container));
+        return own() != null;
     }
 
     /** Those of this container. All values are unknown if it does not run. */
     public Measurements measured() {
-        return running.stream()
-                .filter(each -> each.container().equals(container))
-                .findFirst()
-                .orElseGet(() -> Measurements.unknown(Objects.requireNonNullElse(container, "")));
+        Measurements own = own();
+        return own != null ? own : Measurements.unknown(Objects.requireNonNullElse(container, ""));
+    }
+
+    /** A plain loop, because most checks call it. */
+    private @Nullable Measurements own() {
+        for (int i = 0; i < running.size(); i++) {
+            if (running.get(i).container().equals(container)) {
+                return running.get(i);
+            }
+        }
+        return null;
     }
 }

@@ -35,7 +35,7 @@ public final class LimitsReader {
     private static final int SEARCHES_PER_SCRAPE = 64;
 
     /** Volumes with tokens and secrets are in tmpfs too, so most pods have a little shmem. */
-    private static final long MIN_SHMEM_BYTES = 512 << 10;
+    public static final long MIN_SHMEM_BYTES = 512 << 10;
 
     private final PosixFiles posix;
     private final ThreadRefusals refusals;

@@ -12,6 +12,7 @@ final class ExtraReader {
     private static final CgroupFile[] ALL = NodeReader.allExcept(CgroupFile.IO_STAT);
     private static final CgroupFile[] DISKS = {CgroupFile.IO_STAT};
     private static final CgroupFile[] PRESSURE = {CgroupFile.CPU_PRESSURE, CgroupFile.IO_PRESSURE};
+    private static final CgroupFile[] IO_PRESSURE = {CgroupFile.IO_PRESSURE};
     private static final CgroupFile[] SWAP_EVENTS = {CgroupFile.MEMORY_SWAP_EVENTS};
     private static final CgroupFile[] MEMORY = {CgroupFile.MEMORY_STAT};
     private static final CgroupFile[] CPU = {CgroupFile.CPU_STAT};
@@ -45,6 +46,15 @@ final class ExtraReader {
         readContainers(PRESSURE, now);
     }
 
+    void ioPressureWithoutHistory(List<ContainerState> containers, long now) {
+        for (ContainerState container : containers) {
+            WaitsReader.Track track = container.waits;
+            if (!container.isSandbox() && (track == null || !track.hasHistory())) {
+                reader.read(container.cgroup(), IO_PRESSURE, now);
+            }
+        }
+    }
+
     /** Parents first: a file is skipped if the parent's counters have not risen. */
     void swapEvents(long now) {
         read(model.slices(), SWAP_EVENTS, now);
@@ -53,7 +63,11 @@ final class ExtraReader {
     }
 
     void sandboxMemory(long now) {
-        for (ContainerState container : model.containers()) {
+        sandboxMemory(model.containers(), now);
+    }
+
+    void sandboxMemory(List<ContainerState> containers, long now) {
+        for (ContainerState container : containers) {
             if (container.isOnlyPause()) {
                 reader.readIfOld(container.cgroup(), MEMORY, now);
             } else if (container.isSandbox()) {

@@ -7,6 +7,7 @@ import io.kubepods.cgroup.CgroupName;
 import io.kubepods.cgroup.CgroupReader;
 import io.kubepods.cgroup.CgroupRoot;
 import io.kubepods.cgroup.CgroupTree;
+import io.kubepods.cgroup.MemoryStat;
 import io.kubepods.host.HostReader;
 import io.kubepods.kernel.ErrorCounts;
 import io.kubepods.kernel.KernelDirectories;
@@ -354,7 +355,21 @@ public final class NodeReader {
 
     private void readLimits(long now) {
         limits.readForReport(now);
-        for (ContainerState container : model.containers()) {
+        readSharedMemory(model.containers(), now);
+    }
+
+    /** Reads what only checks need. That is nothing, unless the pod has many files in memory or a container that was just found. */
+    public void readForChecks(PodState pod, long now) {
+        extras.ioPressureWithoutHistory(pod.containers, now);
+        Cgroup cgroup = pod.cgroup();
+        if (cgroup != null && cgroup.sample().memoryStat(MemoryStat.SHMEM) >= LimitsReader.MIN_SHMEM_BYTES) {
+            extras.sandboxMemory(pod.containers, now);
+        }
+        readSharedMemory(pod.containers, now);
+    }
+
+    private void readSharedMemory(List<ContainerState> containers, long now) {
+        for (ContainerState container : containers) {
             if (container.limits != null) {
                 limits.readSharedMemory(container.limits, container.init, now);
             }

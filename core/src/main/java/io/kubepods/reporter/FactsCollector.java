@@ -24,8 +24,10 @@ import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,12 +42,14 @@ final class FactsCollector {
     private final NodeModel model;
     private final Instant now;
     private final Facts.Node node;
-    private final Map<PodState, Facts.Neighbour> uses = new LinkedHashMap<>();
+    private final List<PodState> withSpec;
+    private final Map<PodState, Facts.Neighbour> uses = new HashMap<>();
 
     FactsCollector(NodeModel model, List<Termination> ends, Instant now) {
         this.model = model;
         this.now = now;
-        model.shownPods().stream().filter(pod -> pod.spec().isKnown()).forEach(pod -> uses.put(pod, use(pod)));
+        withSpec =
+                model.shownPods().stream().filter(pod -> pod.spec().isKnown()).toList();
         NodeMemory memory = model.node().get(0).memory();
         List<Facts.Service> services = new ArrayList<>();
         model.serviceWorkingSets().forEach((cgroup, bytes) -> services.add(new Facts.Service(cgroup, bytes)));
@@ -91,12 +95,7 @@ final class FactsCollector {
         Facts.PodCgroup cgroup =
                 cgroup(pod.cgroup(), sharedMemory(containers.isEmpty() ? pod.containers() : containers));
         Facts.Network network = network(pod, containers);
-        List<Facts.Neighbour> others = new ArrayList<>(uses.size());
-        uses.forEach((other, use) -> {
-            if (other != pod) {
-                others.add(use);
-            }
-        });
+        List<Facts.Neighbour> others = neighbours(pod);
         Map<@Nullable String, Facts.Files> files = new LinkedHashMap<>();
         files.put(null, files(pod.audit()));
         pod.spec().allContainers().forEach(each -> files.put(each.name(), Facts.Files.UNKNOWN));
@@ -115,6 +114,23 @@ final class FactsCollector {
                         model.diskSpace(),
                         null))
                 .toList();
+    }
+
+    /** Measures a neighbour only when a check asks for it, which is rare. */
+    private List<Facts.Neighbour> neighbours(PodState pod) {
+        int own = withSpec.indexOf(pod);
+        return new AbstractList<>() {
+            @Override
+            public Facts.Neighbour get(int index) {
+                PodState other = withSpec.get(own >= 0 && index >= own ? index + 1 : index);
+                return uses.computeIfAbsent(other, FactsCollector.this::use);
+            }
+
+            @Override
+            public int size() {
+                return withSpec.size() - (own >= 0 ? 1 : 0);
+            }
+        };
     }
 
     private static Facts.PodCgroup cgroup(@Nullable Cgroup pod, @Nullable SharedMemory sharedMemory) {

@@ -46,6 +46,11 @@ final class NodeDiagnosis {
                 .toList();
     }
 
+    /** The newest first. */
+    List<Termination> ends() {
+        return ends;
+    }
+
     Diagnosis of(PodState pod) {
         return Diagnosis.of(facts.of(pod), ends(pod.uid(), pod.namespace(), pod.name()));
     }

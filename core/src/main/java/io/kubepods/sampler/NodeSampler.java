@@ -32,9 +32,11 @@ import io.kubepods.processes.RuntimeWatcher;
 import io.kubepods.procfs.RuntimeFinder;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.NodeReport;
+import io.kubepods.report.OngoingProblem;
 import io.kubepods.reporter.AdviceReporter;
 import io.kubepods.reporter.Forecaster;
 import io.kubepods.reporter.NodeReporter;
+import io.kubepods.reporter.ProblemTracker;
 import io.kubepods.sizing.Advisor;
 import io.kubepods.storage.DiskSpace;
 import io.kubepods.termination.Terminations;
@@ -77,6 +79,8 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     private final NamespaceCheck namespaces;
     private final Advisor advisor;
     private final RuntimeWatcher runtimeWatcher;
+    private final ProblemTracker problems;
+    private final CheckFailures checkFailures = new CheckFailures();
     private int ticksToSearch;
 
     /** True if there is a new cgroup, which must be read before it is shown. */
@@ -125,6 +129,8 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         RuntimeFinder runtimes = new RuntimeFinder(values, procfs);
         runtimeWatcher = new RuntimeWatcher(values, runtimes, procfs);
         advisor = new Advisor(model, pods, reader.cgroups(), runtimes);
+        problems = new ProblemTracker(
+                pods::find, pod -> reader.readForChecks(pod, sampledAt), e -> checkFailures.add(e, sampledAt));
     }
 
     /** Configure it before the first tick, and read it within {@link #sample}. */
@@ -165,6 +171,20 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     /** Returns the OOM counts to export. Call within {@link #sample}. */
     public synchronized OomTotals oomTotals() {
         return oomLedger.totals(model.shownSlices());
+    }
+
+    /** Returns the problems to export. Call within {@link #sample}. */
+    public synchronized List<OngoingProblem> problems() {
+        Instant time = Instant.ofEpochMilli(wallMillis.getAsLong());
+        return problems.update(model, ooms(), terminations.log().all(), time, clock.getAsLong());
+    }
+
+    public synchronized long droppedProblems() {
+        return problems.dropped();
+    }
+
+    public CheckFailures checkFailures() {
+        return checkFailures;
     }
 
     /** Returns the last OOM incidents, the newest first. */

@@ -193,7 +193,7 @@ public final class Options {
             paramLabel = "GROUPS",
             description =
                     "Groups of metrics to leave out, separated by commas: audit, disk, memory-events, memory-stat,"
-                            + " network, pressure, throttle-histograms.")
+                            + " network, pressure, problems, throttle-histograms.")
     private String disabledMetrics = "";
 
     @Mixin

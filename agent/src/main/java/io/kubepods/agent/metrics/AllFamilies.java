@@ -16,6 +16,7 @@ public final class AllFamilies {
 
     public static Stream<Family<?>> ofTheNode() {
         return Stream.of(
+                        ProblemFamilies.ALL,
                         ContainerFamilies.all(true),
                         AdviceFamilies.CONTAINERS,
                         OomFamilies.CONTAINERS,
@@ -26,7 +27,8 @@ public final class AllFamilies {
                         TerminationFamilies.PODS,
                         SliceFamilies.ALL,
                         OomFamilies.SLICES,
-                        NodeFamilies.ALL)
+                        NodeFamilies.ALL,
+                        ProblemFamilies.NODE)
                 .flatMap(List::stream);
     }
 

@@ -10,6 +10,7 @@ import io.kubepods.node.PodState;
 import io.kubepods.node.SliceState;
 import io.kubepods.oom.OomSeries;
 import io.kubepods.oom.OomTotals;
+import io.kubepods.report.OngoingProblem;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.termination.TerminationCount;
 import io.kubepods.termination.TerminationLog;
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class NodeMetrics implements MetricSource {
+    private static final Set<String> OF_NETWORK = Set.of("listen_overflows", "retransmissions");
+
     private final NodeSampler sampler;
     private final Table<ContainerState> containers;
     private final AdviceFamilies advice;
@@ -41,6 +44,8 @@ public final class NodeMetrics implements MetricSource {
     private final Table<OomTotals.Slice> sliceOoms;
     private final Table<TerminationCount> terminations;
     private final Table<TerminationCount> evictions;
+    private final Table<OngoingProblem> problems;
+    private final Table<List<OngoingProblem>> problemCount;
     private final Table<NodeState> node;
     private final MetricSettings settings;
     private final boolean namesProcesses;
@@ -82,6 +87,8 @@ public final class NodeMetrics implements MetricSource {
         terminations =
                 settings.table(TerminationFamilies.CONTAINERS, TerminationFamilies::labels, TerminationCount::key);
         evictions = settings.table(TerminationFamilies.PODS, TerminationFamilies::labels);
+        problems = settings.table(ProblemFamilies.ALL, ProblemFamilies::labels, problem -> problem);
+        problemCount = settings.table(ProblemFamilies.NODE, all -> Labels.EMPTY);
         node = settings.table(NodeFamilies.ALL, state -> Labels.EMPTY);
         pods = settings.table(
                 Stream.of(PodFamilies.ALL, PodFamilies.labels(settings.podLabels()))
@@ -105,11 +112,32 @@ public final class NodeMetrics implements MetricSource {
             TerminationLog.Exported ends = sampler.terminations(all -> all.log().counts());
             terminations.collect(ends.containers(), scrape);
             evictions.collect(ends.evictions(), scrape);
+            if (wantsProblems(scrape)) {
+                List<OngoingProblem> ongoing = problems();
+                problems.collect(ongoing, scrape);
+                problemCount.collect(List.of(ongoing), scrape);
+            }
             slices.collect(model.shownSlices(), scrape);
             sliceOoms.collect(ooms.slices(), scrape);
             node.collect(model.node(), scrape);
             return model;
         });
+    }
+
+    private boolean wantsProblems(Scrape scrape) {
+        return problems.has(scrape, name -> true) || problemCount.has(scrape, name -> true);
+    }
+
+    private boolean readsNetwork() {
+        return !settings.disabled().contains(MetricGroup.NETWORK);
+    }
+
+    /** Without the network's metrics only reports read its counters, so they may be hours old. */
+    private List<OngoingProblem> problems() {
+        List<OngoingProblem> all = sampler.problems();
+        return readsNetwork()
+                ? all
+                : all.stream().filter(each -> !OF_NETWORK.contains(each.id())).toList();
     }
 
     private Set<Extra> extras(Scrape scrape) {
@@ -128,7 +156,8 @@ public final class NodeMetrics implements MetricSource {
         if (pods.has(scrape, name -> name.contains("_unattributed_memory_"))) {
             extras.add(Extra.SANDBOX_MEMORY);
         }
-        if (pods.has(scrape, name -> name.contains("_tcp_") || name.endsWith("_sockets"))) {
+        if (pods.has(scrape, name -> name.contains("_tcp_") || name.endsWith("_sockets"))
+                || (wantsProblems(scrape) && readsNetwork())) {
             extras.add(Extra.CONNECTIONS);
         }
         return extras;

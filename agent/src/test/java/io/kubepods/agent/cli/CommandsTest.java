@@ -128,13 +128,14 @@ class CommandsTest {
         for (MetricGroup group : MetricGroup.values()) {
             String rest = snapshot("--metrics.disable=" + group.label());
             boolean isOfCadvisor = group == MetricGroup.DISK || group == MetricGroup.NETWORK;
-            assertTrue(isOfCadvisor || rest.length() < all.length() * 99 / 100, group::label);
+            int most = group == MetricGroup.PROBLEMS ? all.length() : all.length() * 99 / 100;
+            assertTrue(isOfCadvisor || rest.length() < most, group::label);
             assertTrue(rest.contains("\nkubepods_container_cpu_usage_seconds_total{"), group::label);
         }
         assertFalse(snapshot("--metrics.disable=pressure, memory-stat").contains("pressure"));
         complains(
                 "There is no group of metrics cpu. The groups are audit, disk, memory-events, memory-stat, network,"
-                        + " pressure, throttle-histograms.",
+                        + " pressure, problems, throttle-histograms.",
                 Map.of(),
                 "--metrics.disable=cpu");
     }

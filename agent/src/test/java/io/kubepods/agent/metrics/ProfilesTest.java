@@ -166,6 +166,11 @@ class ProfilesTest {
     void doesNotReadFilesThatNothingNeeds() throws IOException {
         NodeSampler full = open(Fixtures.node("kubeadm"));
         NodeSampler alerts = open(Fixtures.node("kubeadm"));
+        for (int second = 0; second < 30; second++) {
+            now += 1_000_000_000L;
+            full.tick();
+            alerts.tick();
+        }
         both(full, settings("full"));
         both(alerts, settings("alerts"));
         for (CgroupFile file :

@@ -1,9 +1,18 @@
 package io.kubepods.agent.view;
 
+import static java.util.Objects.requireNonNullElse;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.kubepods.GoldenFile;
 import io.kubepods.agent.Node;
 import io.kubepods.agent.cli.Config;
+import io.kubepods.agent.exposition.Format;
+import io.kubepods.agent.metrics.MetricSettings;
+import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.metrics.Profile;
+import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Fixtures;
+import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.report.ContainerOrder;
 import io.kubepods.report.ContainerReport;
@@ -12,8 +21,11 @@ import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,6 +71,7 @@ class VerdictBaselineTest {
                 node.tick();
                 sampler.sample(model -> model);
             }
+            Set<List<String>> exported = exported(sampler);
             StringBuilder text = new StringBuilder();
             List<ContainerReport> rows =
                     ContainerOrder.NAME.sort(sampler.nodeReport().containers());
@@ -72,8 +85,30 @@ class VerdictBaselineTest {
                         .forEach(each -> text.append(
                                 each.id() + " " + each.severity() + " " + ProblemLine.of(pod, each) + "\n"));
             }
-
+            Set<List<String>> explained = Stream.concat(
+                            rows.stream().map(ContainerReport::podPath),
+                            exported.stream().map(each -> each.get(0)))
+                    .flatMap(pod -> PodSearch.explain(sampler, pod).problems().stream()
+                            .map(each -> List.of(pod, requireNonNullElse(each.container(), ""), each.id())))
+                    .collect(Collectors.toSet());
+            assertEquals(explained, exported);
             return text.toString().replaceAll("\\d+ days ago", "long ago");
         }
+    }
+
+    /** Call before any report, which reads more files than this profile. */
+    private static Set<List<String>> exported(NodeSampler sampler) throws IOException {
+        MetricSettings settings = new MetricSettings(
+                Map.of(), Profile.of("alerts", List.of()), Set.of(), MetricSettings.DEFAULT.advice());
+        return Exposition.of(
+                        ServedCounters.read(new NodeMetrics(sampler, settings), Format.TEXT),
+                        "kubepods_container_problem")
+                .stream()
+                .map(Exposition.Sample::labels)
+                .map(labels -> List.of(
+                        (labels.getOrDefault("namespace", "") + "/" + labels.get("pod")).replaceFirst("^/", ""),
+                        labels.getOrDefault("container", ""),
+                        labels.getOrDefault("problem", "")))
+                .collect(Collectors.toSet());
     }
 }

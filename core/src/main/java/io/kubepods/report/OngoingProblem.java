@@ -1,0 +1,28 @@
+package io.kubepods.report;
+
+import java.util.Locale;
+
+/**
+ * A problem without its numbers and words, so that it stays equal while it lasts.
+ *
+ * @param container "" for the whole pod
+ * @param id as in core/PROBLEMS.md
+ * @param isSuspected true if the agent cannot prove the problem
+ */
+public record OngoingProblem(
+        String namespace, String pod, String container, String id, Level level, boolean isSuspected) {
+    /** A range of severities. */
+    public enum Level {
+        INFO,
+        WARNING,
+        CRITICAL;
+
+        public static Level of(int severity) {
+            return severity >= 70 ? CRITICAL : severity >= 20 ? WARNING : INFO;
+        }
+
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+}
