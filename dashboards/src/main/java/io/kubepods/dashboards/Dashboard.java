@@ -38,14 +38,6 @@ public record Dashboard(
                 AgentDashboard.DASHBOARD);
     }
 
-    /** Expanded queries for what the kubectl plugin needs besides the table: each container's limits, a pod's requests, and whether a day was observed. */
-    public static Stream<Query> lastValues() {
-        return Stream.concat(
-                        Stream.of(Needs.values()).flatMap(Needs::lastValues),
-                        Stream.of(Needs.MEMORY.highestLimitOfDay(), Needs.lastPods()))
-                .map(query -> Query.line(query.name(), WorkloadsDashboard.DASHBOARD.expand(query.expression())));
-    }
-
     /** The file name. */
     public String file() {
         return uid + ".json";

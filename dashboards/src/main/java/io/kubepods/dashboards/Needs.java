@@ -1,10 +1,12 @@
 package io.kubepods.dashboards;
 
-import java.util.stream.Stream;
-
 /**
  * Queries for what workloads need of one resource, and for when a lower value is safe. They read the time range from hourly series, and the
- * last hours from the series behind those, because a restart of Prometheus may skip an evaluation.
+ * last hours from the series behind those, because a restart of Prometheus may skip an evaluation. The kubectl plugin
+ * decides the same in {@code RecordedNeeds}.
+ *
+ * <p>Each {@code {@}} repeats all selected namespaces, and VictoriaMetrics refuses a query above 16 KiB. So selectors that read little and
+ * cannot add rows have only {@link #CLUSTER}.
  */
 enum Needs {
     CPU("cpu", "cores"),
@@ -12,9 +14,12 @@ enum Needs {
 
     static final String PODS = "workload:kubepods_pods:count{@}";
 
+    private static final String CLUSTER = "{cluster=~\"$cluster\"}";
     private static final String CONTAINER = "workload_container:kubepods_";
     private static final String POD = "workload:kubepods_";
     private static final String WITHHELD = CONTAINER + "recommendation_withheld";
+    private static final String ALL_PODS = POD + "pods:count" + CLUSTER;
+    private static final String TIMES = CONTAINER + "recommendation_timestamp_seconds:min1h{@}[$__range]";
     private static final String OBSERVED =
             "sum_over_time(" + CONTAINER + "recommendation_observed_seconds:sum1h{@}[$__range])";
 
@@ -34,29 +39,31 @@ enum Needs {
     }
 
     static String allWithheld() {
-        return highest(WITHHELD, "{@}");
+        return highest(WITHHELD);
     }
 
-    /**
-     * A container's request has no series. A need above its limit, or above the request of its whole pod, is a raise. A request is left out
-     * if it could exceed the limit that applies with {@link #limitToWrite}.
-     */
+    /** A request is left out if it could exceed the limit that applies with {@link #limitToWrite}. */
     String requestToWrite() {
-        String need = highest(name(CONTAINER, "recommended_request"), "{@}");
-        String abovePod = need + " > on (@workload) group_left () " + lastPodRequest() + " and " + lastLimit();
+        String need = highest(name(CONTAINER, "recommended_request"));
+        // A container's request has no series. A need above its limit, or above the request of its whole pod, is a
+        // raise.
+        String podRequestBelowLimit = podRequest() + " < on (@workload) group_right () " + currentLimit();
+        String threshold =
+                "(0 * " + mayLower("requests") + " or " + podRequestBelowLimit + " or 1.001 * " + lastLimit() + ")";
+        String ceiling = higher("1.001 * " + lastLimit(), limitNeed());
         String noLimitToGoWith = withheld("limits") + " unless ignoring (setting, reason) " + lastLimit();
-        return "(" + need + ifSafeOrAboveLimit("requests") + " or " + abovePod + ") <= "
-                + higher("1.001 * " + lastLimit(), limitNeed()) + " unless ignoring (setting, reason) ("
-                + noLimitToGoWith + ")";
+        return need + " > " + threshold + " <= " + ceiling + " unless ignoring (setting, reason) (" + noLimitToGoWith
+                + ")";
     }
 
     /** No value for a container that runs without a limit. A withheld request stays as it is, so its limit is not lowered either. */
     String limitToWrite() {
-        return limitNeed() + ifSafeOrAboveLimit("(requests|limits)") + " unless " + lastLimit() + " == Inf";
+        String threshold = "(0 * " + mayLower("(requests|limits)") + " or " + lastLimit() + ")";
+        return limitNeed() + ABOVE + threshold + " unless " + lastLimit() + " == Inf";
     }
 
     String limitNeed() {
-        return highest(name(CONTAINER, "recommended_limit"), "{@}");
+        return highest(name(CONTAINER, "recommended_limit"));
     }
 
     String limit() {
@@ -73,79 +80,74 @@ enum Needs {
         return name(POD, "request") + ":sum{@}";
     }
 
-    /** The highest need of the time range, for all pods of a workload together. In the first day, only a need above the requests. */
-    String recommended() {
-        String need = name(POD, "recommended_request");
-        return "(" + PODS + " * " + highest(need, "{@}") + " and on (@workload) " + observedForADay()
-                + unlessRaised(lastLimit(), requested() + " / " + PODS) + " or " + PODS + " * " + need + ":max{@} > "
-                + requested() + ")";
+    /** The highest need of the time range, for all pods of a workload together. It may be too low to apply. */
+    String needed() {
+        return "(" + ALL_PODS + " * " + highest(name(POD, "recommended_request")) + ")";
     }
 
+    /** What a workload requests beyond {@link #needed}. Until a lower value is safe, it has a value only if that is negative. */
     String surplus() {
-        return requested() + " - on (@workload) " + recommended();
+        String requested = name(POD, "request") + ":sum" + CLUSTER;
+        String mayLower = observedForADay("time()") + unlessRaised(currentLimit(), podRequest());
+        return "(" + requested + " - (" + needed() + " > (0 * " + ALL_PODS + " and on (@workload) (" + mayLower
+                + ") or " + requested + ")))";
     }
 
-    /** One comparison for both cases, so that the need is read once. */
-    private String ifSafeOrAboveLimit(String settings) {
-        String safe = observedForADay() + unlessRaised(lastLimit(), lastPodRequest())
-                + " unless ignoring (setting, reason) " + withheld(settings);
-        return ABOVE + "(0 * (" + safe + ") or " + lastLimit() + ")";
-    }
-
-    private String withheld(String settings) {
-        return highest(WITHHELD, "{@, setting=~\"" + settings + "." + resource + "\"}");
+    /** Has a value for each container whose settings may be lowered. */
+    private String mayLower(String settings) {
+        String lastNeed = "(time() + 0 * " + name(CONTAINER, "recommended_request") + ":max" + CLUSTER
+                + " or max_over_time(" + TIMES + "))";
+        String lastPodRequest = "(" + podRequest() + " or last_over_time(" + hourlyPodRequest() + "))";
+        return "(" + observedForADay(lastNeed) + unlessRaised(lastLimit(), lastPodRequest)
+                + " unless ignoring (setting, reason) " + withheld(settings) + ")";
     }
 
     /**
-     * The only rule for how long a history must be. The kubectl plugin runs it too.
-     *
-     * <p>The needs must also span 144 steps of ten minutes, because the observed time includes eight hours after each scheduled run. The offset
+     * The needs must also span 144 steps of ten minutes, because the observed time includes eight hours after each scheduled run. The offset
      * makes sure that {@link #unlessRaised} has values to compare with.
      */
-    private String observedForADay() {
-        String times = "_over_time(" + CONTAINER + "recommendation_timestamp_seconds:min1h{@}[$__range]";
-        String latest = "(time() + 0 * " + name(CONTAINER, "recommended_request") + ":max{@} or max" + times + "))";
-        return "(" + OBSERVED + " >= 86400 and " + latest + " - min" + times + " offset 1d) >= 85800)";
+    private static String observedForADay(String timeOfLastNeed) {
+        return OBSERVED + " >= 86400 and " + timeOfLastNeed + " - min_over_time(" + TIMES + " offset 1d) >= 85800";
     }
 
     /** The days before a raise say nothing about the release that needed it. */
     private String unlessRaised(String limit, String podRequest) {
-        String before = ":last2h{@}[$__range] offset 1d)";
-        return " unless on (@workload) " + limit + " > last_over_time(" + name(CONTAINER, "limit") + before
-                + " unless on (@workload) " + podRequest + ABOVE + "last_over_time(" + name(POD, "request") + "_per_pod"
-                + before;
+        return " unless on (@workload) " + limit + " > last_over_time(" + hourlyLimit() + " offset 1d)"
+                + " unless on (@workload) " + podRequest + ABOVE + "last_over_time(" + hourlyPodRequest()
+                + " offset 1d)";
     }
 
-    Stream<Query> lastValues() {
-        return Stream.of(
-                Query.line("last:limits." + resource, lastLimit()),
-                Query.line("last:requests." + resource, lastPodRequest()),
-                Query.line("day:" + resource, observedForADay()));
+    private String withheld(String settings) {
+        String matchers = CLUSTER.replace("}", ", setting=~\"" + settings + "." + resource + "\"}");
+        return "(max_over_time(" + WITHHELD + ":max6h" + matchers + "[$__range]) or max_over_time(" + WITHHELD + ":max"
+                + matchers + "[2h]))";
     }
 
-    static Query lastPods() {
-        return Query.line("last:pods", "last_over_time(" + PODS + "[1h])");
+    /** Of a running container; +Inf for no limit. */
+    private String currentLimit() {
+        return "(" + name(CONTAINER, "limit") + ":min" + CLUSTER + " or Inf * " + CONTAINER + "running:group" + CLUSTER
+                + ")";
     }
 
-    Query highestLimitOfDay() {
-        return Query.line("day:limits." + resource, "max_over_time(" + name(CONTAINER, "limit") + ":last2h{@}[1d])");
-    }
-
-    /** +Inf for no limit. No value if the container was never scraped while it ran. */
+    /** No value if the container was never scraped while it ran. For a job that has ended, it is up to an hour old. */
     private String lastLimit() {
-        return "(last_over_time(" + limit() + "[1h]) or Inf * " + CONTAINER + "running:group{@} or last_over_time("
-                + name(CONTAINER, "limit") + ":last2h{@}[$__range]))";
+        return "(" + currentLimit() + " or last_over_time(" + hourlyLimit() + "))";
     }
 
-    private String lastPodRequest() {
-        return "(last_over_time(" + requested() + "[1h]) / last_over_time(" + PODS + "[1h]) or last_over_time("
-                + name(POD, "request") + "_per_pod:last2h{@}[$__range]))";
+    private String podRequest() {
+        return name(POD, "request") + ":sum" + CLUSTER + " / " + ALL_PODS;
     }
 
-    private static String highest(String series, String matchers) {
-        return higher(
-                "max_over_time(" + series + ":max6h" + matchers + "[$__range])",
-                "max_over_time(" + series + ":max" + matchers + "[2h])");
+    private String hourlyLimit() {
+        return name(CONTAINER, "limit") + ":last2h{@}[$__range]";
+    }
+
+    private String hourlyPodRequest() {
+        return name(POD, "request") + "_per_pod:last2h{@}[$__range]";
+    }
+
+    private static String highest(String series) {
+        return higher("max_over_time(" + series + ":max6h{@}[$__range])", "max_over_time(" + series + ":max{@}[2h])");
     }
 
     private static String higher(String one, String other) {

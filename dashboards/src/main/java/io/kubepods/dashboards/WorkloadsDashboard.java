@@ -103,7 +103,6 @@ final class WorkloadsDashboard {
                         + " the manifests.",
                 column("To free", unit, needs.surplus()),
                 column("Requested", unit, needs.requested()),
-                column("Recommended", unit, needs.recommended()),
                 column("Pods", "short", Needs.PODS));
     }
 

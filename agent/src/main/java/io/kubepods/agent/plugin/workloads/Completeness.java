@@ -6,6 +6,8 @@ import io.kubepods.agent.plugin.cluster.Agents;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +27,9 @@ final class Completeness {
     /** The hourly maxima bridge an outage of this length. */
     private static final Duration BRIDGED = Duration.ofHours(5);
 
+    /** The characters that the names of the agents' DaemonSets may add to each query. */
+    private static final int ROOM_FOR_NAMES = 500;
+
     private final long expectedAgents;
     private final String proofs;
     private final DoubleSummaryStatistics knownAgents = new DoubleSummaryStatistics();
@@ -32,9 +37,10 @@ final class Completeness {
 
     /**
      * @param cluster a matcher for the cluster
-     * @param scope matchers for the workloads
+     * @param scope matchers for the cluster and the workloads
      */
-    Completeness(List<Agents.Member> agents, String cluster, String scope, Duration range) {
+    Completeness(List<Agents.Member> all, String cluster, String scope, Duration range) {
+        List<Agents.Member> agents = ofLargestDaemonSets(all);
         List<Agents.Member> ready =
                 agents.stream().filter(Agents.Member::isReady).toList();
         long recent =
@@ -52,8 +58,26 @@ final class Completeness {
                                 + "}[1h])))")
                 + proof(
                         "seconds",
-                        "max(sum_over_time(workload_container:kubepods_recommendation_observed_seconds:sum1h{" + cluster
-                                + ", " + scope + "}[" + range.toSeconds() + "s]))");
+                        "max(sum_over_time(workload_container:kubepods_recommendation_observed_seconds:sum1h{" + scope
+                                + "}[" + range.toSeconds() + "s]))");
+    }
+
+    /** Leaves out the smallest DaemonSets if their names would make the queries too long. */
+    private static List<Agents.Member> ofLargestDaemonSets(List<Agents.Member> agents) {
+        List<List<Agents.Member>> daemonSets = new ArrayList<>(agents.stream()
+                .collect(Collectors.groupingBy(each -> each.namespace() + "/" + each.daemonSet()))
+                .values());
+        daemonSets.sort(Comparator.comparingInt(members -> -members.size()));
+        List<Agents.Member> kept = new ArrayList<>();
+        int length = 0;
+        for (List<Agents.Member> members : daemonSets) {
+            length += members.get(0).namespace().length()
+                    + members.get(0).daemonSet().length();
+            if (length <= ROOM_FOR_NAMES) {
+                kept.addAll(members);
+            }
+        }
+        return kept;
     }
 
     /** @param created a pod's creationTimestamp. In this format, the order of texts is that of times. */

@@ -3,11 +3,11 @@ package io.kubepods.agent.plugin.workloads;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kubepods.advice.Resource;
 import io.kubepods.agent.plugin.cluster.Agents;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,9 +17,15 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads days of needs with the queries of the dashboard "Recommended resources". They give a lower value only if it is safe. */
+/**
+ * Reads days of needs with the queries of queries.txt. Through the API server, a query is part of the URL of a GET, and a proxy such as nginx
+ * refuses more than 8 KiB by default. So the length of a query must not grow with names.
+ */
 final class NeedHistory {
     static final String CLUSTERS = "group by (cluster) (last_over_time(workload:kubepods_pods:count[1h]))";
+
+    /** A longer name is left out of the queries. They then also return the other workloads of its namespace, which are skipped. */
+    private static final int LONGEST_WORKLOAD = 63;
 
     private NeedHistory() {}
 
@@ -60,48 +66,40 @@ final class NeedHistory {
             List<WorkloadNeeds> workloads,
             List<Agents.Member> agents)
             throws IOException, InterruptedException {
-        Map<List<String>, WorkloadNeeds> byName = workloads.stream()
+        Map<List<String>, RecordedNeeds> byName = workloads.stream()
                 .collect(Collectors.toMap(
-                        each -> List.of(each.namespace, each.workload.kind(), each.workload.name()), each -> each));
-        WorkloadNeeds first = workloads.get(0);
-        boolean isOneNamespace = workloads.stream().allMatch(each -> each.namespace.equals(first.namespace));
-        String scope = (isOneNamespace ? matcher("namespace", first.namespace) : "namespace!=\"\"")
-                + (workloads.size() == 1 ? ", " + matcher("workload", first.workload.name()) : "");
+                        each -> List.of(each.namespace, each.workload.kind(), each.workload.name()),
+                        RecordedNeeds::new));
+        String scope = matcher("cluster", cluster) + "," + selector(workloads);
         Completeness completeness = new Completeness(agents, matcher("cluster", cluster), scope, range);
 
-        for (String line : queries()) {
-            String[] column = line.split(" ", 2);
-            String query = column[1]
-                    .replace("$__range", range.toSeconds() + "s")
-                    .replace("cluster=~\"$cluster\"", matcher("cluster", cluster))
-                    .replace("namespace=~\"$namespace\"", scope);
-            for (JsonNode series : completeness.query(store, query)) {
+        for (Map.Entry<String, String> query : queries().entrySet()) {
+            String expression =
+                    query.getValue().replace("$range", range.toSeconds() + "s").replace("$scope", scope);
+            for (JsonNode series : completeness.query(store, expression)) {
                 JsonNode labels = series.path("metric");
-
-                WorkloadNeeds workload = byName.get(
+                RecordedNeeds workload = byName.get(
                         List.of(text(labels, "namespace"), text(labels, "workload_kind"), text(labels, "workload")));
-                double value = series.at("/value/1").asDouble(0);
-                if (workload != null && value > 0 && Double.isFinite(value)) {
-                    add(workload, column[0], labels, value);
+                JsonNode sample = series.at("/value/1");
+                double value =
+                        sample.asString("").equals("+Inf") ? Double.POSITIVE_INFINITY : sample.asDouble(Double.NaN);
+                if (workload != null && !Double.isNaN(value)) {
+                    workload.add(query.getKey(), labels, value);
                 }
             }
         }
+        byName.values().forEach(RecordedNeeds::decide);
         return completeness.problem();
     }
 
-    private static void add(WorkloadNeeds workload, String column, JsonNode labels, double value) {
-        WorkloadNeeds.Container container = workload.container(text(labels, "container"));
-        switch (column) {
-            case "last:pods" -> workload.podsInHistory = Math.round(value);
-            case "Observed" -> container.observedInHistory = Duration.ofSeconds(Math.round(value));
-            case "day:cpu" -> container.observedForADay.add(Resource.CPU);
-            case "day:memory" -> container.observedForADay.add(Resource.MEMORY);
-            case "day:limits.memory" -> container.memoryLimitOfDay = Math.round(value);
-            case "Withheld" -> container.withheld.put(text(labels, "setting"), Why.withheld(text(labels, "reason")));
-            default ->
-                (column.startsWith("last:") ? container.lastRecorded : container.history)
-                        .put(column.replace("last:", ""), Math.round(column.endsWith("cpu") ? 1e3 * value : value));
+    private static String selector(List<WorkloadNeeds> workloads) {
+        WorkloadNeeds first = workloads.get(0);
+        if (!workloads.stream().allMatch(each -> each.namespace.equals(first.namespace))) {
+            return "namespace!=\"\"";
         }
+        String name = first.workload.name();
+        boolean isByName = workloads.size() == 1 && name.length() <= LONGEST_WORKLOAD;
+        return matcher("namespace", first.namespace) + (isByName ? "," + matcher("workload", name) : "");
     }
 
     /** A string of JSON is also one of PromQL. */
@@ -109,12 +107,22 @@ final class NeedHistory {
         return label + "=" + JsonMapper.shared().writeValueAsString(value);
     }
 
-    private static List<String> queries() throws IOException {
+    /** The queries by name, each on one line, with $scope and $range still in them. */
+    static Map<String, String> queries() throws IOException {
+        String file;
         try (InputStream in = Objects.requireNonNull(NeedHistory.class.getResourceAsStream("queries.txt"))) {
-            return new String(in.readAllBytes(), UTF_8)
-                    .lines()
-                    .filter(line -> !line.startsWith("#"))
-                    .toList();
+            file = new String(in.readAllBytes(), UTF_8)
+                    .replaceAll("(?m)^#.*", "")
+                    .replaceAll("\\R +", " ");
         }
+        String forCpu = file.replace("$resource", "cpu").replace("$unit", "cores");
+        String forMemory = file.replace("$resource", "memory").replace("$unit", "bytes");
+        Map<String, String> queries = new LinkedHashMap<>();
+        (forCpu + forMemory)
+                .lines()
+                .filter(line -> !line.isEmpty())
+                .map(line -> line.split(" ", 2))
+                .forEach(entry -> queries.put(entry[0], entry[1]));
+        return queries;
     }
 }

@@ -62,7 +62,7 @@ final class WorkloadNeeds {
         boolean hasOlderAgent;
         Duration observedByAgents = Duration.ZERO;
         Duration observedInHistory = Duration.ZERO;
-        /** The resources whose history is long enough for a lower value, by the dashboard's rule. */
+        /** The resources whose history is long enough for a lower value. */
         final Set<Resource> observedForADay = EnumSet.noneOf(Resource.class);
         /** The highest in the last day; 0 if it is unknown. */
         long memoryLimitOfDay;

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,8 +26,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A simulated cluster with the Deployment web. Values are in the order of {@link #SETTINGS}, with - for none. */
 abstract class AdviseFixture {
-    private static final Path QUERIES = Path.of("src/main/resources/io/kubepods/agent/plugin/workloads/queries.txt");
-
     static final List<String> SETTINGS = List.of("requests.cpu", "requests.memory", "limits.cpu", "limits.memory");
 
     @TempDir
@@ -96,8 +93,8 @@ abstract class AdviseFixture {
 
     /** Starts a store that has these values for the container c, by the name of the query. Returns the flags for it. */
     String store(Map<String, Double> columns) throws IOException {
-        List<String[]> queries = Files.readAllLines(QUERIES).stream()
-                .map(line -> withoutArguments(line).split(" ", 2))
+        List<String[]> queries = NeedHistory.queries().entrySet().stream()
+                .map(query -> new String[] {query.getKey(), withoutArguments(query.getValue())})
                 .sorted(Comparator.comparing(query -> -query[1].length()))
                 .toList();
         HttpServer store = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -4,20 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.net.httpserver.HttpServer;
-import io.kubepods.GoldenFile;
 import io.kubepods.agent.plugin.SimulatedCluster.Result;
-import io.kubepods.dashboards.Dashboard;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -252,23 +247,6 @@ class AdviseTest extends AdviseFixture {
         } finally {
             store.stop(0);
         }
-    }
-
-    @Test
-    void theQueriesAreThoseOfTheDashboard() throws IOException {
-        Set<String> tables = Set.of("Requests to write into the manifests", "Withheld values");
-        Stream<String> columns = Dashboard.all().stream()
-                .flatMap(dashboard -> dashboard.panels().stream()
-                        .filter(panel -> tables.contains(panel.title()))
-                        .flatMap(panel -> panel.queries().stream())
-                        .map(query -> query.name() + " " + dashboard.expand(query.expression())));
-        GoldenFile.check(
-                Path.of("src/main/resources/io/kubepods/agent/plugin/workloads/queries.txt"),
-                Stream.concat(columns, Dashboard.lastValues().map(query -> query.name() + " " + query.expression()))
-                        .collect(Collectors.joining(
-                                "\n",
-                                "# Queries of the dashboard \"Recommended resources\". AdviseTest writes them with -Dgolden.update.\n",
-                                "\n")));
     }
 
     /** As in commit 64de99bd: no observed time, a need for every setting, and lower values at once. */

@@ -29,11 +29,11 @@ class HarmlessAdviceTest extends AdviseFixture {
             throws IOException {
         cluster.addDeployment("web", "containers: [" + container("c", template) + "]");
         String store = store(Map.of(
-                "Observed", 604_800.0,
+                "observed", 604_800.0,
                 "day:memory", 604_800.0,
-                "day:limits.memory", ofDay * MIB,
-                "requests.memory", need * MIB,
-                "limits.memory", need * MIB));
+                "highest-of-day:limits.memory", ofDay * MIB,
+                "need:requests.memory", need * MIB,
+                "need:limits.memory", need * MIB));
 
         Result patch = cluster.run("advise deploy/web -o patch" + store);
 
@@ -41,9 +41,10 @@ class HarmlessAdviceTest extends AdviseFixture {
     }
 
     @Test
-    void onlyTheDashboardsRuleSaysWhetherADayWasObserved() throws IOException {
+    void theObservedTimeAloneDoesNotMakeADay() throws IOException {
         cluster.addDeployment("web", "containers: [" + container("c", "- 1Gi - -") + "]");
-        String store = store(Map.of("Observed", 90_000.0, "requests.memory", 100 * MIB));
+        String store = store(
+                Map.of("observed", 90_000.0, "need:requests.memory", 100 * MIB, "last:limits.memory", 2048 * MIB));
 
         assertEquals("- - - -", patched(cluster.run("advise deploy/web -o patch" + store)));
     }
