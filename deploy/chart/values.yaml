@@ -168,9 +168,12 @@ plugin:
   rbac: true
   # Who gets these roles, as in a RoleBinding: [{kind: Group, name: on-call}]
   subjects: []
-  # The Service from which advise reads the history. Lets them query it: monitoring/prometheus-operated:9090
-  # It allows every GET request. VictoriaMetrics needs -deleteAuthKey, or they can delete series.
+  # The Service from which advise reads the history: monitoring/prometheus-operated:9090
+  # A role for it allows every GET request, not only queries. So they get one only for the usual Services of Prometheus and Thanos Query, where
+  # a GET changes nothing.
   prometheus: ""
+  # Give them that role for any other Service too. On VictoriaMetrics, a GET can write series and delete data; see agent/PLUGIN.md.
+  prometheusAllowEveryGet: false
 
 # For the Prometheus Operator.
 podMonitor:

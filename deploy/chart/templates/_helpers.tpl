@@ -154,3 +154,20 @@ httpGet: {path: {{ last . }}, port: metrics, scheme: {{ $.Values.web.tls | terna
 {{- fail "kubelet.insecureSkipTlsVerify needs kubelet.config or kubelet.stats: nothing else is asked of the kubelet." }}
 {{- end }}
 {{- end }}
+
+{{- /*
+plugin.prometheus, if the plugin's users may send it every GET request; otherwise empty. RBAC cannot limit services/proxy to the path of queries.
+An unknown store does not fail the installation, because the values of older releases have no consent.
+
+These are the names and ports that the Prometheus Operator, kube-prometheus, kube-prometheus-stack, the chart prometheus and Thanos' charts use. Both
+programs change nothing on a GET (web/web.go and web/api/v1/api.go of Prometheus, pkg/api/query/v1.go of Thanos). A Service that is only called
+prometheus is not among them: it may lead to a replacement.
+*/}}
+{{- define "kubepods-exporter.grantedStore" -}}
+{{- $plugin := .Values.plugin }}
+{{- $readOnly := list "prometheus-(operated|k8s):9090" "(.+-)?kube-prom.*-prometheus:9090" "(.+-)?prometheus-server:80"
+  "(.+-)?thanos-query(-frontend)?:(9090|10902)" }}
+{{- if or $plugin.prometheusAllowEveryGet (regexMatch (printf "/(%s)$" (join "|" $readOnly)) $plugin.prometheus) }}
+{{- $plugin.prometheus }}
+{{- end }}
+{{- end }}

@@ -52,7 +52,7 @@ automountServiceAccountToken: false
 {{- include "kubepods-exporter.role" (list . (print $name "-token") "" (list $account)) }}
   - {nonResourceURLs: [/kubepods-exporter/*], verbs: [get]}
 {{- end }}
-{{- with $plugin.prometheus }}
+{{- with include "kubepods-exporter.grantedStore" . }}
 {{- include "kubepods-exporter.role" (list $ (print $name "-prometheus") (dir .) $plugin.subjects) }}
   - {apiGroups: [""], resources: [services/proxy], resourceNames: [{{ base . | quote }}], verbs: [get]}
 {{- end }}

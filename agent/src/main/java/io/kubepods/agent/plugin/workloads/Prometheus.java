@@ -153,7 +153,8 @@ public final class Prometheus {
                 throw failed(
                         service,
                         isForbidden
-                                ? "you need the permission to get services/proxy for it. The chart grants it with plugin.prometheus"
+                                ? "you need the permission to get services/proxy for it. The chart grants it with plugin.prometheus."
+                                        + " Stores other than Prometheus and Thanos also need plugin.prometheusAllowEveryGet"
                                 : ErrorMessages.of(e),
                         e);
             }
