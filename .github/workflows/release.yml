@@ -13,8 +13,8 @@ jobs:
   release:
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 17, cache: maven}
       - name: Compare the tag with the version
         id: version
@@ -32,28 +32,36 @@ jobs:
       - name: Check the chart
         run: deploy/check
       - name: Look for known vulnerabilities in the bill of materials
-        uses: anchore/scan-action@v6
-        with: {sbom: agent/target/bom.json, severity-cutoff: high, only-fixed: true}
+        uses: anchore/scan-action@v7
+        with: {sbom: agent/target/bom.json, severity-cutoff: high, only-fixed: true, output-format: table}
 
-      - uses: docker/setup-qemu-action@v3
-      - uses: docker/setup-buildx-action@v3
+      - uses: docker/setup-qemu-action@v4
+      - uses: docker/setup-buildx-action@v4
       - name: Run the demo in the image of each platform
         run: |
-          for platform in linux/amd64 linux/arm64; do
-            docker buildx build --platform "$platform" --load --tag demo .
-            docker run --detach --rm --name demo --platform "$platform" --read-only --tmpfs /tmp --publish 127.0.0.1:10990:10990 \
-              demo --demo --web.listen-address=:10990
+          for arch in amd64 arm64; do
+            docker buildx build --platform "linux/$arch" --load --tag "candidate:$arch" .
+            docker run --detach --rm --name demo --platform "linux/$arch" --read-only --tmpfs /tmp --publish 127.0.0.1:10990:10990 \
+              "candidate:$arch" --demo --web.listen-address=:10990
             curl --silent --show-error --fail --retry 100 --retry-delay 3 --retry-all-errors http://127.0.0.1:10990/metrics |
               grep --count ^kubepods_container_cpu_throttle_ratio
             docker stop demo
           done
-      - uses: docker/login-action@v3
+      # The bill of materials has neither Debian's packages nor the Java runtime.
+      - name: Look for known vulnerabilities in the image for amd64
+        uses: anchore/scan-action@v7
+        with: {image: "docker:candidate:amd64", severity-cutoff: high, only-fixed: true, output-format: table}
+      - name: Look for known vulnerabilities in the image for arm64
+        uses: anchore/scan-action@v7
+        with: {image: "docker:candidate:arm64", severity-cutoff: high, only-fixed: true, output-format: table}
+
+      - uses: docker/login-action@v4
         with: {registry: ghcr.io, username: "${{ github.actor }}", password: "${{ github.token }}"}
       - uses: sigstore/cosign-installer@v3
-      - uses: azure/setup-helm@v4
-      - name: Push the image
+      - uses: azure/setup-helm@v5
+      - name: Push the image, from the layers that were built above
         id: image
-        uses: docker/build-push-action@v6
+        uses: docker/build-push-action@v7
         with:
           context: .
           platforms: linux/amd64,linux/arm64

@@ -17,9 +17,9 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: {persist-credentials: false}
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 17, cache: maven}
       - run: ./mvnw --batch-mode --no-transfer-progress -Pstress verify
 
@@ -32,20 +32,20 @@ jobs:
       options: --init --privileged --tmpfs /dev/shm:exec,size=12g
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git unzip zstd
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: {persist-credentials: false, fetch-depth: 0} # the released commits are built too
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           cache: maven
           java-version: |
             25
             17
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with: {node-version: 20}
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: /var/cache/kubepods-lab/kernel-*
           key: kernel-${{ hashFiles('agent/src/test/lab/build-kernel') }}
