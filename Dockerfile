@@ -20,7 +20,7 @@ COPY deploy/train deploy/StaticApiServer.java /tmp/
 RUN grep -v AOTCache java.options >/tmp/options && /tmp/train app.aot /opt/jre/bin/java @/tmp/options
 
 # glibc, certificates, users, and no shell.
-FROM gcr.io/distroless/base-nossl-debian12:nonroot
+FROM gcr.io/distroless/base-nossl-debian13:nonroot
 COPY --from=runtime /opt/jre /opt/jre
 COPY --from=runtime /opt/kubepods-exporter /opt/kubepods-exporter
 ENV PATH=/opt/jre/bin
