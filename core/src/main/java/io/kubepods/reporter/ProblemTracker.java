@@ -76,8 +76,10 @@ public final class ProblemTracker {
         List<OngoingProblem> problems = List.of();
         long turn;
 
-        /** A hash of the pod's version and its ends. */
-        int inputs;
+        @Nullable
+        Pod version;
+
+        int hashOfEnds;
     }
 
     /**
@@ -115,11 +117,12 @@ public final class ProblemTracker {
         for (Subject subject : subjects) {
             Tracked pod = subject.tracked;
             PodState state = subject.state;
-            int inputs = endsOfPod.getOrDefault(subject.uid, 0)
-                    + (state == null ? 0 : System.identityHashCode(state.pod()) + 1);
-            if (due-- > 0 || pod.turn == 0 || pod.inputs != inputs) {
+            Pod version = state == null ? null : state.pod();
+            int ends = endsOfPod.getOrDefault(subject.uid, 0);
+            if (due-- > 0 || pod.turn == 0 || pod.hashOfEnds != ends || !Objects.equals(pod.version, version)) {
                 pod.turn = ++turns;
-                pod.inputs = inputs;
+                pod.version = version;
+                pod.hashOfEnds = ends;
                 pod.problems = ongoing(subject, diagnose(subject, node), now);
             }
             tracked.put(subject.uid, pod);

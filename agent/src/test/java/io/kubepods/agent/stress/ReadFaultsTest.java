@@ -140,6 +140,7 @@ class ReadFaultsTest {
         Set<String> others = other.lines().collect(Collectors.toSet());
         return output.lines()
                 .filter(line -> !line.startsWith("#") && !others.contains(line) && !isRank(line))
+                .filter(line -> !line.startsWith("kubepods_node_problems "))
                 .toList();
     }
 

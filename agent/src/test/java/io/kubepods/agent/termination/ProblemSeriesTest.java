@@ -3,12 +3,14 @@ package io.kubepods.agent.termination;
 import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.podPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
 import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.Profile;
+import io.kubepods.agent.pods.ApiPods;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.reporter.ProblemTracker;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -95,6 +98,29 @@ class ProblemSeriesTest extends EndsNode {
         }
         ticks(2);
         assertEquals(180, scrapeAfter(1).size());
+    }
+
+    @Test
+    void aFloodInOneNamespaceDoesNotHideAnother() throws IOException {
+        use(1_000, containerPath(1, 1));
+        String waiting = "{name: c%d, state: {waiting: {reason: ErrImagePull}}}";
+        for (int pod = 2; pod < 152; pod++) {
+            super.run(pod);
+            pods.put(ApiPods.read(dated("""
+                    {metadata: {namespace: flood, name: p%d, uid: %s}, spec: {containers: [%s]},
+                     status: {conditions: [{type: Ready, status: 'False', lastTransitionTime: NOW-600}], containerStatuses: [%s]}}""".formatted(
+                            pod, PlainNode.uid(pod), eight("{name: c%d}"), eight(waiting)))));
+        }
+        List<String> series = scrapeAfter(1);
+        assertEquals(ProblemTracker.MAX_PROBLEMS, series.size());
+        assertTrue(series.contains(NEAR_LIMIT));
+        assertEquals(201, sampler.droppedProblems());
+        assertEquals(series, scrapeAfter(1));
+        assertEquals(201, sampler.droppedProblems());
+    }
+
+    private static String eight(String format) {
+        return IntStream.range(0, 8).mapToObj(format::formatted).collect(Collectors.joining(", "));
     }
 
     @Test
