@@ -2,12 +2,12 @@ package io.kubepods.agent;
 
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.cli.LocalNode;
+import io.kubepods.agent.events.VerdictEvents;
 import io.kubepods.agent.kube.ApiClient;
 import io.kubepods.agent.pods.KubeletStats;
 import io.kubepods.agent.pods.PodEvents;
 import io.kubepods.agent.pods.PodWatcher;
 import io.kubepods.agent.pods.PodsFile;
-import io.kubepods.agent.text.SafeText;
 import io.kubepods.kernel.Errno;
 import io.kubepods.kernel.Inotify;
 import io.kubepods.kernel.KernelLogDevice;
@@ -16,6 +16,7 @@ import io.kubepods.kubelet.PodSource;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.storage.DiskSpace;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
 import io.kubepods.termination.Terminations;
@@ -30,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +50,7 @@ public final class Node implements LocalNode {
     final @Nullable PodsFile pods;
     final @Nullable PodWatcher watcher;
     final @Nullable PodEvents events;
+    private final @Nullable VerdictEvents verdicts;
     private final @Nullable KubeletStats stats;
     final KernelLogDevice kernelLog;
     final @Nullable StateFile state;
@@ -101,6 +104,8 @@ public final class Node implements LocalNode {
         PosixFiles files = new PosixFiles();
         sampler = new NodeSampler(files, files, cgroupfs, procfs, names, demo == null ? clock : demo::nanos);
         sampler.advisor().configure(config.metrics().advice(), !hasMultiGenLru(cgroupfs));
+        Supplier<DiskSpace> diskSpace = stats == null ? () -> DiskSpace.OFF : stats::diskSpace;
+        verdicts = events == null ? null : new VerdictEvents(sampler, diskSpace, events::offer);
         saver = state == null ? null : new StateSaver(state, sampler, threads.apply("state file"));
         podsThread = demo == null ? threads.apply("pods file") : Runnable::run; // the demo writes it in each tick
         watches = Inotify.open();
@@ -118,7 +123,7 @@ public final class Node implements LocalNode {
             watcher.start();
         }
         if (stats != null) {
-            sampler.useDiskSpace(stats::diskSpace);
+            sampler.useDiskSpace(diskSpace);
             stats.start();
         }
     }
@@ -223,8 +228,12 @@ public final class Node implements LocalNode {
         if (saver != null) {
             saver.saveChanges(clock.getAsLong());
         }
-        sampler.takeNewOoms().forEach(this::report);
-        sampler.terminations(Terminations::drainNews).forEach(Node::log);
+        sampler.takeNewOoms().forEach(Node::log);
+        List<Termination> ends = sampler.terminations(Terminations::drainNews);
+        ends.forEach(Node::log);
+        if (verdicts != null) {
+            verdicts.tick(ends, clock.getAsLong());
+        }
     }
 
     /** An OOM incident has a line of its own. It gets a second one only to name those that filled the node. */
@@ -235,19 +244,8 @@ public final class Node implements LocalNode {
         }
     }
 
-    private void report(OomIncident incident) {
-        String line = IncidentReporter.line(incident);
-        log.info("{}", line);
-        if (events != null) {
-            events.offer(new PodEvents.PodEvent(
-                    incident.time(),
-                    incident.namespace(),
-                    incident.pod(),
-                    incident.podUid(),
-                    incident.container() + "/" + incident.cause().label(),
-                    "OOMKill",
-                    SafeText.of(line)));
-        }
+    private static void log(OomIncident incident) {
+        log.info("{}", IncidentReporter.line(incident));
     }
 
     @Override
@@ -255,7 +253,12 @@ public final class Node implements LocalNode {
         if (saver != null) {
             saver.saveLast(clock.getAsLong());
         }
-        sampler.takeLastOoms().forEach(this::report);
+        for (OomIncident unnamed : sampler.takeLastOoms()) {
+            log(unnamed);
+            if (verdicts != null) {
+                verdicts.report(Termination.of(unnamed));
+            }
+        }
         if (watcher != null) {
             watcher.close();
         }

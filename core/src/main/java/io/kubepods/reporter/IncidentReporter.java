@@ -40,9 +40,13 @@ public final class IncidentReporter {
     }
 
     private static String line(OomIncident oom, Problem problem) {
+        return subject(oom) + ": " + ProblemLine.of(problem);
+    }
+
+    public static String subject(OomIncident oom) {
         String container = oom.container().isEmpty() ? " (container unknown)" : "/" + oom.container();
         String subject = oom.pod().isEmpty() ? "a deleted pod" : path(oom.namespace(), oom.pod()) + container;
-        return "OOM kill in " + subject + ": " + ProblemLine.of(problem);
+        return "OOM kill in " + subject;
     }
 
     private static String path(String namespace, String pod) {

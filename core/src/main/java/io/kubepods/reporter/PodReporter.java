@@ -122,6 +122,12 @@ public final class PodReporter {
                 dropped);
     }
 
+    /** Returns the problems that last now, without ends. */
+    public static List<Problem> problems(NodeModel model, PodState pod, Instant now) {
+        return Diagnosis.of(new FactsCollector(model, List.of(), now).of(pod), List.of())
+                .problems();
+    }
+
     /** @param ends of a pod without a cgroup, the newest first; at least one */
     public static PodReport ended(
             NodeModel model,

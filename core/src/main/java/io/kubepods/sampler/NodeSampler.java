@@ -46,6 +46,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -341,6 +342,14 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         model.setDiskSpace(diskSpace.get());
         advisor.update(ooms(), now);
         return look.apply(model);
+    }
+
+    /** Passes the model to {@code look}. Reads files only if the last sample is older than this. */
+    public synchronized void recentSample(long maxAgeNanos, Consumer<NodeModel> look) {
+        if (sampledAt == 0 || clock.getAsLong() - sampledAt >= maxAgeNanos) {
+            sample(Set.of(), read -> read);
+        }
+        look.accept(model);
     }
 
     public NodeReport nodeReport() {

@@ -114,7 +114,7 @@ public final class Options {
     @Option(
             names = "--kube.events",
             description =
-                    "Create an Event on the pod for each OOM, with its cause and the limit, at most one per minute"
+                    "Create an Event with the verdict for OOM kills, leaks, and other ends whose cause the agent knows, at most one per minute"
                             + " for the same container and cause. Needs permission to create events.")
     private boolean events;
 

@@ -1,5 +1,7 @@
 package io.kubepods.agent.pods;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.ObjectReference;
@@ -7,17 +9,20 @@ import io.kubepods.agent.kube.ApiClient;
 import io.kubepods.agent.kube.ApiException;
 import io.kubepods.fairness.FairShare;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PodEvents implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PodEvents.class);
-    private static final String COMPONENT = "kubepods-exporter";
+    public static final String COMPONENT = "kubepods-exporter";
     private static final String RULE = "{apiGroups: [\"\"], resources: [events], verbs: [create]}";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_WAITING = 100;
@@ -70,9 +75,17 @@ public final class PodEvents implements AutoCloseable {
      * @param podUid as in the name of its cgroup
      * @param kind identifies the container and the problem; the rate is limited for each pod and kind
      * @param message a sentence
+     * @param identity if not null, the API server accepts only one event with it, also from several agents
      */
     public record PodEvent(
-            Instant time, String namespace, String pod, String podUid, String kind, String reason, String message) {}
+            Instant time,
+            String namespace,
+            String pod,
+            String podUid,
+            String kind,
+            String reason,
+            String message,
+            @Nullable String identity) {}
 
     private record Waiting(PodEvent event, String message) {}
 
@@ -98,18 +111,20 @@ public final class PodEvents implements AutoCloseable {
         return rateLimiter.dropped();
     }
 
-    /** Queues an event, unless there were too many. */
-    public void offer(PodEvent event) {
+    /** Queues an event. Returns false if there were too many. */
+    public boolean offer(PodEvent event) {
         if (event.namespace().isEmpty()) {
-            return; // the pod's name is not known yet
+            return false; // the pod's name is not known yet
         }
         int rejected =
                 rateLimiter.tryAcquire(event.namespace(), event.podUid() + "/" + event.kind(), nanos.getAsLong());
         if (rejected == EventRateLimiter.REJECTED) {
-            return;
+            return false;
         }
         String times = rejected == 1 ? " more time" : " more times";
-        String more = rejected == 0 ? "" : " This happened " + rejected + times + " since the last event.";
+        String more = rejected == 0 || event.identity() != null
+                ? ""
+                : " This happened " + rejected + times + " since the last event.";
         synchronized (waiting) {
             waiting.add(0, new Waiting(event, event.message() + more));
             if (FAIR.trim(waiting, MAX_WAITING).isEmpty()) {
@@ -118,6 +133,7 @@ public final class PodEvents implements AutoCloseable {
                 failed.incrementAndGet();
             }
         }
+        return true;
     }
 
     private void writeOldest() {
@@ -141,6 +157,9 @@ public final class PodEvents implements AutoCloseable {
                             .create());
             written.incrementAndGet();
         } catch (ApiException e) {
+            if (e.status() == HttpURLConnection.HTTP_CONFLICT) {
+                return; // an earlier agent has written it
+            }
             failed.incrementAndGet();
             if (!errorLogged && !closed) {
                 errorLogged = true;
@@ -160,7 +179,11 @@ public final class PodEvents implements AutoCloseable {
         String time = event.time().truncatedTo(ChronoUnit.SECONDS).toString();
         // Unique even for two events at one moment, and after a restart of the agent.
         lastSuffix = Math.max(lastSuffix + 1, System.currentTimeMillis() * 1_000);
-        String name = shorten(event.pod(), MAX_NAME).replaceFirst("[-.]+$", "") + "." + Long.toHexString(lastSuffix);
+        String identity = event.identity();
+        long suffix = identity == null
+                ? lastSuffix
+                : UUID.nameUUIDFromBytes(identity.getBytes(UTF_8)).getLeastSignificantBits();
+        String name = shorten(event.pod(), MAX_NAME).replaceFirst("[-.]+$", "") + "." + Long.toHexString(suffix);
         return new EventBuilder()
                 .withNewMetadata()
                 .withName(name)

@@ -382,6 +382,11 @@ public final class TestApiServer implements AutoCloseable {
     private void create(HttpExchange exchange) throws IOException {
         String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
         if (isAccepted(exchange)) {
+            String name = new ObjectMapper().readTree(body).at("/metadata/name").toString();
+            if (!name.isEmpty() && created.stream().anyMatch(each -> each.contains("\"name\":" + name))) {
+                answer(exchange, 409, "{\"kind\":\"Status\",\"code\":409,\"reason\":\"AlreadyExists\"}");
+                return;
+            }
             created.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + body);
             answer(exchange, 201, body);
         }

@@ -39,13 +39,29 @@ class PodEventsTest {
     }
 
     private static PodEvent podEvent(String namespace, String pod, String kind, String message) {
-        return new PodEvent(TIME, namespace, pod, "uid-1", kind, "OOMKill", message);
+        return new PodEvent(TIME, namespace, pod, "uid-1", kind, "OOMKill", message, null);
     }
 
     private Event event(int index) {
         String request = server.created().get(index);
         assertTrue(request.startsWith("POST " + PATH + " "), request);
         return new KubernetesSerialization().unmarshal(request.substring(request.indexOf('{')), Event.class);
+    }
+
+    @Test
+    void theNextAgentDoesNotRepeatAnEventWithAnIdentity() throws Exception {
+        PodEvent leak = new PodEvent(TIME, "shop", "api-0", "uid-1", "api/leak", "MemoryGrows", "It grows.", "a/0");
+        events.offer(leak);
+        Wait.until("the event", () -> events.written() == 1);
+        try (PodEvents next = new PodEvents(new ApiClient(server.inCluster(), nanos::get), "worker-1", nanos::get)) {
+            next.offer(leak);
+            next.offer(podEvent("shop", "api-0", "api", "It was killed."));
+            Wait.until(
+                    "the other event",
+                    () -> next.written() > 0 && server.created().size() > 1);
+            assertEquals("OOMKill", event(1).getReason());
+            assertEquals(0, next.failed());
+        }
     }
 
     @Test

@@ -108,8 +108,7 @@ class ProblemSeriesTest extends EndsNode {
             super.run(pod);
             pods.put(ApiPods.read(dated("""
                     {metadata: {namespace: flood, name: p%d, uid: %s}, spec: {containers: [%s]},
-                     status: {conditions: [{type: Ready, status: 'False', lastTransitionTime: NOW-600}], containerStatuses: [%s]}}""".formatted(
-                            pod, PlainNode.uid(pod), eight("{name: c%d}"), eight(waiting)))));
+                     status: {conditions: [{type: Ready, status: 'False', lastTransitionTime: NOW-600}], containerStatuses: [%s]}}""".formatted(pod, PlainNode.uid(pod), eight("{name: c%d}"), eight(waiting)))));
         }
         List<String> series = scrapeAfter(1);
         assertEquals(ProblemTracker.MAX_PROBLEMS, series.size());

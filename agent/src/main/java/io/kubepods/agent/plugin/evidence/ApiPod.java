@@ -19,7 +19,7 @@ import tools.jackson.databind.node.MissingNode;
  * A pod as the API server has it at one time.
  *
  * @param parsed as an agent reads it
- * @param events those of this pod, without those of earlier pods of its name
+ * @param events those of this pod, without the agents' own, and without those of earlier pods of its name
  */
 record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
     static Optional<ApiPod> of(JsonNode json, Events events, Instant now) {
@@ -28,8 +28,8 @@ record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
                 .map(pod -> new ApiPod(
                         json,
                         pod,
-                        events.where(each ->
-                                each.uid().equals(pod.uid()) || each.uid().equals(pod.apiUid())),
+                        events.where(each -> !each.isOfAgent()
+                                && (each.uid().equals(pod.uid()) || each.uid().equals(pod.apiUid()))),
                         now));
     }
 

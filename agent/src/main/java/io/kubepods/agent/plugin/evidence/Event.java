@@ -3,6 +3,7 @@ package io.kubepods.agent.plugin.evidence;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 import static io.kubepods.diagnosis.HumanUnits.ago;
 
+import io.kubepods.agent.pods.PodEvents;
 import java.time.Instant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +16,7 @@ import tools.jackson.databind.JsonNode;
  * @param name of the object that it is about, like {@code kind} and {@code uid}
  * @param container "" if it is about the whole object
  * @param node "" unless a kubelet wrote it
+ * @param isOfAgent true if it is a verdict of one of our agents
  * @param related the namespace and name of a second object, or ""
  */
 public record Event(
@@ -23,6 +25,7 @@ public record Event(
         String uid,
         String container,
         String node,
+        boolean isOfAgent,
         boolean isWarning,
         String reason,
         String message,
@@ -52,6 +55,7 @@ public record Event(
                 text(object, "uid"),
                 container.matches() ? container.group(1) : "",
                 text(source, "component").equals("kubelet") ? text(source, "host") : "",
+                text(source, "component").equals(PodEvents.COMPONENT),
                 text(json, "type").equals("Warning"),
                 text(json, "reason"),
                 isCombined ? message.substring(COMBINED.length()) : message,

@@ -97,6 +97,7 @@ public record PodEvidence(
             addStatus(api, found);
             notChecked.addAll(gaps(api, found));
         }
+        found.addAll(Warnings.forgottenVerdicts(events, report, ooms, now));
         return Diagnosis.ordered(found, notChecked);
     }
 

@@ -4,12 +4,15 @@ import static io.kubepods.agent.kube.KubernetesJson.text;
 
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.NotReady;
+import io.kubepods.report.PodReport;
+import io.kubepods.termination.EndedContainer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** Passes on the warnings among a pod's Events that no problem accounts for. */
@@ -66,6 +69,34 @@ final class Warnings {
             }
         }
         return notes.values().stream().limit(MAX_NOTES).toList();
+    }
+
+    /** Returns the verdicts that only an agent's Events still have, because the agent or its record is gone. */
+    static List<Problem> forgottenVerdicts(Events events, @Nullable PodReport report, List<Problem> ooms, Instant now) {
+        Map<String, Problem> notes = new LinkedHashMap<>();
+        for (Event event : events.where(Event::isOfAgent).all()) {
+            boolean isKnown = report == null
+                    ? event.reason().equals("OOMKill") && !ooms.isEmpty()
+                    : event.reason().equals("MemoryGrows") || hasRecord(report, event);
+            if (!isKnown) {
+                notes.putIfAbsent(
+                        event.reason(),
+                        PluginKind.WARNING
+                                .note("an earlier verdict of the agent")
+                                .evidence(event.sentence(now))
+                                .build());
+            }
+        }
+        return notes.values().stream().limit(MAX_NOTES).toList();
+    }
+
+    /** A newer record counts too. An agent that has lost its state knows the ends only from the status. */
+    private static boolean hasRecord(PodReport report, Event event) {
+        return report.ooms().stream().anyMatch(oom -> !oom.time().isBefore(event.first()))
+                || report.terminations().stream()
+                        .filter(end -> !end.time().isBefore(event.first()))
+                        .anyMatch(end -> end.containers().isEmpty()
+                                || end.containers().stream().anyMatch(EndedContainer::watched));
     }
 
     private static boolean isNews(ApiPod pod, Event event, List<Problem> known) {

@@ -106,6 +106,18 @@ class PodEvidenceTest {
     }
 
     @Test
+    void anAgentsEventIsQuotedOnlyIfTheAgentNoLongerKnowsItsVerdict() {
+        Scene scene = new Scene()
+                .status("ready: true, state: {running: {startedAt: @500}}")
+                .event("source: {component: kubepods-exporter, host: oak}, type: Warning, reason: OOMKill,"
+                        + " message: Look for a leak., firstTimestamp: @60");
+        scene.expect("", "earlier verdict of the agent", "Look for a leak.", "!warning");
+        scene.agent("time: @0").expect("", "Look for a leak.");
+        scene.agent("time: @0, ooms: [{time: @60, cause: container_limit, sentence: x}]")
+                .expect("", "!leak", "!OOMKill");
+    }
+
+    @Test
     void anInitContainerIsNamedInsteadOfThoseThatWaitForIt() {
         Scene scene = waiting(600, "reason: PodInitializing").set("/spec", "initContainers: [{name: migrate}]");
         scene.set("/status", "initContainerStatuses: [{name: migrate, state: {running: {startedAt: @500}}}]")

@@ -1,0 +1,171 @@
+package io.kubepods.agent.termination;
+
+import static io.kubepods.PlainNode.containerPath;
+import static io.kubepods.PlainNode.podPath;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.PlainNode;
+import io.kubepods.agent.events.VerdictEvents;
+import io.kubepods.agent.pods.ApiPods;
+import io.kubepods.agent.pods.PodEvents.PodEvent;
+import io.kubepods.growth.FloorHistories;
+import io.kubepods.storage.DiskSpace;
+import io.kubepods.termination.Terminations;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which verdicts become Events. Nothing scrapes this agent. */
+class VerdictEventsTest extends EndsNode {
+    private static final String SLOW_DELETION = "deletionTimestamp: NOW, deletionGracePeriodSeconds: 30";
+
+    private final List<PodEvent> events = new ArrayList<>();
+    private @Nullable VerdictEvents verdicts;
+    private double mebibytes = 36;
+
+    @Override
+    void ticks(int count) {
+        if (verdicts == null) {
+            verdicts = new VerdictEvents(sampler, () -> DiskSpace.OFF, events::add);
+        }
+        for (int i = 0; i < count; i++) {
+            super.ticks(1);
+            verdicts.tick(sampler.terminations(Terminations::drainNews), nanos());
+        }
+    }
+
+    @Override
+    void installAgent() {
+        super.installAgent();
+        verdicts = null;
+    }
+
+    @Test
+    void aLeakAndItsKillHaveOneEventEach() throws IOException {
+        grow(11, 20);
+        assertEquals("MemoryGrows", reasons());
+        assertHas("Container main: its memory grows by 11Mi a minute, and will reach its limit of 256Mi", message(0));
+        node.count(containerPath(1, 1), PlainNode.Event.OOM, 1);
+        node.count(containerPath(1, 1), PlainNode.Event.OOM_KILL, 1);
+        ticks(2);
+        end("", ALWAYS, exit(1, 137, "OOMKilled"));
+        assertHas(
+                "OOM kill in shop/p1/main: OOM-killed at its memory limit of 256Mi. Its memory grew steadily",
+                message(1));
+        assertHas("Look for a leak.", message(1));
+        restartAgent();
+        installAgent();
+        ticks(30);
+        assertEquals("MemoryGrows OOMKill", reasons());
+    }
+
+    @Test
+    void aLeakKeepsItsIdentityAfterARestartAndIsRepeatedBeforeItsEventExpires() {
+        grow(1, 200);
+        int before = events.size();
+        FloorHistories.State saved = sampler.floors();
+        installAgent();
+        sampler.restore(saved);
+        grow(1, 2);
+        assertEquals(before + 1, events.size());
+        assertEquals(events.get(before - 1).identity(), events.get(before).identity());
+        assertNotEquals(events.get(0).identity(), events.get(before).identity());
+    }
+
+    @Test
+    void steadyMemoryHasNoEvent() {
+        mebibytes = 240;
+        grow(0, 20);
+        assertEquals("", reasons());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, Error, ''", "137, Error, ''", "0, Completed, ''", "137, OOMKilled, ''", "1, OOMKilled, ExitCause"})
+    void anExitHasAnEventOnlyIfTheAgentKnowsMore(int code, String reason, String expected) {
+        end("", ALWAYS + ", containers: [{name: main, livenessProbe: {}}]", exit(1, code, reason));
+        assertEquals(1, log().all().size());
+        assertEquals(expected, reasons());
+    }
+
+    @Test
+    void aPreemptionHasNone() {
+        end(DELETED, "", target("PreemptionByScheduler") + exit(1, 143, "Error"));
+        assertEquals("preempted", causes());
+        assertEquals("", reasons());
+    }
+
+    @Test
+    void aKillAfterTheGracePeriodHasOne() {
+        String deleted = dated(SLOW_DELETION.replace("NOW", "NOW+30"));
+        show(deleted, ALWAYS, mains(running("main", 1)));
+        ticks(29);
+        end(deleted, ALWAYS, exit(1, 137, "Error"));
+        assertEquals("KilledAfterGracePeriod", reasons());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop, shop/hog", "secret, a pod of another namespace"})
+    void anEvictionNamesOnlyPodsOfItsNamespace(String namespace, String shown) {
+        evictBeside(namespace, "hog");
+        assertEquals("EvictionCause", reasons());
+        assertHas("before, " + shown + " grew by", message(0));
+        assertHas("Limit or reserve the memory of " + shown + ".", message(0));
+        assertFalse(message(0).contains("secret"), message(0));
+        installAgent();
+        ticks(30);
+        assertEquals("evicted", causes());
+        assertEquals(1, events.size());
+    }
+
+    @Test
+    void aLongVerdictKeepsItsFix() {
+        evictBeside("shop", "a".repeat(253), "b".repeat(253));
+        assertTrue(line().length() > 940, line());
+        assertTrue(message(0).length() <= 940, message(0));
+        assertTrue(message(0).endsWith("covers this pod's use protects it."), message(0));
+    }
+
+    private void evictBeside(String namespace, String... names) {
+        for (int i = 0; i < names.length; i++) {
+            run(2 + i);
+            pods.put(ApiPods.read("{metadata: {namespace: %s, name: %s, uid: %s}, spec: {containers: [{name: main}]}}"
+                    .formatted(namespace, names[i], PlainNode.uid(2 + i))));
+        }
+        ticks(60);
+        for (int i = 0; i < names.length; i++) {
+            use(900, podPath(2 + i));
+        }
+        ticks(30);
+        end("", "", target("TerminationByKubelet") + EVICTED);
+    }
+
+    private void grow(double perMinute, int minutes) {
+        for (int i = 0; i < 12 * minutes; i++) {
+            mebibytes += perMinute / 12;
+            long anon = (long) (mebibytes * (1 << 20));
+            for (String cgroup : List.of(podPath(1), containerPath(1, 1))) {
+                node.write(cgroup, "memory.max", (256 << 20) + "\n");
+                node.write(cgroup, "memory.current", anon + "\n");
+                node.write(cgroup, "memory.stat", "anon " + anon + "\ninactive_file 0\nactive_file 0\n");
+            }
+            second += 4;
+            ticks(1);
+        }
+    }
+
+    private String reasons() {
+        return events.stream().map(PodEvent::reason).collect(Collectors.joining(" "));
+    }
+
+    private String message(int index) {
+        return events.get(index).message();
+    }
+}
