@@ -66,7 +66,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "                                              this node, names from the API server",
             "  kubepods-exporter --pods.file=pods.json     this node, names from a file",
             "  kubepods-exporter snapshot | grep oom_kill  read once, print, exit",
-            "  kubepods-exporter explain shop/order-api    a pod's spec compared with the kernel",
+            "  kubepods-exporter explain shop/order-api    why a pod ended or is slow",
             "  kubepods-exporter top                       the containers with the worst problems",
             "  kubepods-exporter advise                    requests and limits that should change"
         })
@@ -235,9 +235,8 @@ public final class Commands implements Callable<Integer> {
             mixinStandardHelpOptions = true,
             customSynopsis = "kubepods-exporter explain POD [-o text|json] [FLAGS]",
             description =
-                    "Compare a pod's spec with what the kernel enforces, and show when it would be evicted or killed"
-                            + " if memory runs short. Asks the agent on --web.listen-address. Reads the files itself"
-                            + " with --pods.file.")
+                    "Say why a pod ended or is slow, and what to do. Also compares its spec with what the kernel enforces."
+                            + " Asks the agent on --web.listen-address. Reads the files itself with --pods.file.")
     int explain(
             @Parameters(paramLabel = "POD", description = "NAMESPACE/NAME, NAMESPACE/NAME/CONTAINER, or NAME.")
                     String pod,

@@ -2,6 +2,8 @@ package io.kubepods.agent.kube;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Set;
+import io.fabric8.kubernetes.api.model.StatusDetails;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.RequestConfig;
@@ -16,9 +18,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpTimeoutException;
 import java.net.http.WebSocketHandshakeException;
 import java.time.Duration;
 import java.util.Objects;
@@ -29,7 +29,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
-import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import tools.jackson.core.JacksonException;
@@ -44,17 +43,16 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ApiClient implements RequestSender, AutoCloseable {
     private static final Duration ERROR_BODY_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_ERROR_BODY = 10_000;
-    private static final Pattern HEADER_VALUE = Pattern.compile("[\\t\\x20-\\x7e\\x80-\\xff]*");
-    private static final Pattern SECONDS = Pattern.compile("\\d{1,4}");
+    private static final int MAX_REDIRECTS = 10;
+    private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+    static final Pattern SECONDS = Pattern.compile("\\d{1,4}");
 
     /** Since this version, the JDK's request timeout includes the body of the response. */
     private static final int TIMEOUT_INCLUDES_BODY = 26;
 
     private final ApiServer server;
     private final LongSupplier nanos;
-    private ClientTls tls;
-    private KubernetesClient client;
-    private volatile Login latest = Login.NONE;
+    private final Connection connection;
     private final AtomicReference<@Nullable ResponseBody> response;
     private volatile boolean closed;
 
@@ -68,8 +66,7 @@ public final class ApiClient implements RequestSender, AutoCloseable {
         this.nanos = nanos;
         this.response = response;
         try {
-            tls = server.tls(Login.NONE);
-            client = connect(tls);
+            connection = new Connection(server);
         } catch (ApiException e) {
             throw new IOException("Cannot use the API server at " + server.url() + ": " + e.getMessage() + ".", e);
         }
@@ -107,6 +104,36 @@ public final class ApiClient implements RequestSender, AutoCloseable {
         }
     }
 
+    private interface Attempt<T> {
+        T send(Login login) throws ApiException, InterruptedException;
+    }
+
+    private <T> T send(Duration timeout, Attempt<T> attempt) throws ApiException, InterruptedException {
+        Credentials credentials = server.user().credentials();
+        Login login = credentials.get();
+        if (!server.transport().isPatient()) {
+            return attempt.send(login);
+        }
+        Retries retries = new Retries(timeout);
+        boolean isRenewed = false;
+        while (true) {
+            try {
+                return attempt.send(login);
+            } catch (ApiException e) {
+                if (e.status() == 401 && !isRenewed) {
+                    Login refused = login;
+                    login = credentials.get();
+                    isRenewed = true;
+                    if (login.equals(refused)) {
+                        throw e;
+                    }
+                } else if (!connection.tryOtherAddresses(e) && !retries.waitAfter(e)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     /**
      * Makes one typed call.
      *
@@ -115,8 +142,12 @@ public final class ApiClient implements RequestSender, AutoCloseable {
      */
     public <T> T call(String rule, Duration timeout, Function<KubernetesClient, @Nullable T> call)
             throws ApiException, InterruptedException {
-        Login login = server.user().credentials().get();
-        KubernetesClient current = clientFor(login);
+        return send(timeout, login -> call(login, rule, timeout, call));
+    }
+
+    private <T> T call(Login login, String rule, Duration timeout, Function<KubernetesClient, @Nullable T> call)
+            throws ApiException, InterruptedException {
+        KubernetesClient current = connection.clientFor(login);
         RequestConfig settings = new RequestConfigBuilder(
                         current.getConfiguration().getRequestConfig())
                 .withRequestTimeout((int) timeout.toMillis())
@@ -135,12 +166,13 @@ public final class ApiClient implements RequestSender, AutoCloseable {
                     e instanceof ResourceNotFoundException ? e.getCause() : e; // require() wraps every failure
             for (; cause instanceof KubernetesClientException wrapper; cause = cause.getCause()) {
                 if (wrapper.getStatus() != null) {
+                    StatusDetails details = wrapper.getStatus().getDetails();
                     throw refused(
                             login,
                             wrapper.getCode(),
                             Objects.toString(wrapper.getStatus().getMessage(), ""),
                             rule,
-                            "");
+                            details == null ? "" : Objects.toString(details.getRetryAfterSeconds(), ""));
                 }
             }
             // The parsers' messages would quote the response.
@@ -152,15 +184,24 @@ public final class ApiClient implements RequestSender, AutoCloseable {
                         "the response is not the expected JSON object (is this the API server, or a proxy or login page?)",
                         e);
             }
-            throw failed(cause == null ? e : cause, timeout);
+            throw connection.failed(cause == null ? e : cause, timeout);
         }
     }
 
     /** Streams the response. fabric8's lists and watches keep whole pods, and its watch over HTTP breaks on text that is not ASCII. */
     @Override
     public ResponseBody get(ApiRequest request) throws ApiException, InterruptedException {
-        Login login = server.user().credentials().get();
-        HttpResponse<InputStream> head = await(clientFor(login), request);
+        return send(request.timeout(), login -> get(login, request));
+    }
+
+    private ResponseBody get(Login login, ApiRequest request) throws ApiException, InterruptedException {
+        URI address = URI.create(server.url() + request.path());
+        HttpResponse<InputStream> head = await(connection.clientFor(login), address, request);
+        for (int i = 0; i < MAX_REDIRECTS && server.transport().isPatient() && REDIRECTS.contains(head.code()); i++) {
+            new ResponseBody(head.body(), ERROR_BODY_TIMEOUT, nanos).close();
+            address = redirect(address, head);
+            head = await(connection.clientFor(login), address, request);
+        }
         boolean isSuccess = head.isSuccessful();
         ResponseBody body =
                 new ResponseBody(head.body(), isSuccess ? request.bodyTimeout() : ERROR_BODY_TIMEOUT, nanos);
@@ -168,20 +209,38 @@ public final class ApiClient implements RequestSender, AutoCloseable {
         if (closed) {
             body.close();
         }
+        ResponseBody content = server.transport().compresses() && head.headers("Content-Encoding").contains("gzip") ? body.unzipped() : body;
         if (isSuccess) {
-            return body;
+            return content;
         }
-        try (body) {
+        try (content) {
             throw refused(
                     login,
                     head.code(),
-                    errorMessage(body),
+                    errorMessage(content),
                     request.rule(),
                     String.join(",", head.headers("Retry-After")));
         }
     }
 
-    private HttpResponse<InputStream> await(KubernetesClient current, ApiRequest request)
+    /** Unlike kubectl, this never sends the credentials to another server, or to a path that a Service behind the API server has chosen. */
+    private static URI redirect(URI from, HttpResponse<?> response) throws ApiException {
+        String location = String.join(",", response.headers("Location"));
+        try {
+            URI to = from.resolve(location);
+            if (from.getScheme().equals(to.getScheme())
+                    && from.getHost().equalsIgnoreCase(to.getHost())
+                    && ProxySetting.port(from) == ProxySetting.port(to)
+                    && !from.getPath().matches(".*/services/[^/]+/proxy/.*")) {
+                return to;
+            }
+        } catch (IllegalArgumentException e) {
+            // reported below
+        }
+        throw new ApiException(response.code(), "redirect to " + location.replaceFirst("\\?.*", "") + ", which is not followed", Duration.ZERO);
+    }
+
+    private HttpResponse<InputStream> await(KubernetesClient current, URI address, ApiRequest request)
             throws ApiException, InterruptedException {
         HttpClient http = current.getHttpClient()
                 .newBuilder()
@@ -191,29 +250,33 @@ public final class ApiClient implements RequestSender, AutoCloseable {
         Duration timeout = Runtime.version().feature() < TIMEOUT_INCLUDES_BODY
                 ? request.timeout()
                 : request.timeout().plus(request.maxBodyTime());
-        HttpRequest get = http.newHttpRequestBuilder()
-                .uri(server.url() + request.path())
-                .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .build();
+        HttpRequest.Builder get = http.newHttpRequestBuilder().uri(address).timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        if (server.transport().compresses()) {
+            get.header("Accept-Encoding", "gzip");
+        }
         try {
-            var coming = http.sendAsync(get, InputStream.class);
+            var coming = http.sendAsync(get.build(), InputStream.class);
             try {
                 return coming.get(request.timeout().toMillis() * 2, TimeUnit.MILLISECONDS);
             } finally {
                 coming.cancel(true);
             }
         } catch (ExecutionException | TimeoutException | UncheckedIOException e) {
-            throw failed(e, request.timeout());
+            throw connection.failed(e, request.timeout());
         }
     }
 
     /** Connects to a port of a pod. The pod does not see this client's credentials. */
     public PortForward forward(String namespace, String pod, int port, Duration timeout)
             throws ApiException, InterruptedException {
-        Login login = server.user().credentials().get();
+        return send(timeout, login -> forward(login, namespace, pod, port, timeout));
+    }
+
+    private PortForward forward(Login login, String namespace, String pod, int port, Duration timeout)
+            throws ApiException, InterruptedException {
         PortForward forward = new PortForward();
         try {
-            clientFor(login)
+            connection.clientFor(login)
                     .getHttpClient()
                     .newWebSocketBuilder()
                     .uri(URI.create(server.url() + "/api/v1/namespaces/" + namespace + "/pods/" + pod
@@ -234,10 +297,10 @@ public final class ApiClient implements RequestSender, AutoCloseable {
                                     + statusMessage(Objects.toString(
                                             refusal.getResponse().body(), "")),
                             "",
-                            "");
+                            refusal.getResponse().headers().firstValue("Retry-After").orElse(""));
                 }
             }
-            throw failed(e, timeout);
+            throw connection.failed(e, timeout);
         }
     }
 
@@ -246,56 +309,18 @@ public final class ApiClient implements RequestSender, AutoCloseable {
         return message.isEmpty() ? body : message;
     }
 
-    /** Replaces the client after a certificate or key was renewed. The JDK closes the old one's connections when it is collected. */
-    private synchronized KubernetesClient clientFor(Login login) throws ApiException {
-        if (!HEADER_VALUE.matcher(login.authorization()).matches()) { // the JDK's message would contain the token
-            throw new ApiException(Reason.TOKEN, "the token has a line end or another invalid character", null);
-        }
-        ClientTls current = server.tls(login);
-        if (!current.equals(tls)) {
-            client = connect(current);
-            tls = current;
-        }
-        latest = login;
-        return client;
-    }
-
-    private KubernetesClient connect(ClientTls with) throws ApiException {
-        return new ClientFactory(server, server.context(with), () -> latest.authorization()).create();
-    }
-
     private ApiException refused(Login login, int status, String message, String rule, String retryAfter) {
         if (status == 401) {
             server.user().credentials().reject(login);
         }
+        boolean hasRetryAfter = SECONDS.matcher(retryAfter).matches();
         return new ApiException(
                 status,
                 status == 403 && !rule.isEmpty()
                         ? message + " (the agent's ClusterRole needs the rule " + rule + ")"
                         : message,
-                Duration.ofSeconds(SECONDS.matcher(retryAfter).matches() ? Long.parseLong(retryAfter) : 0));
-    }
-
-    private ApiException failed(Throwable e, Duration timeout) {
-        InetSocketAddress proxy = server.proxy();
-        String through =
-                proxy == null ? "" : " (through the proxy " + proxy.getHostString() + ":" + proxy.getPort() + ")";
-        return new ApiException(Reason.CONNECTION, describe(e, timeout) + through, e);
-    }
-
-    private String describe(Throwable e, Duration timeout) {
-        boolean isHandshake = false;
-        for (Throwable at = e; at != null; at = at.getCause()) {
-            isHandshake |= at instanceof SSLHandshakeException;
-            if (at instanceof TimeoutException || at.getClass() == HttpTimeoutException.class) {
-                return "no response within " + timeout.toSeconds() + " s";
-            }
-        }
-        String message = ErrorMessages.of(e);
-        return isHandshake
-                ? "TLS: " + message + " (trusted certificates: "
-                        + server.trust().name() + ")"
-                : message;
+                Duration.ofSeconds(hasRetryAfter ? Long.parseLong(retryAfter) : 0),
+ hasRetryAfter);
     }
 
     /** The message of the Status object in an error response; "" if the body is incomplete or something else. */
@@ -319,6 +344,7 @@ public final class ApiClient implements RequestSender, AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        connection.close();
         ResponseBody current = response.get();
         if (current != null) {
             current.close();

@@ -3,16 +3,11 @@ package io.kubepods.agent.kube;
 import io.kubepods.agent.kube.ApiException.Reason;
 import io.kubepods.agent.kube.Credentials.Login;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -20,10 +15,9 @@ import org.jspecify.annotations.Nullable;
  * The address of the API server, how to connect to it, and the agent's credentials.
  *
  * @param url without a slash at the end
- * @param proxy null for a direct connection
  */
 public record ApiServer(
-        String url, Trust trust, User user, @Nullable InetSocketAddress proxy) {
+        String url, Trust trust, User user, Transport transport) {
     /**
      * How the server is verified.
      *
@@ -36,7 +30,16 @@ public record ApiServer(
             String name,
             @Nullable Source authorities,
             boolean verify,
-            @Nullable SNIHostName serverName) {}
+            @Nullable ServerName serverName) {}
+
+    /**
+     * @param proxy null for a direct connection
+     * @param isPatient true to repeat requests and follow redirects, as kubectl does
+     * @param compresses true to ask for gzip
+     */
+    record Transport(@Nullable URI proxy, boolean isPatient, boolean compresses) {
+        static final Transport DIRECT = new Transport(null, false, false);
+    }
 
     /** A text that may change. */
     @FunctionalInterface
@@ -67,18 +70,11 @@ public record ApiServer(
                         "service account " + serviceAccount,
                         () -> new Login("Bearer " + read("token file", token), "", ""),
                         List.of()),
-                null);
+                Transport.DIRECT);
     }
 
     public static ApiServer of(Path kubeconfig) throws IOException {
-        return new Kubeconfig(new KubeconfigFiles(List.of(kubeconfig), "--kube.config"), "", false).server();
-    }
-
-    /** Acts as another user, as with kubectl's --as and --as-group. */
-    public ApiServer as(String name, List<String> groups) {
-        List<String> headers = new ArrayList<>(List.of("Impersonate-User", name));
-        groups.forEach(group -> headers.addAll(List.of("Impersonate-Group", group)));
-        return new ApiServer(url, trust, new User(user.source(), user.credentials(), headers), proxy);
+        return new Kubeconfig(new KubeconfigFiles(List.of(kubeconfig), "--kube.config"), KubectlSettings.none(), false).server(Kuberc.NONE);
     }
 
     /**
@@ -86,34 +82,18 @@ public record ApiServer(
      * it is not set.
      */
     public ApiServer withProxyOf(UnaryOperator<String> environment) throws IOException {
-        return proxy != null ? this : new ApiServer(url, trust, user, ProxySetting.of(url, environment));
+        URI proxy = transport.proxy() != null ? transport.proxy() : ProxySetting.find(url, environment);
+        return new ApiServer(url, trust, user, new Transport(proxy, transport.isPatient(), transport.compresses()));
     }
 
     /** A kubelet, with the same token or certificate. It is on this node, so there is no proxy. Many have a self-signed certificate. */
     ApiServer kubelet(String host, int port, boolean verify) {
         Trust kubelet = new Trust(trust.name(), trust.authorities(), verify, null);
-        return new ApiServer(url(host, Integer.toString(port)), kubelet, user, null);
+        return new ApiServer(url(host, Integer.toString(port)), kubelet, user, Transport.DIRECT);
     }
 
-    private static String url(String host, String port) {
-        return "https://" + inAddress(host) + ":" + port;
-    }
-
-    private static String inAddress(String host) {
-        return host.indexOf(':') < 0 ? host : "[" + host + "]";
-    }
-
-    /**
-     * The address of a request. The JDK sends and checks the name in the address, so another server name needs an address
-     * without a name.
-     */
-    URI address(URI request) throws UnknownHostException {
-        if (trust.serverName() == null) {
-            return request;
-        }
-        String host = request.getHost();
-        String ip = InetAddress.getByName(host).getHostAddress();
-        return URI.create(request.toString().replace("//" + host, "//" + inAddress(ip)));
+    static String url(String host, String port) {
+        return "https://" + (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;
     }
 
     /** True if requests are sent in another user's name ({@code as}), which a kubelet ignores. */
@@ -144,7 +124,8 @@ public record ApiServer(
 
     SSLContext context(ClientTls tls) throws ApiException {
         try {
-            return tls.context();
+            SSLContext context = tls.context();
+            return trust.serverName() == null ? context : trust.serverName().applyTo(context);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new ApiException(
                     Reason.TOKEN,

@@ -1,5 +1,7 @@
 package io.kubepods.agent.kube;
 
+import org.jspecify.annotations.Nullable;
+import java.net.URI;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -9,13 +11,10 @@ import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import java.io.UncheckedIOException;
 import java.net.ProxySelector;
-import java.net.UnknownHostException;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -30,12 +29,14 @@ final class ClientFactory extends JdkHttpClientFactory implements Interceptor {
     private final ApiServer server;
     private final SSLContext tls;
     private final Supplier<String> authorization;
+    private final @Nullable Tunnel tunnel;
 
     /** @param authorization returns the header's current value; "" for none */
-    ClientFactory(ApiServer server, SSLContext tls, Supplier<String> authorization) {
+    ClientFactory(ApiServer server, SSLContext tls, Supplier<String> authorization, @Nullable Tunnel tunnel) {
         this.server = server;
         this.tls = tls;
         this.authorization = authorization;
+        this.tunnel = tunnel;
     }
 
     KubernetesClient create() {
@@ -57,28 +58,24 @@ final class ClientFactory extends JdkHttpClientFactory implements Interceptor {
         // Nothing sends HTTP/2 pings here, so a dead HTTP/2 connection would be used again and again.
         return builder.preferHttp11()
                 .addOrReplaceInterceptor("credentials", this)
-                .addOrReplaceInterceptor(TypedCallLimits.NAME, new TypedCallLimits());
+                .addOrReplaceInterceptor(TypedCallLimits.NAME, new TypedCallLimits(server.transport().isPatient()));
     }
 
     @Override
     protected void additionalConfig(java.net.http.HttpClient.Builder builder) {
         builder.sslContext(tls);
-        if (server.trust().serverName() != null) {
-            SSLParameters parameters = new SSLParameters();
-            parameters.setServerNames(List.of(server.trust().serverName()));
-            builder.sslParameters(parameters);
-        }
-        if (server.proxy() != null) {
-            builder.proxy(ProxySelector.of(server.proxy()));
+        URI proxy = server.transport().proxy();
+        if (tunnel != null) {
+            builder.proxy(ProxySelector.of(tunnel.address()));
+        } else if (proxy != null) {
+            builder.proxy(ProxySelector.of(ProxySetting.address(proxy)));
         }
     }
 
     @Override
     public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
-        try {
-            builder.uri(server.address(request.uri()));
-        } catch (UnknownHostException e) {
-            throw new UncheckedIOException(e);
+        if (tunnel != null) {
+            builder.setHeader("Proxy-Authorization", tunnel.secret());
         }
         builder.setHeader("User-Agent", "kubepods-exporter");
         List<String> headers = server.user().headers();

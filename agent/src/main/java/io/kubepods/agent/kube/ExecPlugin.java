@@ -23,7 +23,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -58,11 +57,10 @@ final class ExecPlugin implements Credentials {
      * @param cluster for the program; null if it does not ask for it
      * @param isInteractive true if a person can read the program's messages and log in
      */
-    @SuppressWarnings("SystemConsoleNull") // the kubectl plugin sets jdk.console
     ExecPlugin(JsonNode config, String program, @Nullable JsonNode cluster, boolean isInteractive) {
         showsMessages = isInteractive;
         readsInput = isInteractive
-                && (Boolean.getBoolean("kubepods.stdin.terminal") || System.console() != null)
+                && hasTerminal()
                 && !text(config, "interactiveMode").equals("Never");
         this.config = config;
         this.program = program;
@@ -72,6 +70,11 @@ final class ExecPlugin implements Credentials {
         info = JsonMapper.shared()
                 .writeValueAsString(
                         Map.of("apiVersion", text(config, "apiVersion"), "kind", "ExecCredential", "spec", spec));
+    }
+
+    @SuppressWarnings("SystemConsoleNull") // the kubectl plugin sets jdk.console
+    static boolean hasTerminal() {
+        return Boolean.getBoolean("kubepods.stdin.terminal") || System.console() != null;
     }
 
     @Override
@@ -150,8 +153,8 @@ final class ExecPlugin implements Credentials {
         }
         JsonNode credential;
         try {
-            credential = JsonMapper.shared().readTree(output);
-        } catch (JacksonException e) {
+            credential = Yaml.read(output);
+        } catch (IOException e) {
             throw failed("did not print an ExecCredential: " + ErrorMessages.of(e), e);
         }
         String expected = text(config, "apiVersion");

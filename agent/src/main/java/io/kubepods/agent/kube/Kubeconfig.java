@@ -2,244 +2,254 @@ package io.kubepods.agent.kube;
 
 import static io.kubepods.agent.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kube.KubernetesJson.text;
-import static io.kubepods.agent.kube.KubernetesJson.texts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kubepods.agent.kube.ApiServer.Transport;
 import io.kubepods.agent.kube.ApiServer.Trust;
 import io.kubepods.agent.kube.ApiServer.User;
 import io.kubepods.agent.kube.Credentials.Login;
 import io.kubepods.agent.kube.KubeconfigFiles.Entry;
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLEncoder;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.List;
-import java.util.Objects;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import javax.net.ssl.SNIHostName;
+import java.util.concurrent.atomic.AtomicBoolean;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads one context of a kubeconfig as kubectl does. A setting that is wrong or not supported is an error.
+ * Chooses one context of a kubeconfig, applies kubectl's flags, and reads its cluster (client-go/tools/clientcmd, 1.36). A setting that is
+ * wrong or not supported is an error.
  */
-final class Kubeconfig {
-    private static final Pattern ADDRESS = Pattern.compile("https?://[^/].*");
-
+public final class Kubeconfig {
     private static final String EXEC_EXTENSION = "client.authentication.k8s.io/exec";
-    private static final List<String> EXEC_VERSIONS =
-            List.of("client.authentication.k8s.io/v1", "client.authentication.k8s.io/v1beta1");
-    private static final int MAX_HINT = 300;
+    private static final String INSECURE = "insecure-skip-tls-verify";
+    private static final String AUTHORITY = "certificate-authority";
 
     private final KubeconfigFiles files;
-    private final boolean isInteractive;
-    private final Path clusterFile;
-    private final Path userFile;
-    private final JsonNode context;
-    private final JsonNode cluster;
-    private final JsonNode user;
+    private final KubectlSettings flags;
 
-    /** @param contextName "" for the current one */
-    Kubeconfig(KubeconfigFiles files, String contextName, boolean isInteractive) throws IOException {
+    /** True for the plugin. The agent is stricter about addresses, and accepts the ambiguous files that it always has. */
+    private final boolean isForPerson;
+
+    private final String contextName;
+    private final Entry context;
+    private final Entry cluster;
+    private final boolean usesServiceAccount;
+
+    /** For a person. A program that gets the credentials may ask questions. */
+    public Kubeconfig(KubeconfigFiles files, KubectlSettings flags) throws IOException {
+        this(files, flags, true);
+    }
+
+    Kubeconfig(KubeconfigFiles files, KubectlSettings flags, boolean isForPerson) throws IOException {
         this.files = files;
-        this.isInteractive = isInteractive;
-        context = files.context(contextName).settings();
-        Entry ofCluster = files.find("cluster", text(context, "cluster"));
-        cluster = ofCluster.settings();
-        clusterFile = ofCluster.file();
-        String userName = text(context, "user");
-        Entry ofUser =
-                userName.isEmpty() ? new Entry(clusterFile, MissingNode.getInstance()) : files.find("user", userName);
-        user = ofUser.settings();
-        userFile = ofUser.file();
+        this.flags = flags;
+        this.isForPerson = isForPerson;
+        contextName = flags.contextName().isEmpty() ? files.currentContext() : flags.contextName();
+        context = find("context", contextName, !contextName.isEmpty()).with(flags.context());
+        Entry named = withFlags(find("cluster", context.text("cluster"), flags.context().has("cluster")));
+        usesServiceAccount = !named.has("server") && isInPod();
+        cluster = named.has("server") || !isForPerson ? named : defaultCluster(named);
+    }
+
+    private Entry find(String kind, String name, boolean isRequired) throws IOException {
+        Optional<Entry> found = files.find(kind, name, isForPerson);
+        if (found.isEmpty() && isRequired) {
+            throw invalid("it has no " + kind + " " + name);
+        }
+        return found.orElseGet(Entry::empty);
+    }
+
+    private Entry withFlags(Entry named) {
+        Entry merged = named.with(flags.cluster());
+        if (flags.cluster().has(INSECURE) || flags.cluster().has(AUTHORITY)) {
+            merged.settings().remove(INSECURE);
+            merged.settings().remove(AUTHORITY);
+            merged.settings().remove(AUTHORITY + "-data");
+        }
+        if (flags.cluster().has("server")) {
+            merged.settings().remove("tls-server-name");
+        }
+        return merged.with(flags.cluster());
+    }
+
+    private boolean isInPod() {
+        return isForPerson
+                && !flags.variable("KUBERNETES_SERVICE_HOST").isEmpty()
+                && !flags.variable("KUBERNETES_SERVICE_PORT").isEmpty()
+                && Files.isRegularFile(flags.serviceAccount().resolve("token"));
+    }
+
+    /** kubectl's last resort, localhost:8080, is left out: a message about the missing kubeconfig helps more. */
+    private Entry defaultCluster(Entry named) {
+        ObjectNode settings = named.settings().objectNode();
+        if (!usesServiceAccount) {
+            return named.with(settings.put("server", flags.variable("KUBERNETES_MASTER")));
+        }
+        settings.put("server", ApiServer.url(flags.variable("KUBERNETES_SERVICE_HOST"), flags.variable("KUBERNETES_SERVICE_PORT")));
+        settings.put(AUTHORITY, flags.serviceAccount().resolve("ca.crt").toString());
+        return withFlags(new Entry(null, settings));
     }
 
     private IOException invalid(String problem) {
         return files.invalid(problem, null);
     }
 
-    ApiServer server() throws IOException {
-        String address = text(cluster, "server");
-        if (!isAddress(address)) {
-            throw invalid("the server of cluster " + text(context, "cluster") + " is " + orMissing(address)
-                    + ", not an address such as https://10.0.0.1:6443");
+    public boolean hasServer() {
+        return cluster.has("server");
+    }
+
+    /** In a pod, the pod's own namespace is the default even for another cluster. */
+    public String namespace() throws IOException {
+        String namespace = context.text("namespace");
+        if (namespace.isEmpty() && isInPod()) {
+            namespace = flags.variable("POD_NAMESPACE");
+            Path file = flags.serviceAccount().resolve("namespace");
+            if (namespace.isEmpty() && Files.exists(file)) {
+                namespace = TextFile.read(file).strip();
+            }
         }
-        if (user.hasNonNull("auth-provider") && storedToken().isEmpty()) {
-            throw invalid("the auth-provider of user " + text(context, "user")
-                    + " has no stored token; use exec, a token or a client certificate");
-        }
-        String proxy = text(cluster, "proxy-url");
+        return namespace.isEmpty() ? "default" : namespace;
+    }
+
+    public ApiServer server(Kuberc kuberc) throws IOException {
+        URI address = address();
+        boolean isPlain = address.getScheme().equalsIgnoreCase("http");
+        // kubectl ignores the user's credentials and the certificates if there is no TLS.
+        boolean isAnonymous = isForPerson && isPlain;
+        Entry entry = user(isAnonymous);
+        KubeconfigUser user = new KubeconfigUser(files, context.text("user"), entry, flags, isForPerson);
         try {
-            Login login = login();
-            boolean hasProgram = user.path("exec").isObject() && login.equals(Login.NONE);
-            // kubectl sends no credentials over the network without TLS.
-            boolean isAnonymous = isInteractive && address.matches("http://(?!(localhost|127\\.0\\.0\\.1)([:/]|$)).*");
-            Credentials credentials = isAnonymous ? () -> Login.NONE : hasProgram ? plugin() : this::login;
-            ApiServer server = new ApiServer(
-                    address.replaceFirst("/+$", ""),
-                    trust(),
-                    new User("kubeconfig file " + userFile, credentials, impersonation()),
-                    proxy.isEmpty()
-                            ? null
-                            : ProxySetting.address("proxy-url of the kubeconfig file " + clusterFile, proxy));
-            server.tls(login).context();
+            Trust trust = isAnonymous ? new Trust("none", null, false, null) : trust();
+            Credentials credentials;
+            if (address.getUserInfo() != null) {
+                Login login = Login.basic(address.getUserInfo());
+                credentials = () -> login;
+            } else if (isAnonymous) {
+                credentials = onlyIfAsked(address, user, kuberc);
+            } else {
+                credentials = user.credentials(contextName, this::clusterInfo, kuberc);
+            }
+            ApiServer server = new ApiServer(url(address), trust, new User(entry.source(), credentials, user.impersonation()), transport());
+            server.tls(isAnonymous ? Login.NONE : user.login()).context();
             return server;
         } catch (ApiException | GeneralSecurityException | IllegalArgumentException e) {
             throw files.invalid(ErrorMessages.of(e), e);
         }
     }
 
-    private static String orMissing(String value) {
-        return value.isEmpty() ? "missing" : value;
+    private Entry user(boolean isAnonymous) throws IOException {
+        String name = context.text("user");
+        boolean hasOtherLogin = isAnonymous || flags.user().has("token") || flags.user().has("client-certificate") || flags.user().has("username");
+        Entry named = Entry.empty();
+        if (usesServiceAccount) {
+            named.settings().put("tokenFile", flags.serviceAccount().resolve("token").toString());
+        } else {
+            named = find("user", name, flags.context().has("user") || (!name.isEmpty() && !hasOtherLogin));
+        }
+        Entry merged = named.with(flags.user());
+        if (flags.user().has("token")) {
+            merged.settings().remove("tokenFile");
+        }
+        return merged;
     }
 
-    private static boolean isAddress(String server) {
-        try {
-            return ADDRESS.matcher(server).matches() && URI.create(server).getHost() != null;
-        } catch (IllegalArgumentException e) {
-            return false;
+    /** Credentials never cross the network without TLS. A server on this machine gets them after it has answered with 401. */
+    private Credentials onlyIfAsked(URI address, KubeconfigUser user, Kuberc kuberc) {
+        if (!address.getHost().matches("localhost|127\\.0\\.0\\.1")) {
+            return () -> Login.NONE;
         }
+        Credentials credentials;
+        try {
+            credentials = user.credentials(contextName, this::clusterInfo, kuberc);
+        } catch (IOException e) {
+            credentials = () -> {
+                throw new ApiException(ApiException.Reason.TOKEN, ErrorMessages.of(e), e);
+            };
+        }
+        Credentials own = credentials;
+        AtomicBoolean isAsked = new AtomicBoolean();
+        return new Credentials() {
+            @Override
+            public Login get() throws ApiException, InterruptedException {
+                return isAsked.get() ? own.get() : Login.NONE;
+            }
+
+            @Override
+            public void reject(Login login) {
+                isAsked.set(true);
+                own.reject(login);
+            }
+        };
+    }
+
+    private URI address() throws IOException {
+        String server = cluster.text("server");
+        String name = context.text("cluster");
+        if (server.isEmpty() && cluster.file() == null) {
+            String missing = contextName.isEmpty() ? "context" : "cluster";
+            throw invalid(files.isEmpty() ? "it is empty" : name.isEmpty() ? "it does not name the current " + missing : "it has no cluster " + name);
+        }
+        // Without a scheme, kubectl uses no TLS even if the cluster has a certificate authority.
+        boolean isHostAndPort = isForPerson && server.matches("[^/]+/?");
+        String problem = "the server" + (name.isEmpty() ? "" : " of cluster " + name) + " is "
+                + (server.isEmpty() ? "missing" : server.replaceFirst("//[^/]*@", "//")) + ", not an address such as https://10.0.0.1:6443";
+        try {
+            URI address = new URI(isHostAndPort ? "http://" + server : server);
+            if (address.getHost() == null || !String.valueOf(address.getScheme()).matches("(?i)https?")) {
+                throw invalid(problem);
+            }
+            return address;
+        } catch (URISyntaxException e) {
+            throw files.invalid(problem, e);
+        }
+    }
+
+    /** Leaves out a password and a query. The JDK refuses a host name that ends with a dot. */
+    private static String url(URI address) {
+        return address.getScheme().toLowerCase(Locale.ROOT) + "://" + address.getHost().replaceFirst("\\.$", "")
+                + (address.getPort() < 0 ? "" : ":" + address.getPort())
+                + address.getRawPath().replaceFirst("/+$", "");
+    }
+
+    private Transport transport() throws IOException {
+        URI proxy = cluster.has("proxy-url") ? ProxySetting.parse("proxy-url of the " + cluster.source(), cluster.text("proxy-url")) : null;
+        return new Transport(proxy, isForPerson, isForPerson && !cluster.settings().path("disable-compression").asBoolean(false));
     }
 
     private Trust trust() throws IOException {
-        String name = text(cluster, "tls-server-name");
-        SNIHostName serverName;
-        try {
-            serverName = name.isEmpty() ? null : new SNIHostName(name);
-        } catch (IllegalArgumentException e) {
-            throw files.invalid("its tls-server-name " + name + " is not a host name", e);
-        }
-        String file = text(cluster, "certificate-authority");
-        boolean isInline = !text(cluster, "certificate-authority-data").isEmpty();
-        boolean isFromJdk = !isInline && file.isEmpty();
-        return new Trust(
-                isInline ? "certificate-authority-data of " + clusterFile : isFromJdk ? "those of the JDK" : file,
-                isFromJdk ? null : this::authorities,
-                !cluster.path("insecure-skip-tls-verify").asBoolean(false),
-                serverName);
-    }
-
-    private String authorities() throws ApiException {
-        return read(clusterFile, cluster, "certificate-authority");
-    }
-
-    /** The token that kubectl has stored for an auth-provider, which client-go has replaced by exec. It is not renewed here. */
-    private String storedToken() {
-        JsonNode stored = user.path("auth-provider").path("config");
-        return stored.path("id-token").asString(text(stored, "access-token"));
-    }
-
-    /** Reads the files again. */
-    private Login login() throws ApiException {
-        String file = text(user, "tokenFile");
-        String token = file.isEmpty()
-                ? user.path("token").asString(storedToken()).strip()
-                : ApiServer.read("token file", userFile.resolveSibling(file));
-        String password = text(user, "username") + ":" + text(user, "password");
-        return new Login(
-                !token.isEmpty()
-                        ? "Bearer " + token
-                        : password.length() > 1
-                                ? "Basic " + Base64.getEncoder().encodeToString(password.getBytes(UTF_8))
-                                : "",
-                read(userFile, user, "client-certificate"),
-                read(userFile, user, "client-key"));
-    }
-
-    /** Reads a setting that names a file, or has its content with the suffix -data. Returns "" if neither is set. */
-    private static String read(Path path, JsonNode settings, String name) throws ApiException {
-        String data = text(settings, name + "-data");
-        String file = text(settings, name);
-        if (!data.isEmpty()) {
-            return new String(Base64.getMimeDecoder().decode(data), UTF_8);
-        }
-        return file.isEmpty() ? "" : ApiServer.read(name, path.resolveSibling(file));
-    }
-
-    /** The headers that let the agent act as another user, whose rights may be smaller. */
-    private List<String> impersonation() throws IOException {
-        List<String> headers = new ArrayList<>();
-        BiConsumer<String, String> add = (name, value) -> {
-            if (!value.isEmpty()) {
-                headers.addAll(List.of("Impersonate-" + name, value));
+        JsonNode insecure = cluster.settings().path(INSECURE);
+        boolean verify = !insecure.asBoolean(false);
+        if (isForPerson) {
+            if (insecure.isString() || insecure.isNumber()) {
+                throw invalid(INSECURE + " must be true or false, without quotes");
+            } else if (!verify && cluster.hasContent(AUTHORITY)) {
+                throw invalid("the cluster has both " + INSECURE + " and a " + AUTHORITY + ". Remove one of them");
             }
-        };
-        add.accept("User", text(user, "as"));
-        add.accept("Uid", text(user, "as-uid"));
-        texts(user, "as-groups").forEach(group -> add.accept("Group", group));
-        JsonNode extra = user.path("as-user-extra");
-        for (String key : extra.propertyNames()) {
-            String name = "Extra-" + URLEncoder.encode(key, UTF_8).replace("+", "%20");
-            texts(extra, key).forEach(value -> add.accept(name, value));
+            files.refuseFileAndData(cluster, AUTHORITY);
         }
-        if (text(user, "as").isEmpty() && !headers.isEmpty()) {
-            throw invalid("as-uid, as-groups and as-user-extra of user " + text(context, "user") + " need as");
+        ServerName name = cluster.has("tls-server-name") ? new ServerName(cluster.text("tls-server-name")) : null;
+        if (!cluster.hasContent(AUTHORITY)) {
+            return new Trust("those of the system", new SystemAuthorities(flags.environment()), verify, name);
         }
-        return headers;
-    }
-
-    private ExecPlugin plugin() throws IOException {
-        JsonNode exec = user.path("exec");
-        String version = text(exec, "apiVersion");
-        if (!EXEC_VERSIONS.contains(version)) {
-            throw invalid("the apiVersion of exec is " + orMissing(version) + ", not one of "
-                    + String.join(", ", EXEC_VERSIONS));
-        }
-        if (!isInteractive && text(exec, "interactiveMode").equals("Always")) {
-            throw invalid("exec has interactiveMode Always, but the agent has no terminal");
-        }
-        boolean needsCluster = exec.path("provideClusterInfo").asBoolean(false);
-        return new ExecPlugin(exec, program(exec), needsCluster ? clusterInfo() : null, isInteractive);
-    }
-
-    private String program(JsonNode exec) throws IOException {
-        String command = text(exec, "command");
-        if (command.isEmpty()) {
-            throw invalid("the exec of user " + text(context, "user") + " has no command");
-        }
-        boolean isPath = command.indexOf('/') >= 0 || command.contains(File.separator);
-        Stream<String> places = isPath
-                ? Stream.of(userFile.toAbsolutePath()
-                        .resolveSibling(command)
-                        .normalize()
-                        .toString())
-                : listVariable("PATH").map(directory -> new File(directory, command).getPath());
-        Optional<File> program = places.flatMap(
-                        place -> Stream.concat(listVariable("PATHEXT").map(place::concat), Stream.of(place)))
-                .map(File::new)
-                .filter(File::canExecute)
-                .findFirst();
-        if (program.isEmpty()) {
-            String hint = ErrorMessages.oneLine(text(exec, "installHint"), MAX_HINT);
-            throw invalid("the program " + command + ", which gets the credentials of user " + text(context, "user")
-                    + (isPath ? ", does not exist or is not executable" : ", is not in PATH")
-                    + (hint.isEmpty() ? "" : ". " + hint.replaceFirst("\\.$", "")));
-        }
-        return program.get().getPath();
-    }
-
-    /** The entries of PATH, or of PATHEXT, which has the suffixes of programs on Windows. */
-    private static Stream<String> listVariable(String name) {
-        return Pattern.compile(File.pathSeparator, Pattern.LITERAL)
-                .splitAsStream(Objects.requireNonNullElse(System.getenv(name), ""));
+        String source = cluster.has(AUTHORITY + "-data") ? AUTHORITY + "-data of " + cluster.file() : cluster.text(AUTHORITY);
+        return new Trust(source, () -> cluster.content(AUTHORITY), verify, name);
     }
 
     /** The cluster as an ExecCredential describes it: with the certificates themselves. */
     private JsonNode clusterInfo() throws ApiException {
-        ObjectNode info = ((ObjectNode) cluster.deepCopy())
-                .retain("server", "tls-server-name", "insecure-skip-tls-verify", "proxy-url", "disable-compression");
-        info.put(
-                "certificate-authority-data",
-                Base64.getEncoder().encodeToString(authorities().getBytes(UTF_8)));
-        objects(cluster, "extensions")
+        ObjectNode info = cluster.settings().objectNode().setAll(cluster.settings());
+        info.retain("server", "tls-server-name", INSECURE, "proxy-url", "disable-compression");
+        if (cluster.hasContent(AUTHORITY)) {
+            info.put(AUTHORITY + "-data", Base64.getEncoder().encodeToString(cluster.content(AUTHORITY).getBytes(UTF_8)));
+        }
+        objects(cluster.settings(), "extensions")
                 .filter(extension -> text(extension, "name").equals(EXEC_EXTENSION))
                 .forEach(extension -> info.set("config", extension.path("extension")));
         return info;

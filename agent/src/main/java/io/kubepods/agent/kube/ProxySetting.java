@@ -1,5 +1,7 @@
 package io.kubepods.agent.kube;
 
+import java.util.Map;
+import java.util.Objects;
 import io.netty.handler.ipfilter.IpFilterRuleType;
 import io.netty.handler.ipfilter.IpSubnetFilterRule;
 import io.netty.util.NetUtil;
@@ -12,17 +14,27 @@ import java.util.Locale;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the HTTP proxy for an API server. */
+/** Finds the proxy for a server. */
 public final class ProxySetting {
-    private static final int HTTP_PORT = 80;
+    private static final Map<String, Integer> PORTS = Map.of("http", 80, "https", 443, "socks5", 1080, "socks5h", 1080);
 
     private ProxySetting() {}
+
+    /** Like {@link #find}, but only for a proxy that the JDK's HTTP client can use by itself. */
+    public static @Nullable InetSocketAddress of(String url, UnaryOperator<String> environment) throws IOException {
+        URI proxy = find(url, environment);
+        if (proxy != null && !isPlain(proxy)) {
+            throw new IOException("The proxy in HTTPS_PROXY or HTTP_PROXY is not supported here: it must be an address such as"
+                    + " http://proxy:3128, without a password.");
+        }
+        return proxy == null ? null : address(proxy);
+    }
 
     /**
      * Reads HTTPS_PROXY, HTTP_PROXY and NO_PROXY by the rules of Go's programs (golang.org/x/net/http/httpproxy). Returns null for a direct
      * connection.
      */
-    public static @Nullable InetSocketAddress of(String url, UnaryOperator<String> environment) throws IOException {
+    static @Nullable URI find(String url, UnaryOperator<String> environment) throws IOException {
         boolean isTls = url.startsWith("https:");
         String name = isTls ? "HTTPS_PROXY" : "HTTP_PROXY";
         String proxy = either(name, environment);
@@ -31,10 +43,9 @@ public final class ProxySetting {
         }
         URI server = URI.create(url);
         String host = server.getHost().replaceAll("[\\[\\]]", "").toLowerCase(Locale.ROOT);
-        int port = server.getPort() >= 0 ? server.getPort() : isTls ? 443 : HTTP_PORT;
-        return isDirect(host, port, either("NO_PROXY", environment))
+        return isDirect(host, port(server), either("NO_PROXY", environment))
                 ? null
-                : address("the environment variable " + name, proxy);
+                : parse("the environment variable " + name, proxy);
     }
 
     private static String either(String name, UnaryOperator<String> environment) {
@@ -77,17 +88,31 @@ public final class ProxySetting {
     }
 
     /** @param setting where the proxy is configured, for the message */
-    static InetSocketAddress address(String setting, String proxy) throws IOException {
+    static URI parse(String setting, String proxy) throws IOException {
         URI uri;
         try {
-            uri = URI.create(proxy.contains("://") ? proxy : "http://" + proxy);
+            String[] parts = (proxy.contains("://") ? proxy : "http://" + proxy).split("://", 2);
+            // Go accepts @ in a password.
+            uri = URI.create(parts[0].toLowerCase(Locale.ROOT) + "://" + parts[1].replaceAll("@(?=.*@)", "%40"));
         } catch (IllegalArgumentException e) {
             throw new IOException("The proxy in " + setting + " is not a valid address.", e);
         }
-        if (!"http".equals(uri.getScheme()) || uri.getHost() == null || uri.getUserInfo() != null) {
-            throw new IOException("The proxy in " + setting
-                    + " is not supported: it must be an address such as http://proxy:3128, without a password.");
+        if (uri.getHost() == null || !PORTS.containsKey(uri.getScheme())) {
+            throw new IOException("The proxy in " + setting + " must be an address that begins with http://, https:// or socks5://.");
         }
-        return InetSocketAddress.createUnresolved(uri.getHost(), uri.getPort() < 0 ? HTTP_PORT : uri.getPort());
+        return uri;
+    }
+
+    /** True for an HTTP proxy without TLS and without a password. */
+    static boolean isPlain(URI proxy) {
+        return proxy.getScheme().equals("http") && proxy.getUserInfo() == null;
+    }
+
+    static InetSocketAddress address(URI proxy) {
+        return InetSocketAddress.createUnresolved(proxy.getHost(), port(proxy));
+    }
+
+    static int port(URI address) {
+        return address.getPort() >= 0 ? address.getPort() : Objects.requireNonNull(PORTS.get(address.getScheme()));
     }
 }

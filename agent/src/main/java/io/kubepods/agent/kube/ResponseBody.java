@@ -1,5 +1,6 @@
 package io.kubepods.agent.kube;
 
+import java.util.zip.GZIPInputStream;
 import io.kubepods.agent.kube.ApiException.Reason;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ResponseBody extends InputStream {
     private static final Logger log = LoggerFactory.getLogger(ResponseBody.class);
+    private static final int BUFFER_BYTES = 16 << 10;
 
     private final InputStream body;
     private final Duration timeout;
@@ -33,6 +35,16 @@ public final class ResponseBody extends InputStream {
     /** Starts the timeout again. */
     public void extendDeadline() {
         deadline = nanos.getAsLong() + timeout.toNanos();
+    }
+
+    /** Decompresses this body. The deadline stays with this one. */
+    ResponseBody unzipped() throws ApiException {
+        try {
+            return new ResponseBody(new GZIPInputStream(this, BUFFER_BYTES), timeout, nanos);
+        } catch (IOException e) {
+            close();
+            throw new ApiException(Reason.MALFORMED, "cannot decompress the response: " + ErrorMessages.of(e), e);
+        }
     }
 
     void enforceDeadline() {

@@ -28,8 +28,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Starts {@code kubectl kubepods}, and parses its command line. */
 public final class Plugin {
-    private static final Pattern DURATION_PART = Pattern.compile("(\\d{1,6}(?:\\.\\d+)?)([smhdw])");
-    private static final Map<String, Integer> SECONDS = Map.of("s", 1, "m", 60, "h", 3_600, "d", 86_400, "w", 604_800);
+    private static final Pattern DURATION_PART = Pattern.compile("(\\d+(?:\\.\\d*)?|\\.\\d+)([num]s|[smhdw])");
+    private static final Map<String, Double> SECONDS =
+            Map.of("ns", 1e-9, "us", 1e-6, "ms", 1e-3, "s", 1.0, "m", 60.0, "h", 3_600.0, "d", 86_400.0, "w", 604_800.0);
 
     private Plugin() {}
 
@@ -125,17 +126,26 @@ public final class Plugin {
     }
 
     private static Duration duration(String text) {
-        double seconds = DURATION_PART
-                .matcher(text)
-                .results()
-                .mapToDouble(part -> Double.parseDouble(part.group(1)) * SECONDS.getOrDefault(part.group(2), 0))
-                .sum();
-        if (seconds < 1
-                || seconds > Duration.ofDays(3_650).toSeconds()
-                || !DURATION_PART.matcher(text).replaceAll("").isEmpty()) {
-            throw new TypeConversionException("'" + text + "' is not a duration such as 30s, 1h30m or 7d");
+        double seconds = seconds(text);
+        if (seconds < 1 || seconds > Duration.ofDays(3_650).toSeconds()) {
+            throw noDuration(text);
         }
         return Duration.ofSeconds(Math.round(seconds));
+    }
+
+    static double seconds(String duration) {
+        if (duration.isEmpty() || !DURATION_PART.matcher(duration).replaceAll("").isEmpty()) {
+            throw noDuration(duration);
+        }
+        return DURATION_PART
+                .matcher(duration)
+                .results()
+                .mapToDouble(part -> Double.parseDouble(part.group(1)) * SECONDS.getOrDefault(part.group(2), 0.0))
+                .sum();
+    }
+
+    private static TypeConversionException noDuration(String text) {
+        return new TypeConversionException("'" + text + "' is not a duration such as 30s, 1h30m or 7d");
     }
 
     private static int fail(Terminal terminal, @Nullable String message) {

@@ -41,6 +41,7 @@ import picocli.CommandLine.Parameters;
             "  kubectl kubepods incidents -A --since 30m",
             "  kubectl kubepods advise deploy/cart -o patch",
             "",
+            "kubectl's other global flags work too, such as --server, --token and --kuberc.",
             "Exit codes: 0 for a complete answer, 1 for an error, 2 if nodes or records are missing."
         })
 final class PluginCommands {
@@ -86,12 +87,6 @@ final class PluginCommands {
     @Mixin
     final KubectlOptions kubectl;
 
-    @Option(
-            names = "--request-timeout",
-            paramLabel = "DURATION",
-            description = "How long to wait for each agent. Default: 5s")
-    private Duration timeout = Duration.ofSeconds(5);
-
     @Mixin
     private AgentFinder finder = new AgentFinder();
 
@@ -101,13 +96,13 @@ final class PluginCommands {
     private final Terminal terminal;
 
     PluginCommands(Map<String, String> environment, Terminal terminal) {
-        kubectl = new KubectlOptions(environment);
+        kubectl = new KubectlOptions(environment, terminal::error);
         this.terminal = terminal;
     }
 
     @Command(
             mixinStandardHelpOptions = true,
-            description = "Say what is wrong with a pod or a workload, and why.",
+            description = "Say why a pod or a workload ended, is slow or does not start, and what to do.",
             footerHeading = EXAMPLES,
             footer = {
                 "  kubectl kubepods explain cart-0 -n shop",
@@ -360,7 +355,7 @@ final class PluginCommands {
     }
 
     private Agents agents(Cluster cluster) {
-        return new Agents(cluster, finder, login, timeout, terminal::progress);
+        return new Agents(cluster, finder, login, kubectl.agentTimeout(), terminal::progress);
     }
 
     private Selection selection(Scope scope) throws IOException {

@@ -89,7 +89,7 @@ class ApiClientTest {
         try (TestApiServer server = new TestApiServer(Files.createDirectory(directory.resolve("account")))) {
             String message = failure(ApiServer.of(kubeconfig("https://127.0.0.1:" + server.port())));
             assertTrue(
-                    message.startsWith("TLS: ") && message.endsWith(" (trusted certificates: those of the JDK)"),
+                    message.startsWith("TLS: ") && message.endsWith(" (trusted certificates: those of the system)"),
                     message);
         }
     }
@@ -107,7 +107,7 @@ class ApiClientTest {
     @Test
     void connectingMayTakeAsLongAsTheRequest() throws Exception {
         ApiServer server = ApiServer.of(kubeconfig("https://127.0.0.1:6443"));
-        var settings = new ClientFactory(server, SSLContext.getDefault(), () -> "").newBuilder(Config.empty());
+        var settings = new ClientFactory(server, SSLContext.getDefault(), () -> "", null).newBuilder(Config.empty());
         assertNull(((StandardHttpClientBuilder<?, ?, ?>) settings).getConnectTimeout());
     }
 

@@ -149,8 +149,7 @@ class KubeconfigTest {
     void unsupportedSettings() throws IOException {
         assertInvalid("the auth-provider of user u", config("", "{name: u, user: {auth-provider: {name: oidc}}}"));
         assertInvalid("need as", config("", "{name: u, user: {token: t, as-groups: [g]}}"));
-        assertInvalid("proxy-url", config(", proxy-url: \"socks5://127.0.0.1:1\"", USER));
-        assertInvalid("proxy-url", config(", proxy-url: \"http://u:p@127.0.0.1:1\"", USER));
+        assertInvalid("proxy-url", config(", proxy-url: \"socks4://127.0.0.1:1\"", USER));
         assertInvalid("its tls-server-name a b is", config(", tls-server-name: a b", USER));
     }
 

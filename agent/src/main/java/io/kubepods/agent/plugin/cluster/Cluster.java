@@ -26,7 +26,8 @@ import tools.jackson.databind.JsonNode;
 
 /** Reads objects from the API server with the user's credentials, on one thread. Lists are streamed, because a cluster's pods can take gigabytes. */
 public final class Cluster implements AutoCloseable {
-    static final Duration TIMEOUT = Duration.ofSeconds(60);
+    /** The API server's own limit for a request. */
+    public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** The user lacks a permission. The message names it. */
     public static final class ForbiddenException extends IOException {
@@ -41,9 +42,12 @@ public final class Cluster implements AutoCloseable {
     }
 
     final ApiClient api;
+    private final Duration timeout;
     private final Timer deadlines = new Timer("deadlines", true);
 
-    public Cluster(ApiServer server) throws IOException {
+    /** @param timeout for the start of each response */
+    public Cluster(ApiServer server, Duration timeout) throws IOException {
+        this.timeout = timeout;
         api = new ApiClient(server, System::nanoTime);
         deadlines.schedule(
                 new TimerTask() {
@@ -100,7 +104,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     public InputStream get(String path) throws ApiException, InterruptedException {
-        return api.get(new ApiRequest(path, "", TIMEOUT, TIMEOUT));
+        return api.get(new ApiRequest(path, "", timeout, timeout.compareTo(TIMEOUT) > 0 ? timeout : TIMEOUT));
     }
 
     public List<ClusterPod> pods(String namespace, String labels, String fields)
