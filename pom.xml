@@ -454,6 +454,15 @@
         <packaged.tests.at.once>5</packaged.tests.at.once><!-- most of their time they wait for scrapes -->
       </properties>
     </profile>
+    <!-- ./mvnw -Pkubectl verify: the plugin beside the real kubectl that deploy/check installs. -->
+    <profile>
+      <id>kubectl</id>
+      <properties>
+        <unit.tests.skip>true</unit.tests.skip>
+        <packaged.tests>**/KubectlLiveTest.java</packaged.tests>
+        <packaged.tests.required>true</packaged.tests.required>
+      </properties>
+    </profile>
     <!-- ./mvnw -Preleases verify: with the jars of the released commits. -->
     <profile>
       <id>releases</id>

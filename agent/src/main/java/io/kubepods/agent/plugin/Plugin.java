@@ -37,6 +37,7 @@ public final class Plugin {
     @SuppressWarnings("SystemConsoleNull") // because of jdk.console
     public static void main(String[] arguments) {
         System.setProperty("jdk.console", "java.base"); // otherwise JDK 22 to 24 have a console without a terminal
+        deleteUnusableArchive();
         Logging.configure(Level.ERROR, Logging.Format.LOGFMT);
         Console console = System.console();
         Charset charset = console != null && File.separatorChar == '\\' ? console.charset() : UTF_8;
@@ -46,6 +47,14 @@ public final class Plugin {
                 new PrintStream(System.out, true, charset),
                 new PrintStream(System.err, true, charset),
                 console != null));
+    }
+
+    /** The launcher then writes a new class archive. It cannot see by itself that the JVM has refused one. */
+    private static void deleteUnusableArchive() {
+        String archive = System.getProperty("kubepods.class.archive");
+        if (archive != null && !System.getProperty("java.vm.info", "").contains("sharing")) {
+            var unused = new File(archive).delete();
+        }
     }
 
     public static int run(
