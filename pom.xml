@@ -454,12 +454,12 @@
         <packaged.tests.at.once>5</packaged.tests.at.once><!-- most of their time they wait for scrapes -->
       </properties>
     </profile>
-    <!-- ./mvnw -Pkubectl verify: the plugin beside the real kubectl that deploy/check installs. -->
+    <!-- ./mvnw -Pkubectl verify: the plugin beside the real kubectl that deploy/check installs, and its launcher. -->
     <profile>
       <id>kubectl</id>
       <properties>
         <unit.tests.skip>true</unit.tests.skip>
-        <packaged.tests>**/KubectlLiveTest.java</packaged.tests>
+        <packaged.tests>**/Kubectl*LiveTest.java</packaged.tests>
         <packaged.tests.required>true</packaged.tests.required>
       </properties>
     </profile>

@@ -2,7 +2,6 @@ package io.kubepods.agent.kube;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.Set;
 import io.fabric8.kubernetes.api.model.StatusDetails;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -22,6 +21,7 @@ import java.net.URI;
 import java.net.http.WebSocketHandshakeException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -209,7 +209,10 @@ public final class ApiClient implements RequestSender, AutoCloseable {
         if (closed) {
             body.close();
         }
-        ResponseBody content = server.transport().compresses() && head.headers("Content-Encoding").contains("gzip") ? body.unzipped() : body;
+        ResponseBody content = server.transport().compresses()
+                        && head.headers("Content-Encoding").contains("gzip")
+                ? body.unzipped()
+                : body;
         if (isSuccess) {
             return content;
         }
@@ -237,7 +240,10 @@ public final class ApiClient implements RequestSender, AutoCloseable {
         } catch (IllegalArgumentException e) {
             // reported below
         }
-        throw new ApiException(response.code(), "redirect to " + location.replaceFirst("\\?.*", "") + ", which is not followed", Duration.ZERO);
+        throw new ApiException(
+                response.code(),
+                "redirect to " + location.replaceFirst("\\?.*", "") + ", which is not followed",
+                Duration.ZERO);
     }
 
     private HttpResponse<InputStream> await(KubernetesClient current, URI address, ApiRequest request)
@@ -250,7 +256,8 @@ public final class ApiClient implements RequestSender, AutoCloseable {
         Duration timeout = Runtime.version().feature() < TIMEOUT_INCLUDES_BODY
                 ? request.timeout()
                 : request.timeout().plus(request.maxBodyTime());
-        HttpRequest.Builder get = http.newHttpRequestBuilder().uri(address).timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        HttpRequest.Builder get =
+                http.newHttpRequestBuilder().uri(address).timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
         if (server.transport().compresses()) {
             get.header("Accept-Encoding", "gzip");
         }
@@ -276,7 +283,8 @@ public final class ApiClient implements RequestSender, AutoCloseable {
             throws ApiException, InterruptedException {
         PortForward forward = new PortForward();
         try {
-            connection.clientFor(login)
+            connection
+                    .clientFor(login)
                     .getHttpClient()
                     .newWebSocketBuilder()
                     .uri(URI.create(server.url() + "/api/v1/namespaces/" + namespace + "/pods/" + pod
@@ -297,7 +305,10 @@ public final class ApiClient implements RequestSender, AutoCloseable {
                                     + statusMessage(Objects.toString(
                                             refusal.getResponse().body(), "")),
                             "",
-                            refusal.getResponse().headers().firstValue("Retry-After").orElse(""));
+                            refusal.getResponse()
+                                    .headers()
+                                    .firstValue("Retry-After")
+                                    .orElse(""));
                 }
             }
             throw connection.failed(e, timeout);
@@ -320,7 +331,7 @@ public final class ApiClient implements RequestSender, AutoCloseable {
                         ? message + " (the agent's ClusterRole needs the rule " + rule + ")"
                         : message,
                 Duration.ofSeconds(hasRetryAfter ? Long.parseLong(retryAfter) : 0),
- hasRetryAfter);
+                hasRetryAfter);
     }
 
     /** The message of the Status object in an error response; "" if the body is incomplete or something else. */

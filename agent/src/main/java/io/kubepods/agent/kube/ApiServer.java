@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param url without a slash at the end
  */
-public record ApiServer(
-        String url, Trust trust, User user, Transport transport) {
+public record ApiServer(String url, Trust trust, User user, Transport transport) {
     /**
      * How the server is verified.
      *
@@ -74,7 +73,8 @@ public record ApiServer(
     }
 
     public static ApiServer of(Path kubeconfig) throws IOException {
-        return new Kubeconfig(new KubeconfigFiles(List.of(kubeconfig), "--kube.config"), KubectlSettings.none(), false).server(Kuberc.NONE);
+        return new Kubeconfig(new KubeconfigFiles(List.of(kubeconfig), "--kube.config"), KubectlSettings.none(), false)
+                .server(Kuberc.NONE);
     }
 
     /**

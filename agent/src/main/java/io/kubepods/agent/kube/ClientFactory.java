@@ -1,7 +1,5 @@
 package io.kubepods.agent.kube;
 
-import org.jspecify.annotations.Nullable;
-import java.net.URI;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -12,9 +10,11 @@ import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.net.ProxySelector;
+import java.net.URI;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -58,7 +58,9 @@ final class ClientFactory extends JdkHttpClientFactory implements Interceptor {
         // Nothing sends HTTP/2 pings here, so a dead HTTP/2 connection would be used again and again.
         return builder.preferHttp11()
                 .addOrReplaceInterceptor("credentials", this)
-                .addOrReplaceInterceptor(TypedCallLimits.NAME, new TypedCallLimits(server.transport().isPatient()));
+                .addOrReplaceInterceptor(
+                        TypedCallLimits.NAME,
+                        new TypedCallLimits(server.transport().isPatient()));
     }
 
     @Override

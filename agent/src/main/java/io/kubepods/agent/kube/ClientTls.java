@@ -1,28 +1,28 @@
 package io.kubepods.agent.kube;
 
+import io.kubepods.agent.pem.Pem;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
 import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.CertificateException;
 import java.security.cert.PKIXBuilderParameters;
 import java.security.cert.TrustAnchor;
+import java.security.cert.X509Certificate;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
-import io.kubepods.agent.pem.Pem;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import java.security.GeneralSecurityException;
-import java.security.InvalidKeyException;
-import java.security.PrivateKey;
-import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
-import java.util.List;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +85,8 @@ public record ClientTls(@Nullable String authorities, boolean verify, String cer
         }
         if (anchors.isEmpty()) {
             throw new CertificateException(
-                    "the certificate authority contains no certificate" + (problem == null ? "" : " that can be read: " + ErrorMessages.of(problem)),
+                    "the certificate authority contains no certificate"
+                            + (problem == null ? "" : " that can be read: " + ErrorMessages.of(problem)),
                     problem);
         }
         PKIXBuilderParameters parameters = new PKIXBuilderParameters(anchors, null);

@@ -78,7 +78,8 @@ final class Connection implements AutoCloseable {
 
     ApiException failed(Throwable e, Duration timeout) {
         URI proxy = server.transport().proxy();
-        String through = proxy == null ? "" : " (through the proxy " + proxy.getHost() + ":" + ProxySetting.port(proxy) + ")";
+        String through =
+                proxy == null ? "" : " (through the proxy " + proxy.getHost() + ":" + ProxySetting.port(proxy) + ")";
         Tunnel used = tunnel;
         IOException ofTunnel = used == null ? null : used.failure();
         Throwable cause = ofTunnel == null ? e : ofTunnel;
@@ -94,7 +95,10 @@ final class Connection implements AutoCloseable {
             }
         }
         String message = ErrorMessages.of(e);
-        return isHandshake ? "TLS: " + message + " (trusted certificates: " + server.trust().name() + ")" : message;
+        return isHandshake
+                ? "TLS: " + message + " (trusted certificates: "
+                        + server.trust().name() + ")"
+                : message;
     }
 
     /** Requests that have begun continue. */

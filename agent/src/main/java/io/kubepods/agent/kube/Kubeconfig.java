@@ -53,7 +53,8 @@ public final class Kubeconfig {
         this.isForPerson = isForPerson;
         contextName = flags.contextName().isEmpty() ? files.currentContext() : flags.contextName();
         context = find("context", contextName, !contextName.isEmpty()).with(flags.context());
-        Entry named = withFlags(find("cluster", context.text("cluster"), flags.context().has("cluster")));
+        Entry named = withFlags(
+                find("cluster", context.text("cluster"), flags.context().has("cluster")));
         usesServiceAccount = !named.has("server") && isInPod();
         cluster = named.has("server") || !isForPerson ? named : defaultCluster(named);
     }
@@ -92,7 +93,9 @@ public final class Kubeconfig {
         if (!usesServiceAccount) {
             return named.with(settings.put("server", flags.variable("KUBERNETES_MASTER")));
         }
-        settings.put("server", ApiServer.url(flags.variable("KUBERNETES_SERVICE_HOST"), flags.variable("KUBERNETES_SERVICE_PORT")));
+        settings.put(
+                "server",
+                ApiServer.url(flags.variable("KUBERNETES_SERVICE_HOST"), flags.variable("KUBERNETES_SERVICE_PORT")));
         settings.put(AUTHORITY, flags.serviceAccount().resolve("ca.crt").toString());
         return withFlags(new Entry(null, settings));
     }
@@ -136,7 +139,8 @@ public final class Kubeconfig {
             } else {
                 credentials = user.credentials(contextName, this::clusterInfo, kuberc);
             }
-            ApiServer server = new ApiServer(url(address), trust, new User(entry.source(), credentials, user.impersonation()), transport());
+            ApiServer server = new ApiServer(
+                    url(address), trust, new User(entry.source(), credentials, user.impersonation()), transport());
             server.tls(isAnonymous ? Login.NONE : user.login()).context();
             return server;
         } catch (ApiException | GeneralSecurityException | IllegalArgumentException e) {
@@ -146,10 +150,14 @@ public final class Kubeconfig {
 
     private Entry user(boolean isAnonymous) throws IOException {
         String name = context.text("user");
-        boolean hasOtherLogin = isAnonymous || flags.user().has("token") || flags.user().has("client-certificate") || flags.user().has("username");
+        boolean hasOtherLogin = isAnonymous
+                || flags.user().has("token")
+                || flags.user().has("client-certificate")
+                || flags.user().has("username");
         Entry named = Entry.empty();
         if (usesServiceAccount) {
-            named.settings().put("tokenFile", flags.serviceAccount().resolve("token").toString());
+            named.settings()
+                    .put("tokenFile", flags.serviceAccount().resolve("token").toString());
         } else {
             named = find("user", name, flags.context().has("user") || (!name.isEmpty() && !hasOtherLogin));
         }
@@ -194,15 +202,20 @@ public final class Kubeconfig {
         String name = context.text("cluster");
         if (server.isEmpty() && cluster.file() == null) {
             String missing = contextName.isEmpty() ? "context" : "cluster";
-            throw invalid(files.isEmpty() ? "it is empty" : name.isEmpty() ? "it does not name the current " + missing : "it has no cluster " + name);
+            throw invalid(
+                    files.isEmpty()
+                            ? "it is empty"
+                            : name.isEmpty() ? "it does not name the current " + missing : "it has no cluster " + name);
         }
         // Without a scheme, kubectl uses no TLS even if the cluster has a certificate authority.
         boolean isHostAndPort = isForPerson && server.matches("[^/]+/?");
         String problem = "the server" + (name.isEmpty() ? "" : " of cluster " + name) + " is "
-                + (server.isEmpty() ? "missing" : server.replaceFirst("//[^/]*@", "//")) + ", not an address such as https://10.0.0.1:6443";
+                + (server.isEmpty() ? "missing" : server.replaceFirst("//[^/]*@", "//"))
+                + ", not an address such as https://10.0.0.1:6443";
         try {
             URI address = new URI(isHostAndPort ? "http://" + server : server);
-            if (address.getHost() == null || !String.valueOf(address.getScheme()).matches("(?i)https?")) {
+            if (address.getHost() == null
+                    || !String.valueOf(address.getScheme()).matches("(?i)https?")) {
                 throw invalid(problem);
             }
             return address;
@@ -213,14 +226,20 @@ public final class Kubeconfig {
 
     /** Leaves out a password and a query. The JDK refuses a host name that ends with a dot. */
     private static String url(URI address) {
-        return address.getScheme().toLowerCase(Locale.ROOT) + "://" + address.getHost().replaceFirst("\\.$", "")
+        return address.getScheme().toLowerCase(Locale.ROOT) + "://"
+                + address.getHost().replaceFirst("\\.$", "")
                 + (address.getPort() < 0 ? "" : ":" + address.getPort())
                 + address.getRawPath().replaceFirst("/+$", "");
     }
 
     private Transport transport() throws IOException {
-        URI proxy = cluster.has("proxy-url") ? ProxySetting.parse("proxy-url of the " + cluster.source(), cluster.text("proxy-url")) : null;
-        return new Transport(proxy, isForPerson, isForPerson && !cluster.settings().path("disable-compression").asBoolean(false));
+        URI proxy = cluster.has("proxy-url")
+                ? ProxySetting.parse("proxy-url of the " + cluster.source(), cluster.text("proxy-url"))
+                : null;
+        return new Transport(
+                proxy,
+                isForPerson,
+                isForPerson && !cluster.settings().path("disable-compression").asBoolean(false));
     }
 
     private Trust trust() throws IOException {
@@ -238,7 +257,8 @@ public final class Kubeconfig {
         if (!cluster.hasContent(AUTHORITY)) {
             return new Trust("those of the system", new SystemAuthorities(flags.environment()), verify, name);
         }
-        String source = cluster.has(AUTHORITY + "-data") ? AUTHORITY + "-data of " + cluster.file() : cluster.text(AUTHORITY);
+        String source =
+                cluster.has(AUTHORITY + "-data") ? AUTHORITY + "-data of " + cluster.file() : cluster.text(AUTHORITY);
         return new Trust(source, () -> cluster.content(AUTHORITY), verify, name);
     }
 
@@ -247,7 +267,10 @@ public final class Kubeconfig {
         ObjectNode info = cluster.settings().objectNode().setAll(cluster.settings());
         info.retain("server", "tls-server-name", INSECURE, "proxy-url", "disable-compression");
         if (cluster.hasContent(AUTHORITY)) {
-            info.put(AUTHORITY + "-data", Base64.getEncoder().encodeToString(cluster.content(AUTHORITY).getBytes(UTF_8)));
+            info.put(
+                    AUTHORITY + "-data",
+                    Base64.getEncoder()
+                            .encodeToString(cluster.content(AUTHORITY).getBytes(UTF_8)));
         }
         objects(cluster.settings(), "extensions")
                 .filter(extension -> text(extension, "name").equals(EXEC_EXTENSION))

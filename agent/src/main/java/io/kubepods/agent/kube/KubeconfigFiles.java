@@ -106,7 +106,8 @@ public final class KubeconfigFiles {
     private IOException invalid(Collection<Path> named, String problem, @Nullable Throwable cause) {
         String names = named.stream().map(Path::toString).collect(Collectors.joining(" + "));
         String source = named.isEmpty() ? "connection settings" : "kubeconfig file " + names;
-        return new IOException("Cannot use the " + source + (flag.isEmpty() ? "" : " of " + flag) + ": " + problem + ".", cause);
+        return new IOException(
+                "Cannot use the " + source + (flag.isEmpty() ? "" : " of " + flag) + ": " + problem + ".", cause);
     }
 
     void refuseFileAndData(Entry entry, String name) throws IOException {
@@ -142,7 +143,9 @@ public final class KubeconfigFiles {
                 throw invalid(List.of(file.getKey()), "it has the " + kind + " " + name + " twice", null);
             }
             if (!found.isEmpty()) {
-                ObjectNode settings = found.get(0).path(kind) instanceof ObjectNode object ? object : Entry.empty().settings();
+                ObjectNode settings = found.get(0).path(kind) instanceof ObjectNode object
+                        ? object
+                        : Entry.empty().settings();
                 return Optional.of(new Entry(file.getKey(), settings));
             }
         }

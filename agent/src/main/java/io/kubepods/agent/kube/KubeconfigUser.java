@@ -57,7 +57,8 @@ final class KubeconfigUser {
             return new OidcLogin(login(), files.paths(), contextName, name, flags);
         }
         if (provider.isObject() && !hasToken && storedToken(user).isEmpty()) {
-            throw invalid("the auth-provider of user " + name + " has no stored token; use exec, a token or a client certificate");
+            throw invalid("the auth-provider of user " + name
+                    + " has no stored token; use exec, a token or a client certificate");
         }
         boolean needsProgram = user.settings().path("exec").isObject() && login().equals(Login.NONE);
         return needsProgram ? plugin(cluster, kuberc) : this::login;
@@ -144,7 +145,8 @@ final class KubeconfigUser {
             throw invalid("the exec of user " + name + " has no command");
         }
         boolean isPath = Programs.isPath(command);
-        Optional<Path> program = Programs.find(isPath ? user.resolve(command).toString() : command, flags.environment());
+        Optional<Path> program =
+                Programs.find(isPath ? user.resolve(command).toString() : command, flags.environment());
         if (program.isEmpty()) {
             String hint = ErrorMessages.oneLine(text(exec, "installHint"), MAX_HINT);
             throw invalid("the program " + command + ", which gets the credentials of user " + name

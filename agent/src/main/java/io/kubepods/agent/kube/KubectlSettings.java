@@ -24,7 +24,8 @@ public record KubectlSettings(
     /** For the agent, which uses its kubeconfig file as it is. */
     static KubectlSettings none() {
         ObjectNode empty = JsonNodeFactory.instance.objectNode();
-        return new KubectlSettings("", empty, empty, empty, name -> System.getenv().getOrDefault(name, ""), Path.of(""));
+        return new KubectlSettings(
+                "", empty, empty, empty, name -> System.getenv().getOrDefault(name, ""), Path.of(""));
     }
 
     String variable(String name) {

@@ -36,7 +36,8 @@ public final class Kuberc {
      * @param standard the file that is used if it exists and no other one is named
      * @param warnings gets a sentence if that file is ignored
      */
-    public static Kuberc load(String flag, Path standard, UnaryOperator<String> environment, Consumer<String> warnings) throws IOException {
+    public static Kuberc load(String flag, Path standard, UnaryOperator<String> environment, Consumer<String> warnings)
+            throws IOException {
         String variable = environment.apply("KUBERC");
         if (variable.equals("off") || environment.apply("KUBECTL_KUBERC").equalsIgnoreCase("false")) {
             if (!flag.isEmpty()) {
@@ -65,7 +66,8 @@ public final class Kuberc {
 
     /** A file may have documents for several versions of kubectl. Each version skips those that it cannot read. */
     private static JsonNode firstPreferences(String text) throws IOException {
-        IOException problem = new IOException("it has no document of the kind Preference and the apiVersion " + GROUP + "v1beta1");
+        IOException problem =
+                new IOException("it has no document of the kind Preference and the apiVersion " + GROUP + "v1beta1");
         for (String document : SEPARATOR.split(text, -1)) {
             try {
                 JsonNode yaml = Yaml.read(document);
@@ -82,19 +84,24 @@ public final class Kuberc {
 
     private static Kuberc of(Path file, JsonNode preferences) throws IOException {
         String policy = text(preferences, POLICY);
-        if (preferences.path(POLICY).isContainer() || !List.of("", "AllowAll", "DenyAll", "Allowlist").contains(policy)) {
+        if (preferences.path(POLICY).isContainer()
+                || !List.of("", "AllowAll", "DenyAll", "Allowlist").contains(policy)) {
             throw invalid(file, POLICY + " must be AllowAll, DenyAll or Allowlist, but is " + preferences.path(POLICY));
         }
         List<String> allowed = new ArrayList<>();
         for (JsonNode entry : preferences.path(ALLOWLIST)) {
-            String command = text(entry, "command").isEmpty() ? text(entry, "name") : text(entry, "command"); // name until 1.35
+            String command =
+                    text(entry, "command").isEmpty() ? text(entry, "name") : text(entry, "command"); // name until 1.35
             if (command.isEmpty() || !Path.of(command).normalize().toString().equals(command)) {
-                throw invalid(file, "each entry of " + ALLOWLIST + " needs a command, as a name or a path without . and ..");
+                throw invalid(
+                        file, "each entry of " + ALLOWLIST + " needs a command, as a name or a path without . and ..");
             }
             allowed.add(command);
         }
         if (policy.equals("Allowlist") ? allowed.isEmpty() : preferences.hasNonNull(ALLOWLIST)) {
-            throw invalid(file, "the policy Allowlist needs entries in " + ALLOWLIST + ", and no other policy may have this list");
+            throw invalid(
+                    file,
+                    "the policy Allowlist needs entries in " + ALLOWLIST + ", and no other policy may have this list");
         }
         return new Kuberc(file, policy, allowed);
     }
@@ -109,7 +116,9 @@ public final class Kuberc {
         if (policy.equals("DenyAll")) {
             throw new IOException(refusal + " has " + POLICY + ": DenyAll.");
         }
-        boolean isListed = allowed.stream().flatMap(command -> Programs.find(command, environment).stream()).anyMatch(program::equals);
+        boolean isListed = allowed.stream()
+                .flatMap(command -> Programs.find(command, environment).stream())
+                .anyMatch(program::equals);
         if (policy.equals("Allowlist") && !isListed) {
             throw new IOException(refusal + " does not list it in " + ALLOWLIST + ".");
         }

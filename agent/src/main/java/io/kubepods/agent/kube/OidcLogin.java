@@ -36,7 +36,8 @@ final class OidcLogin implements Credentials {
             try {
                 login = new Login("Bearer " + renew(), login.certificate(), login.key());
             } catch (IOException e) {
-                throw new ApiException(Reason.TOKEN, "cannot renew the token of user " + user + ": " + ErrorMessages.of(e), e);
+                throw new ApiException(
+                        Reason.TOKEN, "cannot renew the token of user " + user + ": " + ErrorMessages.of(e), e);
             }
         }
         return login;
@@ -48,14 +49,26 @@ final class OidcLogin implements Credentials {
     }
 
     private String renew() throws IOException, InterruptedException {
-        Path kubectl = Programs.find("kubectl", flags.environment()).orElseThrow(() -> new IOException("kubectl is not in PATH"));
+        Path kubectl = Programs.find("kubectl", flags.environment())
+                .orElseThrow(() -> new IOException("kubectl is not in PATH"));
         ProcessBuilder request = new ProcessBuilder(
-                kubectl.toString(), "get", "--raw=/version", "--request-timeout=1m", "--context=" + context, "--user=" + user);
+                kubectl.toString(),
+                "get",
+                "--raw=/version",
+                "--request-timeout=1m",
+                "--context=" + context,
+                "--user=" + user);
         for (var settings : List.of(flags.context(), flags.cluster())) {
-            settings.properties().forEach(flag -> request.command().add("--" + flag.getKey() + "=" + flag.getValue().asString()));
+            settings.properties()
+                    .forEach(flag -> request.command()
+                            .add("--" + flag.getKey() + "=" + flag.getValue().asString()));
         }
-        request.environment().put("KUBECONFIG", paths.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
-        request.redirectOutput(Redirect.DISCARD).redirectError(Redirect.INHERIT).start().waitFor();
+        request.environment()
+                .put("KUBECONFIG", paths.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+        request.redirectOutput(Redirect.DISCARD)
+                .redirectError(Redirect.INHERIT)
+                .start()
+                .waitFor();
         return new KubeconfigFiles(paths, "")
                 .find("user", user, false)
                 .map(KubeconfigUser::storedToken)

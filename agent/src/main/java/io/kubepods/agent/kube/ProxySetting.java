@@ -1,7 +1,5 @@
 package io.kubepods.agent.kube;
 
-import java.util.Map;
-import java.util.Objects;
 import io.netty.handler.ipfilter.IpFilterRuleType;
 import io.netty.handler.ipfilter.IpSubnetFilterRule;
 import io.netty.util.NetUtil;
@@ -11,6 +9,8 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +24,9 @@ public final class ProxySetting {
     public static @Nullable InetSocketAddress of(String url, UnaryOperator<String> environment) throws IOException {
         URI proxy = find(url, environment);
         if (proxy != null && !isPlain(proxy)) {
-            throw new IOException("The proxy in HTTPS_PROXY or HTTP_PROXY is not supported here: it must be an address such as"
-                    + " http://proxy:3128, without a password.");
+            throw new IOException(
+                    "The proxy in HTTPS_PROXY or HTTP_PROXY is not supported here: it must be an address such as"
+                            + " http://proxy:3128, without a password.");
         }
         return proxy == null ? null : address(proxy);
     }
@@ -98,7 +99,8 @@ public final class ProxySetting {
             throw new IOException("The proxy in " + setting + " is not a valid address.", e);
         }
         if (uri.getHost() == null || !PORTS.containsKey(uri.getScheme())) {
-            throw new IOException("The proxy in " + setting + " must be an address that begins with http://, https:// or socks5://.");
+            throw new IOException(
+                    "The proxy in " + setting + " must be an address that begins with http://, https:// or socks5://.");
         }
         return uri;
     }

@@ -1,11 +1,11 @@
 package io.kubepods.agent.kube;
 
-import java.util.zip.GZIPInputStream;
 import io.kubepods.agent.kube.ApiException.Reason;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.function.LongSupplier;
+import java.util.zip.GZIPInputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

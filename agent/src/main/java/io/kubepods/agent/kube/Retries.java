@@ -39,7 +39,8 @@ final class Retries {
         }
         if (failure.reason() == ApiException.Reason.CONNECTION) {
             for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {
-                if (cause instanceof EOFException || BROKEN.matcher(String.valueOf(cause.getMessage())).find()) {
+                if (cause instanceof EOFException
+                        || BROKEN.matcher(String.valueOf(cause.getMessage())).find()) {
                     return Optional.of(AFTER_BROKEN_CONNECTION);
                 }
             }

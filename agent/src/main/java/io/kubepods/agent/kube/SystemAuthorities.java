@@ -47,8 +47,13 @@ final class SystemAuthorities implements ApiServer.Source {
             String file = environment.apply("SSL_CERT_FILE");
             String directories = environment.apply("SSL_CERT_DIR");
             StringBuilder text = new StringBuilder();
-            (file.isEmpty() ? FILES.stream() : Stream.of(file)).map(File::new).filter(File::canRead).limit(1).forEach(bundle -> add(bundle, text));
-            (directories.isEmpty() ? DIRECTORIES.stream() : Programs.list(directories)).forEach(directory -> addAll(new File(directory), text));
+            (file.isEmpty() ? FILES.stream() : Stream.of(file))
+                    .map(File::new)
+                    .filter(File::canRead)
+                    .limit(1)
+                    .forEach(bundle -> add(bundle, text));
+            (directories.isEmpty() ? DIRECTORIES.stream() : Programs.list(directories))
+                    .forEach(directory -> addAll(new File(directory), text));
             if (file.isEmpty() || directories.isEmpty()) {
                 addKeyStores(text);
             }

@@ -142,7 +142,8 @@ final class Tunnel implements AutoCloseable {
     }
 
     private static void copy(Socket from, Socket to) throws IOException {
-        try (from; to) {
+        try (from;
+                to) {
             from.setSoTimeout(0);
             to.setTcpNoDelay(true);
             from.getInputStream().transferTo(to.getOutputStream());
@@ -174,7 +175,9 @@ final class Tunnel implements AutoCloseable {
         for (int i = 0; ; i++) {
             Socket socket = new Socket();
             try {
-                socket.connect(new InetSocketAddress(addresses.get(i), ProxySetting.port(to)), TIMEOUT_MILLIS / addresses.size());
+                socket.connect(
+                        new InetSocketAddress(addresses.get(i), ProxySetting.port(to)),
+                        TIMEOUT_MILLIS / addresses.size());
                 return socket;
             } catch (IOException e) {
                 socket.close();
@@ -186,7 +189,8 @@ final class Tunnel implements AutoCloseable {
     }
 
     private Socket withTls(Socket plain, URI to) throws IOException {
-        SSLSocket socket = (SSLSocket) tls.get().getSocketFactory().createSocket(plain, to.getHost(), ProxySetting.port(to), true);
+        SSLSocket socket =
+                (SSLSocket) tls.get().getSocketFactory().createSocket(plain, to.getHost(), ProxySetting.port(to), true);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         socket.setSSLParameters(parameters);
@@ -195,7 +199,9 @@ final class Tunnel implements AutoCloseable {
 
     private void askHttp(Socket socket, @Nullable String login) throws IOException {
         String target = server.getHost() + ":" + ProxySetting.port(server);
-        String header = login == null ? "" : "Proxy-Authorization: " + Login.basic(login).authorization() + "\r\n";
+        String header = login == null
+                ? ""
+                : "Proxy-Authorization: " + Login.basic(login).authorization() + "\r\n";
         write(socket, "CONNECT " + target + " HTTP/1.1\r\nHost: " + target + "\r\n" + header + "\r\n");
         String status = head(socket.getInputStream()).lines().findFirst().orElse("");
         if (!status.matches("HTTP/\\S+ 200\\b.*")) {
@@ -206,7 +212,8 @@ final class Tunnel implements AutoCloseable {
     /** The proxy resolves the server's name. */
     private void askSocks(Socket socket, @Nullable String login) throws IOException {
         DataInputStream in = new DataInputStream(socket.getInputStream());
-        socket.getOutputStream().write(login == null ? new byte[] {SOCKS, 1, NO_LOGIN} : new byte[] {SOCKS, 2, NO_LOGIN, PASSWORD});
+        socket.getOutputStream()
+                .write(login == null ? new byte[] {SOCKS, 1, NO_LOGIN} : new byte[] {SOCKS, 2, NO_LOGIN, PASSWORD});
         if (in.readByte() != SOCKS) {
             throw new IOException("the proxy does not speak SOCKS 5");
         }

@@ -74,7 +74,9 @@ final class TypedCallLimits implements Interceptor {
                     .build());
         }
         String seconds = String.join(",", response.headers("Retry-After"));
-        if (keepsRetryAfter && ApiClient.SECONDS.matcher(seconds).matches() && response.body() instanceof AsyncBody body) {
+        if (keepsRetryAfter
+                && ApiClient.SECONDS.matcher(seconds).matches()
+                && response.body() instanceof AsyncBody body) {
             body.cancel();
             throw new KubernetesClientException(new StatusBuilder()
                     .withCode(response.code())

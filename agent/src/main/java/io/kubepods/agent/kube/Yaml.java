@@ -27,11 +27,14 @@ import tools.jackson.databind.node.ObjectNode;
 final class Yaml {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final Set<String> NULL = Set.of("", "~", "null", "Null", "NULL");
-    private static final Set<String> TRUE = Set.of("y", "Y", "yes", "Yes", "YES", "on", "On", "ON", "true", "True", "TRUE");
-    private static final Set<String> FALSE = Set.of("n", "N", "no", "No", "NO", "off", "Off", "OFF", "false", "False", "FALSE");
+    private static final Set<String> TRUE =
+            Set.of("y", "Y", "yes", "Yes", "YES", "on", "On", "ON", "true", "True", "TRUE");
+    private static final Set<String> FALSE =
+            Set.of("n", "N", "no", "No", "NO", "off", "Off", "OFF", "false", "False", "FALSE");
 
     /** The value of any other key keeps its spelling, so that a namespace may be called "no". */
-    private static final Set<String> BOOLEAN_KEYS = Set.of("insecure-skip-tls-verify", "disable-compression", "provideClusterInfo");
+    private static final Set<String> BOOLEAN_KEYS =
+            Set.of("insecure-skip-tls-verify", "disable-compression", "provideClusterInfo");
 
     private static final Pattern INTEGER = Pattern.compile("0|-?[1-9]\\d{0,17}");
     private static final Pattern TABS_AFTER_TEXT = Pattern.compile("(?<=\\S) *\\t[ \\t]*");
@@ -67,7 +70,8 @@ final class Yaml {
                 .setMaxAliasesForCollections(Integer.MAX_VALUE)
                 .setBufferSize(text.length() + 1) // with a small buffer, the time for a long value is quadratic
                 .build();
-        Iterator<Node> documents = new Compose(settings).composeAllFromString(text).iterator();
+        Iterator<Node> documents =
+                new Compose(settings).composeAllFromString(text).iterator();
         return documents.hasNext() ? new Yaml().convert(documents.next(), "") : NODES.nullNode();
     }
 

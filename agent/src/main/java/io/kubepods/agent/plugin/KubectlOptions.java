@@ -1,27 +1,27 @@
 package io.kubepods.agent.plugin;
 
 import io.kubepods.agent.kube.Kubeconfig;
-import io.kubepods.agent.kube.Kuberc;
-import io.kubepods.agent.kube.KubectlSettings;
-import java.time.Duration;
-import java.util.Collections;
-import java.util.function.Consumer;
-import picocli.CommandLine.ITypeConverter;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 import io.kubepods.agent.kube.KubeconfigFiles;
+import io.kubepods.agent.kube.KubectlSettings;
+import io.kubepods.agent.kube.Kuberc;
 import io.kubepods.agent.plugin.cluster.Cluster;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The flags that choose the cluster, the user and the namespace, as in kubectl. */
 final class KubectlOptions {
@@ -60,7 +60,10 @@ final class KubectlOptions {
     private @Nullable Duration timeout;
 
     // The other flags of `kubectl options` would crowd the help.
-    @Option(names = {"-s", "--server"}, paramLabel = "URL", hidden = true)
+    @Option(
+            names = {"-s", "--server"},
+            paramLabel = "URL",
+            hidden = true)
     private String server = "";
 
     @Option(names = "--cluster", paramLabel = "NAME", hidden = true)
@@ -111,7 +114,9 @@ final class KubectlOptions {
             hidden = true)
     String ignoredValue = "";
 
-    @Option(names = {"--match-server-version", "--warnings-as-errors"}, hidden = true)
+    @Option(
+            names = {"--match-server-version", "--warnings-as-errors"},
+            hidden = true)
     boolean ignoredSwitch;
 
     private final Map<String, String> environment;
@@ -173,7 +178,12 @@ final class KubectlOptions {
         return new Kubeconfig(
                 files(),
                 new KubectlSettings(
-                        context, settings(Map.of("cluster", cluster, "user", user)), clusterFlags(), userFlags(), this::variable, SERVICE_ACCOUNT));
+                        context,
+                        settings(Map.of("cluster", cluster, "user", user)),
+                        clusterFlags(),
+                        userFlags(),
+                        this::variable,
+                        SERVICE_ACCOUNT));
     }
 
     private IOException noFile() {
@@ -183,7 +193,8 @@ final class KubectlOptions {
     }
 
     private ObjectNode clusterFlags() {
-        ObjectNode flags = settings(Map.of("server", server, "tls-server-name", serverName, "certificate-authority", absolute(authority)));
+        ObjectNode flags = settings(
+                Map.of("server", server, "tls-server-name", serverName, "certificate-authority", absolute(authority)));
         if (isInsecure) {
             flags.put("insecure-skip-tls-verify", true);
         }
@@ -191,13 +202,16 @@ final class KubectlOptions {
     }
 
     private ObjectNode userFlags() {
-        ObjectNode flags = settings(Map.of("token", token, "username", username, "password", password, "as", as, "as-uid", uid));
+        ObjectNode flags =
+                settings(Map.of("token", token, "username", username, "password", password, "as", as, "as-uid", uid));
         flags.setAll(settings(Map.of("client-certificate", absolute(certificate), "client-key", absolute(key))));
         groups.forEach(group -> flags.withArrayProperty("as-groups").add(group));
         for (String extra : extras) {
             String[] parts = extra.split("=", 2);
             if (parts.length == 2) {
-                flags.withObjectProperty("as-user-extra").withArrayProperty(parts[0]).add(parts[1]);
+                flags.withObjectProperty("as-user-extra")
+                        .withArrayProperty(parts[0])
+                        .add(parts[1]);
             }
         }
         return flags;

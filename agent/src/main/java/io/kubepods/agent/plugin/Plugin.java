@@ -29,8 +29,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Starts {@code kubectl kubepods}, and parses its command line. */
 public final class Plugin {
     private static final Pattern DURATION_PART = Pattern.compile("(\\d+(?:\\.\\d*)?|\\.\\d+)([num]s|[smhdw])");
-    private static final Map<String, Double> SECONDS =
-            Map.of("ns", 1e-9, "us", 1e-6, "ms", 1e-3, "s", 1.0, "m", 60.0, "h", 3_600.0, "d", 86_400.0, "w", 604_800.0);
+    private static final Map<String, Double> SECONDS = Map.of(
+            "ns", 1e-9, "us", 1e-6, "ms", 1e-3, "s", 1.0, "m", 60.0, "h", 3_600.0, "d", 86_400.0, "w", 604_800.0);
 
     private Plugin() {}
 
@@ -143,7 +143,8 @@ public final class Plugin {
     }
 
     static double seconds(String duration) {
-        if (duration.isEmpty() || !DURATION_PART.matcher(duration).replaceAll("").isEmpty()) {
+        if (duration.isEmpty()
+                || !DURATION_PART.matcher(duration).replaceAll("").isEmpty()) {
             throw noDuration(duration);
         }
         return DURATION_PART

@@ -16,6 +16,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,6 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
-import java.security.KeyStore;
 
 /**
  * An API server without pods, with and without TLS on one port. It accepts any credentials except the token "stale", and records how a
@@ -79,7 +79,11 @@ public final class FaultyApiServer implements AutoCloseable {
             Pem key = Pem.blocks(Files.readString(TLS.resolve("server.key"))).get(0);
             KeyStore store = KeyStore.getInstance("JKS");
             store.load(null, null);
-            store.setKeyEntry("server", key.privateKey(chain.get(0).getPublicKey()), new char[0], chain.toArray(X509Certificate[]::new));
+            store.setKeyEntry(
+                    "server",
+                    key.privateKey(chain.get(0).getPublicKey()),
+                    new char[0],
+                    chain.toArray(X509Certificate[]::new));
             KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
             keys.init(store, new char[0]);
             SSLContext context = SSLContext.getInstance("TLS");
@@ -95,7 +99,8 @@ public final class FaultyApiServer implements AutoCloseable {
         if (first != TLS_HANDSHAKE) {
             return socket;
         }
-        SSLSocket tls = (SSLSocket) CONTEXT.getSocketFactory().createSocket(socket, new ByteArrayInputStream(new byte[] {TLS_HANDSHAKE}), true);
+        SSLSocket tls = (SSLSocket) CONTEXT.getSocketFactory()
+                .createSocket(socket, new ByteArrayInputStream(new byte[] {TLS_HANDSHAKE}), true);
         tls.setWantClientAuth(true);
         return tls;
     }
@@ -181,7 +186,9 @@ public final class FaultyApiServer implements AutoCloseable {
                 .sorted()
                 .forEach(parts::add);
         if (client instanceof SSLSocket tls) {
-            ((ExtendedSSLSession) tls.getSession()).getRequestedServerNames().forEach(name -> parts.add("sni=" + ((SNIHostName) name).getAsciiName()));
+            ((ExtendedSSLSession) tls.getSession())
+                    .getRequestedServerNames()
+                    .forEach(name -> parts.add("sni=" + ((SNIHostName) name).getAsciiName()));
             try {
                 parts.add("certificate=" + tls.getSession().getPeerPrincipal().getName());
             } catch (SSLPeerUnverifiedException e) {
@@ -195,7 +202,8 @@ public final class FaultyApiServer implements AutoCloseable {
         return switch (path.substring(path.lastIndexOf('/') + 1)) {
             case "api" -> "{'kind': 'APIVersions', 'versions': ['v1']}";
             case "apis" -> "{'kind': 'APIGroupList', 'groups': []}";
-            case "v1" -> "{'kind': 'APIResourceList', 'groupVersion': 'v1', 'resources': [{'name': 'pods', 'kind': 'Pod', 'namespaced': true, 'verbs': ['list']}]}";
+            case "v1" ->
+                "{'kind': 'APIResourceList', 'groupVersion': 'v1', 'resources': [{'name': 'pods', 'kind': 'Pod', 'namespaced': true, 'verbs': ['list']}]}";
             case "namespaces" -> "{'kind': 'NamespaceList', 'items': [{}]}";
             case "openid-configuration" -> "{'token_endpoint': 'http://127.0.0.1:" + port() + "/token'}";
             case "token" -> "{'access_token': 'a', 'id_token': '" + FRESH_TOKEN + "'}";
@@ -203,13 +211,15 @@ public final class FaultyApiServer implements AutoCloseable {
         };
     }
 
-    private static void answer(Socket client, List<String> request, String statusAndHeader, String body) throws IOException {
+    private static void answer(Socket client, List<String> request, String statusAndHeader, String body)
+            throws IOException {
         boolean isZipped = header(request, "accept-encoding").equals("gzip");
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (OutputStream out = isZipped ? new GZIPOutputStream(bytes) : bytes) {
             out.write(body.replace('\'', '"').getBytes(UTF_8));
         }
-        String head = "HTTP/1.1 " + (statusAndHeader + " ").replaceFirst(" ", " Status\r\n").strip() + "\r\n"
+        String head = "HTTP/1.1 "
+                + (statusAndHeader + " ").replaceFirst(" ", " Status\r\n").strip() + "\r\n"
                 + (isZipped ? "Content-Encoding: gzip\r\n" : "")
                 + "Content-Type: application/json\r\nConnection: close\r\nContent-Length: " + bytes.size() + "\r\n\r\n";
         client.getOutputStream().write(head.getBytes(UTF_8));

@@ -3,12 +3,12 @@ package io.kubepods.agent.kube;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.DataInputStream;
-import java.util.Base64;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -60,7 +60,9 @@ public final class TestProxy implements AutoCloseable {
         try (accepted) {
             int first = accepted.getInputStream().read();
             Socket client = FaultyApiServer.withTlsIfAsked(accepted, first);
-            if (first == SOCKS ? acceptSocks(client) : acceptHttp(client, client == accepted ? Character.toString(first) : "")) {
+            if (first == SOCKS
+                    ? acceptSocks(client)
+                    : acceptHttp(client, client == accepted ? Character.toString(first) : "")) {
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
                 start(() -> copy(server, client));
                 copy(client, server);
@@ -70,9 +72,12 @@ public final class TestProxy implements AutoCloseable {
 
     private boolean acceptHttp(Socket client, String start) throws IOException {
         List<String> head = FaultyApiServer.head(client.getInputStream(), start);
-        boolean isAllowed = login.isEmpty() || head.contains("Proxy-Authorization: Basic " + Base64.getEncoder().encodeToString(login.getBytes(US_ASCII)));
+        boolean isAllowed = login.isEmpty()
+                || head.contains(
+                        "Proxy-Authorization: Basic " + Base64.getEncoder().encodeToString(login.getBytes(US_ASCII)));
         requests.add(head.get(0));
-        client.getOutputStream().write(("HTTP/1.1 " + (isAllowed ? "200 OK" : "407 Log in") + "\r\n\r\n").getBytes(US_ASCII));
+        client.getOutputStream()
+                .write(("HTTP/1.1 " + (isAllowed ? "200 OK" : "407 Log in") + "\r\n\r\n").getBytes(US_ASCII));
         return isAllowed;
     }
 
@@ -89,7 +94,8 @@ public final class TestProxy implements AutoCloseable {
             }
         }
         boolean isName = (in.readInt() & 0xff) == 3;
-        String host = isName ? text(in) : InetAddress.getByAddress(in.readNBytes(4)).getHostAddress();
+        String host =
+                isName ? text(in) : InetAddress.getByAddress(in.readNBytes(4)).getHostAddress();
         requests.add("SOCKS " + host + ":" + in.readUnsignedShort());
         client.getOutputStream().write(new byte[] {SOCKS, 0, 0, 1, 0, 0, 0, 0, 0, 0});
         return true;

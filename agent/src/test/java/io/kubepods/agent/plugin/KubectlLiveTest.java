@@ -8,9 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.Collections;
-import java.util.Locale;
-import java.nio.charset.Charset;
 import io.kubepods.agent.kube.FaultyApiServer;
 import io.kubepods.agent.kube.TestProxy;
 import java.io.ByteArrayOutputStream;
@@ -18,12 +15,15 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,7 +39,8 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 /** Gives the same files, flags and server faults to a real kubectl and to the plugin. kubectl-cases.yaml has the table. */
 class KubectlLiveTest {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$([A-Z][A-Z0-9_]*)");
-    private static final JsonNode TABLE = YAMLMapper.shared().readTree(Path.of("src/test/resources/kubectl-cases.yaml"));
+    private static final JsonNode TABLE =
+            YAMLMapper.shared().readTree(Path.of("src/test/resources/kubectl-cases.yaml"));
     private static final String PADDING = "x".repeat(4 << 20);
     private static Path kubectl = Path.of("");
 
@@ -50,14 +51,19 @@ class KubectlLiveTest {
 
     @BeforeAll
     static void install() throws Exception {
-        Process check = new ProcessBuilder("../deploy/check", "--kubectl").redirectError(Redirect.INHERIT).start();
+        Process check = new ProcessBuilder("../deploy/check", "--kubectl")
+                .redirectError(Redirect.INHERIT)
+                .start();
         kubectl = Path.of(new String(check.getInputStream().readAllBytes(), UTF_8).strip());
         assertEquals(0, check.waitFor());
     }
 
     static Stream<Named<JsonNode>> cases() {
         String only = System.getProperty("kubectl.only", ".*");
-        return TABLE.path("cases").propertyStream().filter(row -> row.getKey().matches(only)).map(row -> Named.of(row.getKey(), row.getValue()));
+        return TABLE.path("cases")
+                .propertyStream()
+                .filter(row -> row.getKey().matches(only))
+                .map(row -> Named.of(row.getKey(), row.getValue()));
     }
 
     private record Run(int code, String output) {}
@@ -74,7 +80,9 @@ class KubectlLiveTest {
     void bothAgree(JsonNode row) throws Exception {
         try (FaultyApiServer server = new FaultyApiServer();
                 TestProxy proxy = new TestProxy(server.port(), text(row, "proxy-login"))) {
-            TABLE.path("values").properties().forEach(each -> values.put(each.getKey(), each.getValue().asString()));
+            TABLE.path("values")
+                    .properties()
+                    .forEach(each -> values.put(each.getKey(), each.getValue().asString()));
             values.put("PORT", Integer.toString(server.port()));
             values.put("PROXY", "127.0.0.1:" + proxy.port());
             values.put("HOME", home.toString());
@@ -100,31 +108,46 @@ class KubectlLiveTest {
     }
 
     private String expand(String text) {
-        return PLACEHOLDER.matcher(text).replaceAll(found -> Matcher.quoteReplacement(
-                values.containsKey(found.group(1)) ? expand(values.getOrDefault(found.group(1), "")) : found.group()));
+        return PLACEHOLDER
+                .matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        values.containsKey(found.group(1))
+                                ? expand(values.getOrDefault(found.group(1), ""))
+                                : found.group()));
     }
 
-    private Outcome outcome(JsonNode row, FaultyApiServer server, TestProxy proxy, Client client) throws IOException, InterruptedException {
+    private Outcome outcome(JsonNode row, FaultyApiServer server, TestProxy proxy, Client client)
+            throws IOException, InterruptedException {
         write(row);
-        server.reset(texts(row, "faults").stream().flatMap(fault -> Collections.nCopies(row.path("times").asInt(1), expand(fault)).stream()).toList());
+        server.reset(texts(row, "faults").stream()
+                .flatMap(fault -> Collections.nCopies(row.path("times").asInt(1), expand(fault)).stream())
+                .toList());
         proxy.requests().clear();
         // Without a server, kubectl would try localhost:8080, which is not this test's.
         Map<String, String> environment = new HashMap<>(Map.of(
                 "HOME", home.toString(),
                 "PATH", home + "/bin:" + kubectl.getParent(),
                 "KUBERNETES_MASTER", "http://127.0.0.1:" + server.port() + "/default"));
-        row.path("env").properties().forEach(each -> environment.put(each.getKey(), expand(each.getValue().asString())));
-        Run run = client.run(row.has("flags") ? List.of(expand(text(row, "flags")).split(" ", -1)) : List.of(), environment);
+        row.path("env")
+                .properties()
+                .forEach(each ->
+                        environment.put(each.getKey(), expand(each.getValue().asString())));
+        Run run = client.run(
+                row.has("flags") ? List.of(expand(text(row, "flags")).split(" ", -1)) : List.of(), environment);
         String seen = run.code() == 0 ? "lists " + server.listed() : "fails";
         if (run.code() == 0 && !proxy.requests().isEmpty()) {
             seen += " through " + proxy.requests().get(0);
         }
-        return new Outcome(seen + (Files.deleteIfExists(home.resolve("ran")) ? ", ran the program" : ", ran nothing"), run.output());
+        return new Outcome(
+                seen + (Files.deleteIfExists(home.resolve("ran")) ? ", ran the program" : ", ran nothing"),
+                run.output());
     }
 
     private void write(JsonNode row) throws IOException {
         for (String part : List.of("cluster", "user", "context")) {
-            values.put("ROW_" + part.toUpperCase(Locale.ROOT), row.path(part).asString(text(TABLE.path("defaults"), part)));
+            values.put(
+                    "ROW_" + part.toUpperCase(Locale.ROOT),
+                    row.path(part).asString(text(TABLE.path("defaults"), part)));
         }
         Map<String, String> files = new HashMap<>();
         Stream.of(TABLE.at("/defaults/files"), row.path("files"))
@@ -136,7 +159,8 @@ class KubectlLiveTest {
             String content = file.getValue();
             Charset charset = UTF_8;
             if (file.getKey().startsWith(".kube/")) {
-                content = content.replace("$PADDING", PADDING).replace("\n", row.path("line-end").asString("\n"));
+                content = content.replace("$PADDING", PADDING)
+                        .replace("\n", row.path("line-end").asString("\n"));
                 charset = Charset.forName(row.path("charset").asString("UTF-8"));
             }
             if (!content.equals("MISSING")) {
@@ -146,12 +170,15 @@ class KubectlLiveTest {
         }
     }
 
-    private static Run kubectl(List<String> flags, Map<String, String> environment) throws IOException, InterruptedException {
+    private static Run kubectl(List<String> flags, Map<String, String> environment)
+            throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(kubectl.toString(), "get", "pods");
         builder.command().addAll(flags);
         builder.environment().clear();
         builder.environment().putAll(environment);
-        Process process = builder.redirectInput(new File("/dev/null")).redirectErrorStream(true).start();
+        Process process = builder.redirectInput(new File("/dev/null"))
+                .redirectErrorStream(true)
+                .start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         return new Run(process.waitFor(), output);
     }

@@ -311,6 +311,7 @@ class PluginTest {
 
     @Test
     void tokensAreThoseOfTheReader() throws IOException {
+        cluster.throttled.add("/token");
         try (TestApiServer reviews = new TestApiServer(directory);
                 Agent agent = agent(
                         false,

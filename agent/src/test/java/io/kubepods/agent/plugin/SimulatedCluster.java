@@ -54,6 +54,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -109,6 +110,8 @@ public final class SimulatedCluster implements AutoCloseable {
     public final Map<String, List<String>> services = new ConcurrentHashMap<>();
     /** Paths that match get the status 403. */
     public volatile String forbidden = "";
+    /** The first request whose path ends with one of these gets the status 429. */
+    final Set<String> throttled = ConcurrentHashMap.newKeySet();
 
     /** The user has the chart's role, so a test fails if the plugin needs more. */
     private final List<String> listable = Pattern.compile("resources: \\[(.*)], verbs: \\[list]")
@@ -281,6 +284,8 @@ public final class SimulatedCluster implements AutoCloseable {
             Matcher proxy = PROXY.matcher(uri.path());
             if (!request.headers().contains("Authorization", "Bearer " + USER_TOKEN, false)) {
                 answer(context, 401, "{}");
+            } else if (throttled.removeIf(uri.path()::endsWith)) {
+                answer(context, 429, "Too many requests");
             } else if (proxy.matches()) {
                 answer(context, 200, proxied(proxy.group(1) + "/" + proxy.group(2), uri.rawQuery()));
             } else if (uri.path().matches("/apis/[^/]+/[^/]+")) {
@@ -317,6 +322,9 @@ public final class SimulatedCluster implements AutoCloseable {
     private static void answer(ChannelHandlerContext context, int status, String body) {
         FullHttpResponse response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status), Unpooled.copiedBuffer(body, UTF_8));
+        if (status == 429) {
+            response.headers().set("Retry-After", 0);
+        }
         HttpUtil.setContentLength(response, response.content().readableBytes());
         context.writeAndFlush(response);
     }
