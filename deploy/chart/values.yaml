@@ -98,7 +98,7 @@ state:
   # At the levels minimal and standard it must exist and be writable for user 10990.
   hostPath: /var/lib/kubepods-exporter
 
-# Write an Event to the pod after an OOM kill (--kube.events). Adds the permission to create events.
+# Write verdicts as Events on the pod: OOM kills, leaks, evictions (--kube.events). Adds the permission to create events.
 kubeEvents: false
 
 kubelet:

@@ -3,6 +3,7 @@
 # TLS and tokens too. For each command, $out gets a file with its output and exit code. $out/tenant has the status that a pod gets for each path in
 # $share/paths.
 set -eu
+. "$share/k9s.sh"
 
 has_tls_agent() { api observing/pods | jq -e '.items[] | select(.spec.containers[0].livenessProbe.httpGet.scheme == "HTTPS") | .status.containerStatuses[0].ready' >/dev/null; }
 cart_is() { api 'lab/pods?labelSelector=app=cart' | jq -e "(.items | length) == 2 and all(.items[].status.containerStatuses[0]; $1)" >/dev/null; }
@@ -103,6 +104,8 @@ await cart_is '.ready and .restartCount > 0'
 api lab/pods/gone -X DELETE >/dev/null
 await has_history
 ask_all private
+kubectl --namespace lab describe pod --selector app=cart >"$out/describe"
+press_in_k9s deployments Y >"$out/k9s-explain"
 ask_as_pod >"$out/tenant"
 KUBECONFIG=$oncall kubectl __complete kubepods explain deploy/ >"$out/completion"
 

@@ -65,7 +65,7 @@ class ReadFaultsTest {
 
     /** Drift must be confirmed by two scrapes in a row again. */
     private static boolean isDrift(String series) {
-        return series.contains("_drift{");
+        return series.contains("_drift{") || series.contains("problem=\"drift\"");
     }
 
     /**

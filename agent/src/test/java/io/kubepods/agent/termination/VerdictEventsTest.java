@@ -96,6 +96,23 @@ class VerdictEventsTest extends EndsNode {
     }
 
     @Test
+    void aProbeThatKillsAThrottledContainerHasOne() {
+        node.write(containerPath(1, 1), "cpu.max", "5000 100000\n");
+        for (int i = 1; i <= 90; i++) {
+            node.write(
+                    containerPath(1, 1),
+                    "cpu.stat",
+                    "usage_usec %d\nnr_periods %2$d\nnr_throttled %2$d\nthrottled_usec %3$d\n"
+                            .formatted(50_000 * i, 10 * i, 950_000 * i));
+            ticks(1);
+        }
+        end("", ALWAYS + ", containers: [{name: main, livenessProbe: {}}]", exit(1, 137, "Error"));
+        assertEquals("ExitCause", reasons());
+        assertHas("probably after a failed liveness probe", message(0));
+        assertHas("throttled in 100 % of periods by its CPU limit of 50m", message(0));
+    }
+
+    @Test
     void aPreemptionHasNone() {
         end(DELETED, "", target("PreemptionByScheduler") + exit(1, 143, "Error"));
         assertEquals("preempted", causes());

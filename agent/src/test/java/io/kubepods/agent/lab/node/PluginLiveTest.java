@@ -1,8 +1,10 @@
 package io.kubepods.agent.lab.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.agent.lab.Lab;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -23,6 +25,10 @@ class PluginLiveTest {
     static void run() throws IOException, InterruptedException {
         lab = new NodeLab("plugin");
         paths = lab.sharePaths();
+        Lab.run(
+                new ProcessBuilder(
+                        "micromamba", "create", "-y", "-p", lab.share + "/k9s", "-c", "conda-forge", "k9s=0.50.18"),
+                lab.share.resolve("k9s.log"));
         SharedCluster.run("plugin", lab);
     }
 
@@ -47,6 +53,21 @@ class PluginLiveTest {
                         .map(path -> path + " HTTP/1.1 " + (open.contains(path) ? "200 OK" : "403 Forbidden"))
                         .toList(),
                 lab.text("tenant").lines().toList());
+    }
+
+    @Test
+    void describeShowsTheVerdictAndExplainDoesNotRepeatIt() throws IOException {
+        assertHas(
+                "describe",
+                "Warning +OOMKill [^\n]*kubepods-exporter [^\n]*OOM-killed at its memory limit of 32Mi[^\n]*raise [^\n]*limits.memory");
+        for (String file : List.of("private/deployment", "protected/deployment", "protected/deleted")) {
+            assertFalse(lab.text(file).contains("Event OOMKill"), lab.text(file));
+        }
+    }
+
+    @Test
+    void aKeyInK9sOpensExplain() throws IOException {
+        assertHas("k9s-explain", "2 of 2 pods .*OOM-killed at its memory limit of 32Mi.*Press Enter");
     }
 
     @Test
