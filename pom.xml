@@ -448,7 +448,7 @@
       <id>prometheus</id>
       <properties>
         <unit.tests.skip>true</unit.tests.skip>
-        <packaged.tests>%regex[.*/(Prometheus|Browser)\w*LiveTest.*]</packaged.tests>
+        <packaged.tests>%regex[.*/(Prometheus|Browser|Grafana)\w*LiveTest.*]</packaged.tests>
         <packaged.tests.required>true</packaged.tests.required>
         <packaged.tests.parallel>true</packaged.tests.parallel>
         <packaged.tests.at.once>5</packaged.tests.at.once><!-- most of their time they wait for scrapes -->

@@ -15,6 +15,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.kubepods</groupId>
+      <artifactId>kubepods-core</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>

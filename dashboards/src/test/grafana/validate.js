@@ -5,11 +5,11 @@ import fs from 'node:fs';
 
 const VERSIONS = ['11.0.0', '12.0.0', '12.4.11', '13.2.3'];
 const DASHBOARDS = '../../../';
-const PANELS = { heatmap: 'Heatmap', stat: 'Stat', table: 'Table', timeseries: 'TimeSeries' };
+const PANELS = { stat: 'Stat', table: 'Table', timeseries: 'TimeSeries' };
 const CHECKED = 'node_modules/dashboards.ts';
 
 const lines = [
-  "import type { Dashboard, Panel } from '@grafana/schema';",
+  "import type { Dashboard, Panel, RowPanel } from '@grafana/schema';",
   "import type { Dataquery } from '@grafana/grafana-foundation-sdk/dist/prometheus/types.gen';",
   // Grafana fills in missing properties, and the values of enums are strings in JSON.
   'type Json<T> = T extends string ? `${T}` : T extends (infer U)[] ? Json<U>[] : T extends object ? { [K in keyof T]?: Json<T[K]> } : T;',
@@ -20,12 +20,20 @@ for (const [type, name] of Object.entries(PANELS)) {
 const check = (type, value, where) =>
   lines.push(`export const v${lines.length}: Json<${type}> = ${JSON.stringify(value)}; // ${where}`);
 
+// The settings for wrapped text differ between versions. The tables have all of them, and each version ignores those that it does not know.
+const withoutWrapping = (key, value) =>
+  ['wrapText', 'dynamicHeight'].includes(key) ? undefined : key === 'properties' ? value.filter(({ id }) => id !== 'custom.wrapText') : value;
+
 for (const file of fs.readdirSync(DASHBOARDS).filter(name => name.endsWith('.json'))) {
-  const { panels, ...dashboard } = JSON.parse(fs.readFileSync(DASHBOARDS + file));
+  const { panels, ...dashboard } = JSON.parse(fs.readFileSync(DASHBOARDS + file), withoutWrapping);
   // The types describe annotations of Grafana's own data source, not those of Prometheus.
   check('Dashboard', { ...dashboard, annotations: {} }, file);
-  for (const panel of panels) {
+  for (const panel of panels.flatMap(each => [each, ...each.panels ?? []])) {
     const where = `${file}: ${panel.title}`;
+    if (panel.type === 'row') {
+      check('RowPanel', { ...panel, panels: [] }, where);
+      continue;
+    }
     check('Panel', panel, where);
     check(`${panel.type}.Options`, panel.options, where);
     panel.targets.forEach(target => check('Dataquery', target, where));

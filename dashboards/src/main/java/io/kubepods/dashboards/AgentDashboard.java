@@ -1,190 +1,229 @@
 package io.kubepods.dashboards;
 
-import static io.kubepods.dashboards.Query.column;
-import static io.kubepods.dashboards.Query.line;
+import static io.kubepods.dashboards.Column.label;
+import static io.kubepods.dashboards.Column.value;
+import static io.kubepods.dashboards.Graph.line;
 
+import io.kubepods.dashboards.Dashboard.Row;
 import java.util.List;
+import java.util.stream.Collectors;
 
-/** The state of the agents, and what they cost. */
+/** What is wrong with the agents, and what they cost. */
 final class AgentDashboard {
     /** Selects the JVMs of agents. */
-    private static final String OF_AGENTS = " and on (cluster, instance, job) kubepods_agent_build_info";
+    private static final String OF_AGENTS = " and on (cluster, instance, job) kubepods_agent_build_info{@}";
+
+    /** @param condition has a result for each agent with this fault */
+    private record Fault(Words words, String condition) {
+        Fault(String id, String title, String fix, String condition) {
+            this(new Words(id, title, "", fix), condition);
+        }
+    }
+
+    /** The worst first. */
+    private static final List<Fault> FAULTS = List.of(
+            new Fault(
+                    "down",
+                    "Does not answer",
+                    "Look at its pod, and at the error on Prometheus' page of targets.",
+                    Problems.AGENTS_DOWN),
+            new Fault(
+                    "cgroups_hidden",
+                    "Cannot see the cgroups",
+                    "Mount the node's /sys/fs/cgroup.",
+                    "kubepods_agent_hidden{@, by=\"cgroup_namespace\"} == 1"),
+            new Fault(
+                    "no_kubelet",
+                    "Finds no kubelet cgroups",
+                    "If the node has pods, please report the output of find /sys/fs/cgroup -maxdepth 3 -type d.",
+                    "kubepods_agent_kubepods_trees{@} == 0"),
+            new Fault(
+                    "left_out",
+                    "Leaves out containers",
+                    "Raise its memory limit, because they do not fit into its heap.",
+                    "kubepods_agent_containers_left_out{@} > 0"),
+            new Fault(
+                    "no_api",
+                    "No API server",
+                    "New pods have no names. The row of errors shows the reason.",
+                    "kubepods_agent_pod_watch_up{@} == 0"),
+            new Fault(
+                    "failed_ticks",
+                    "Ticks fail",
+                    "This is a bug. Please report it with the agent's log.",
+                    "increase(kubepods_agent_tick_failures_total{@}[15m]) > 0"),
+            new Fault(
+                    "skipped_ticks",
+                    "Skips ticks",
+                    "Raise its CPU limit, or remove it.",
+                    "rate(kubepods_agent_ticks_skipped_total{@}[15m]) > 0.01"),
+            new Fault(
+                    "not_diagnosed",
+                    "Exports no problems",
+                    "Upgrade it. Until then, its pods are missing from the tables of problems.",
+                    Problems.UNDIAGNOSED_NODES),
+            new Fault(
+                    "unknown_cgroups",
+                    "Unknown cgroups",
+                    "This version does not know their names. Please report them.",
+                    "kubepods_agent_cgroups_unknown{@} > 0"));
+
+    private static final Table ATTENTION = Table.of(
+                    "What is wrong with the agents",
+                    "Faults that make an agent's data wrong or incomplete. An agent that has never answered in the time range"
+                            + " is not listed: compare the number of agents with that of nodes.",
+                    Column.CLUSTER,
+                    Column.NODE,
+                    label("Problem", "problem", 200).mapped(Words.mapping(words(), "", Words::title)),
+                    Column.sentence("What to do", "fix").mapped(Words.mapping(words(), "", Words::fix)),
+                    value("Priority", Unit.NUMBER, Problems.copy(faults(), "fix")))
+            .sorted(Table.Order.LOWEST_FIRST)
+            .size(21, 8)
+            .ifEmpty("No agent that answers has a known fault.");
+
+    private static final Stat COUNT = Stat.of(
+            "Agents",
+            Unit.COUNT,
+            "Agents that answer scrapes. There should be one for each node of the cluster.",
+            "count(kubepods_agent_build_info{@}) or vector(0)");
+
+    private static final Stat DOWN = Stat.of(
+                    "Not answering",
+                    Unit.COUNT,
+                    "Agents that answered earlier in the selected time range, and that Prometheus now fails to scrape.",
+                    "count(" + Problems.AGENTS_DOWN + ") or 0 * count(kubepods_agent_build_info{@})")
+            .warnFrom(1);
+
+    private static final Graph CPU = ofHighest(
+            "CPU of an agent",
+            Unit.MILLICORES,
+            "About 15m is normal for 250 pods. More scrapers or shorter intervals cost more.",
+            "rate(process_cpu_seconds_total{@}[$__rate_interval])" + OF_AGENTS);
+
+    private static final Graph MEMORY = ofHighest(
+            "JVM memory of an agent",
+            Unit.BYTES,
+            "The heap and other memory of the JVM. A line that rises for days is a leak: please report it with the agent's"
+                    + " version and the number of containers.",
+            "sum by (@node) (jvm_memory_used_bytes{@}" + OF_AGENTS + ")");
+
+    private static final Graph TICKS = ofHighest(
+            "Duration of a tick",
+            Unit.SECONDS,
+            "Each agent reads the node once a second, which should take a few hundredths of a second. If it takes almost a"
+                    + " second, give the agent more CPU or a longer --sample.interval.",
+            "rate(kubepods_agent_scan_duration_seconds_sum{@}[$__rate_interval])"
+                    + " / rate(kubepods_agent_scan_duration_seconds_count{@}[$__rate_interval])");
+
+    private static final Graph COLLECTION = ofHighest(
+            "Garbage collection",
+            Unit.SHARE,
+            "Share of time in which garbage collection paused the JVM. Above 1 % the heap is too small: raise the agent's"
+                    + " memory limit.",
+            "sum by (@node) (rate(jvm_gc_pause_seconds_sum{@}[$__rate_interval])" + OF_AGENTS + ")");
+
+    private static final Table AGENTS = Table.highest(
+            Rows.NODES,
+            "",
+            "Agents, slowest first",
+            "Without the kernel log, an agent cannot name the process that was OOM-killed: that needs `privileged: true`. To see"
+                    + " the pods' processes, it needs hostPID. Containers that stay without a name belong to a pod that the API does not know. An agent at its limit of open"
+                    + " files opens a file for every read: raise the limit.",
+            value("Longest tick", Unit.SECONDS, "kubepods_agent_scan_duration_seconds_max{@}"),
+            value("Kernel log", Unit.NUMBER, "kubepods_agent_kmsg_up{@}").yesOrNo(),
+            value("Processes", Unit.NUMBER, "1 - kubepods_agent_hidden{@, by=\"pid_namespace\"}")
+                    .yesOrNo(),
+            value("Without names", Unit.NUMBER, "kubepods_agent_cgroups_unnamed{@}"),
+            value("Open files", Unit.NUMBER, "kubepods_agent_open_files{@}"),
+            value("Open files limit", Unit.NUMBER, "kubepods_agent_open_files_limit{@}"),
+            value("Running for", Unit.AGE, "process_uptime_seconds{@}" + OF_AGENTS));
+
+    private static final Graph NODE_ERRORS = errors(
+            "Errors on the node",
+            "Unreadable or malformed kernel files, lost records of the kernel log, and errors with the pods file or the state"
+                    + " file. EACCES and EPERM mean missing permissions. The agent's log has the path of the first error of each kind.",
+            line("{{file}} {{errno}}", increase("file, errno", "read_errors")),
+            line("{{file}} malformed", increase("file", "malformed_files")),
+            line("lost from the kernel log", increase("", "kmsg_records_lost")),
+            line("pods file", increase("", "pods_file_errors")),
+            line("state file", increase("", "state_file_errors")));
+
+    private static final Graph API_ERRORS = errors(
+            "Errors with the API server",
+            "unauthorized, forbidden and token: check the ClusterRole and its binding. connection, silence and short_watch:"
+                    + " check the network and the API server. throttled and server: the API server is overloaded.",
+            line("{{reason}}", increase("reason", "pod_watch_errors")));
+
+    private static final Table VERSIONS = Table.of(
+                    "Agents by version",
+                    "Several versions for a long time mean that a rollout does not finish: see `kubectl rollout status`.",
+                    Column.CLUSTER,
+                    label("Version", "version", 200),
+                    label("Java", "java_version", 200),
+                    value(
+                            "Agents",
+                            Unit.COUNT,
+                            "count by (cluster, version, java_version) (kubepods_agent_build_info{@})"))
+            .size(12, 5);
+
+    private static final Table KERNELS = Table.of(
+                    "Nodes by kernel",
+                    "Before Linux 6.6, stalled time is an estimate. With linear CPU weights, a container with a small request"
+                            + " gets a smaller share of its pod's CPU time than with quadratic ones. So use one version everywhere.",
+                    Column.CLUSTER,
+                    label("Kernel", "kernel", 260),
+                    label("Cgroup driver", "cgroup_driver", 130),
+                    label("CPU weights", "cpu_weight_conversion", 120),
+                    value(
+                            "Nodes",
+                            Unit.COUNT,
+                            "count by (cluster, kernel, cgroup_driver, cpu_weight_conversion) (kubepods_node_info{@})"))
+            .size(12, 5);
 
     static final Dashboard DASHBOARD = new Dashboard(
             "kubepods-agent",
             "kubepods / Agent",
-            "The state of the agents: which are missing, which cannot see everything, which are "
-                    + "late, and what they cost.",
+            "Which agents are down, blind or late, and what they cost.",
             "now-3h",
             List.of(Variable.CLUSTER, Variable.NODES),
             List.of(),
+            List.of(ATTENTION, COUNT.size(3, 4), DOWN.size(3, 4), CPU, MEMORY),
             List.of(
-                    Panel.stat(
-                            "Agents",
-                            "short",
-                            "Agents that answer scrapes. There should be one for each node.",
-                            "count(kubepods_agent_build_info{@})"),
-                    Panel.stat(
-                                    "Missing",
-                                    "short",
-                                    "Agents that answered earlier in the selected time range, but do not answer now. If the "
-                                            + "label instance is a pod's address, replaced pods count too, for example after an "
-                                            + "upgrade. `kubectl get pods -o wide` shows pods that do not run, and Prometheus' target "
-                                            + "page shows the error.",
-                                    "count(max by (@node) (last_over_time(kubepods_agent_build_info{@}[$__range]))"
-                                            + " unless max by (@node) (kubepods_agent_build_info{@}))"
-                                            + " or count(kubepods_agent_build_info{@}) * 0")
-                            .levels(1, 2),
-                    Panel.stat(
-                                    "Without names",
-                                    "short",
-                                    "Agents without a connection to the API server. New pods have no names until it is back. "
-                                            + "All other data is complete. The graph of API errors shows the reason. Empty if no API "
-                                            + "server is configured.",
-                                    "sum(kubepods_agent_pod_watch_up{@} == bool 0)")
-                            .levels(1, 5),
-                    Panel.stat(
-                            "Without the kernel log",
-                            "short",
-                            "Agents that cannot read /dev/kmsg. They count OOMs and find the cause, but cannot name "
-                                    + "the killed process. That needs `privileged: true`.",
-                            "sum(kubepods_agent_kmsg_up{@} == bool 0)"),
-                    Panel.stat(
-                                    "Hidden nodes",
-                                    "short",
-                                    "Agents that run in a namespace which hides the node. cgroup_namespace: mount the node's "
-                                            + "/sys/fs/cgroup. pid_namespace: set hostPID.",
-                                    "sum(kubepods_agent_hidden{@})")
-                            .levels(1, 2),
-                    Panel.stat(
-                                    "No kubelet cgroups",
-                                    "short",
-                                    "Agents that find no kubelet cgroups. If the node has pods, its cgroups are hidden or "
-                                            + "have an unknown layout. Please report the output of `find /sys/fs/cgroup -maxdepth 3 "
-                                            + "-type d`.",
-                                    "sum(kubepods_agent_kubepods_trees{@} == bool 0)")
-                            .levels(1, 2),
-                    Panel.most(
-                            50,
-                            Rows.NODES,
-                            "Agents",
-                            "What each agent sees. Containers that stay without a name belong to a pod that the API "
-                                    + "does not know: check the connection to the API server. Unknown directories are a layout "
-                                    + "that this version does not know: please report them. An agent at its limit of open "
-                                    + "files opens a file for every read: raise the limit.",
-                            column("Longest tick", "s", "kubepods_agent_scan_duration_seconds_max{@}"),
-                            column("Cgroups", "short", "kubepods_agent_cgroups{@}"),
-                            column("Without names", "short", "kubepods_agent_cgroups_unnamed{@}"),
-                            column("Unknown", "short", "kubepods_agent_cgroups_unknown{@}"),
-                            column("Unknown keys", "short", "sum without (file) (kubepods_agent_unknown_keys{@})"),
-                            column("Open files", "short", "kubepods_agent_open_files{@}"),
-                            column("Open files limit", "short", "kubepods_agent_open_files_limit{@}"),
-                            column("Up for", "s", "process_uptime_seconds{@}" + OF_AGENTS)),
-                    Panel.of(
-                                    Panel.Kind.TABLE,
-                                    "Versions",
-                                    "",
-                                    "Agents by version and JVM. Several versions for a long time mean that a rollout does "
-                                            + "not finish: see `kubectl rollout status`.",
-                                    column(
-                                            "Agents",
-                                            "short",
-                                            "count by (cluster, version, java_version) (kubepods_agent_build_info{@})"))
-                            .width(12),
-                    Panel.of(
-                            Panel.Kind.LINES,
-                            "Duration of ticks",
-                            "s",
-                            "Each agent reads the node once a second, which should take a few hundredths of a "
-                                    + "second. If it takes almost a second, give the agent more CPU or a longer "
-                                    + "--sample.interval.",
-                            line(
-                                    "{{instance}}",
-                                    "rate(kubepods_agent_scan_duration_seconds_sum{@}[$__rate_interval])"
-                                            + " / rate(kubepods_agent_scan_duration_seconds_count{@}[$__rate_interval])")),
-                    Panel.of(
-                            Panel.Kind.LINES,
-                            "Ticks late, skipped or failed",
-                            "none",
-                            "Delay of the last tick in seconds, and ticks per second that were skipped or failed. "
-                                    + "Skipped seconds are missing from the worst second and from histograms: raise the "
-                                    + "agent's CPU limit, or remove it. A failed tick is a bug: please report it with the "
-                                    + "agent's log.",
-                            line("{{instance}} late", "kubepods_agent_tick_lag_seconds{@}"),
-                            line(
-                                    "{{instance}} left out",
-                                    "rate(kubepods_agent_ticks_skipped_total{@}[$__rate_interval])"),
-                            line(
-                                    "{{instance}} failed",
-                                    "rate(kubepods_agent_tick_failures_total{@}[$__rate_interval])")),
-                    Panel.of(
-                            Panel.Kind.BARS,
-                            "Errors on the node",
-                            "short",
-                            "Unreadable or malformed kernel files, lost records of the kernel log, and errors with "
-                                    + "the pods file or the state file. EACCES and EPERM mean missing permissions. The agent's "
-                                    + "log has the path of the first error of each kind.",
-                            line(
-                                    "{{file}} {{errno}}",
-                                    "sum by (file, errno) (increase(kubepods_agent_read_errors_total{@}[$__rate_interval]))"),
-                            line(
-                                    "{{file}} malformed",
-                                    "sum by (file) (increase(kubepods_agent_malformed_files_total{@}[$__rate_interval]))"),
-                            line(
-                                    "kernel log's records lost",
-                                    "sum(increase(kubepods_agent_kmsg_records_lost_total{@}[$__rate_interval]))"),
-                            line(
-                                    "pods file",
-                                    "sum(increase(kubepods_agent_pods_file_errors_total{@}[$__rate_interval]))"),
-                            line(
-                                    "state file",
-                                    "sum(increase(kubepods_agent_state_file_errors_total{@}[$__rate_interval]))")),
-                    Panel.of(
-                            Panel.Kind.BARS,
-                            "Errors with the API server",
-                            "short",
-                            "Errors of the connection to the API server. unauthorized, forbidden and token: check "
-                                    + "the ClusterRole and its binding. connection, silence and short_watch: check the network "
-                                    + "and the API server. throttled and server: the API server is overloaded. The agent keeps "
-                                    + "known names and tries again.",
-                            line(
-                                    "{{reason}}",
-                                    "sum by (reason) (increase(kubepods_agent_pod_watch_errors_total{@}[$__rate_interval]))")),
-                    Panel.of(
-                            Panel.Kind.LINES,
-                            "Time since the last API event",
-                            "s",
-                            "The API server sends an event about once a minute. If the line keeps rising, the "
-                                    + "connection hangs and new pods have no names. The agent reconnects by itself. If that "
-                                    + "fails, see the errors.",
-                            line("{{instance}}", "time() - kubepods_agent_pod_watch_last_event_timestamp_seconds{@}")),
-                    Panel.of(
-                            Panel.Kind.LINES,
-                            "CPU of the agents",
-                            "suffix:cores",
-                            "CPU use of each agent. About 0.01 cores for 1,000 containers is normal. More scrapers "
-                                    + "or shorter intervals cost more.",
-                            line("{{instance}}", "rate(process_cpu_seconds_total{@}[$__rate_interval])" + OF_AGENTS)),
-                    Panel.of(
-                            Panel.Kind.LINES,
-                            "Memory of the agents' JVMs",
-                            "bytes",
-                            "Heap, other JVM memory, and Netty's buffers. A line that rises for days is a leak: "
-                                    + "please report it with the agent's version and the number of containers.",
-                            line(
-                                    "{{instance}} {{area}}",
-                                    "sum by (@node, area) (jvm_memory_used_bytes{@}" + OF_AGENTS + ")"),
-                            line("{{instance}} Netty", "netty_allocator_direct_memory_bytes{@}" + OF_AGENTS)),
-                    Panel.of(
-                            Panel.Kind.LINES,
-                            "Garbage collection",
-                            "percentunit",
-                            "Share of time in which garbage collection paused the JVM. Above 1 % the heap is too "
-                                    + "small: raise the agent's memory limit.",
-                            line(
-                                    "{{instance}}",
-                                    "sum by (@node) (rate(jvm_gc_pause_seconds_sum{@}[$__rate_interval])" + OF_AGENTS
-                                            + ")"))));
+                    Row.of("What they see, and how fast", AGENTS, TICKS, COLLECTION),
+                    Row.of("Errors", NODE_ERRORS, API_ERRORS),
+                    Row.of("Versions", VERSIONS, KERNELS)));
 
     private AgentDashboard() {}
+
+    private static List<Words> words() {
+        return FAULTS.stream().map(Fault::words).toList();
+    }
+
+    private static String faults() {
+        return FAULTS.stream()
+                .map(fault -> Table.withLabel(
+                        (FAULTS.indexOf(fault) + 1) + " * group by (@node) (" + fault.condition + ")",
+                        "problem",
+                        fault.words.id()))
+                .collect(Collectors.joining(" or "));
+    }
+
+    /** Hundreds of lines, one for each agent, could not be read. */
+    private static Graph ofHighest(String title, Unit unit, String description, String ofEach) {
+        return Graph.of(
+                title,
+                unit,
+                description + " Select a node to see only its agent.",
+                line("highest", "max(" + ofEach + ")"));
+    }
+
+    private static Graph errors(String title, String description, Graph.Line... lines) {
+        return Graph.of(title, Unit.COUNT, description, lines)
+                .as(Graph.Shape.BARS)
+                .ifEmpty("No errors in this time range.");
+    }
+
+    private static String increase(String labels, String counter) {
+        return "sum by (" + labels + ") (increase(kubepods_agent_" + counter + "_total{@}[$__rate_interval])) > 0";
+    }
 }

@@ -1,146 +1,172 @@
 package io.kubepods.dashboards;
 
-import static io.kubepods.dashboards.Query.column;
-import static io.kubepods.dashboards.Query.line;
+import static io.kubepods.dashboards.Column.CLUSTER;
+import static io.kubepods.dashboards.Column.CONTAINER;
+import static io.kubepods.dashboards.Column.NAMESPACE;
+import static io.kubepods.dashboards.Column.POD;
+import static io.kubepods.dashboards.Column.label;
+import static io.kubepods.dashboards.Column.value;
+import static io.kubepods.dashboards.Graph.line;
 
+import io.kubepods.dashboards.Dashboard.Row;
 import java.util.List;
 
-/** Where in the cluster to look first. */
+/** What is wrong in the cluster. */
 final class ClusterDashboard {
-    private static final String DISTANCE =
-            "(kubepods_node_memory_until_eviction_bytes{@} or kubepods_node_memory_available_bytes{@})"
-                    + " / kubepods_node_memory_capacity_bytes{@}";
+    private static final String NODE_MEMORY = " / kubepods_node_memory_capacity_bytes{@}";
+    private static final String UNTIL_EVICTION =
+            "(kubepods_node_memory_until_eviction_bytes{@} or kubepods_node_memory_available_bytes{@})" + NODE_MEMORY;
+
+    /** The larger of the two shares: throttled by the container's own limit or by the pod's. */
+    private static final String THROTTLED =
+            "((kubepods_container_cpu_throttle_ratio{@} > kubepods_container_cpu_throttle_ratio_by_pod{@})"
+                    + " or kubepods_container_cpu_throttle_ratio_by_pod{@} or kubepods_container_cpu_throttle_ratio{@})";
+
+    private static final Stat OOM_COUNT = Stat.of(
+                    "OOMs",
+                    Unit.COUNT,
+                    "OOM events in pods in the selected time range. An event counts once, even if it killed several processes."
+                            + " Without the recording rules, several between two scrapes count as one.",
+                    "sum(" + Ooms.RECORDED.inPods("$__range") + ") or 0 * count(kubepods_node_info{@})")
+            .warnFrom(1);
+
+    private static final Stat NEAR_EVICTION = Stat.of(
+                    "Nodes at risk",
+                    Unit.COUNT,
+                    "Nodes with less than 5 % of their memory left before the kubelet evicts pods, or before the memory is full"
+                            + " if the kubelet never evicts. The row of nodes lists them.",
+                    "sum(" + UNTIL_EVICTION + " < bool 0.05)")
+            .warnFrom(1);
+
+    private static final Stat NODE_COUNT = Stat.of(
+            "Nodes seen",
+            Unit.COUNT,
+            "Nodes whose agent answers. If the cluster has more nodes, the dashboard of the agents shows which are missing.",
+            "count(kubepods_node_info{@})");
+
+    private static final Table OOMS = Table.of(
+                    "OOMs by container",
+                    Ends.CAUSES + " A row without a container has OOMs that could not be assigned to one.",
+                    CLUSTER,
+                    NAMESPACE,
+                    POD,
+                    CONTAINER,
+                    value(
+                            "OOMs",
+                            Unit.COUNT,
+                            "topk(50, sum by (@container, cause) (" + Ooms.RECORDED.inPods("$__range") + "))"),
+                    label("Cause", "cause", 150))
+            .size(24, 7)
+            .ifEmpty(Ends.NO_OOM);
+
+    private static final Table EVICTIONS = Table.of(
+                    "Evictions, newest first",
+                    "Pods that a kubelet has evicted, and the resource that was short. For memory, `kubectl kubepods explain`"
+                            + " names the pods that grew most before: raise their requests.",
+                    CLUSTER,
+                    NAMESPACE,
+                    POD,
+                    value(
+                            "Time since",
+                            Unit.AGE,
+                            "bottomk(50, time() - max by (@pod, resource) ("
+                                    + "max_over_time(kubepods_pod_eviction_last_timestamp_seconds{@}[$__range])))"),
+                    label("Short of", "resource", 150))
+            .size(24, 5)
+            .sorted(Table.Order.LOWEST_FIRST)
+            .ifEmpty("No pod was evicted in this time range.");
+
+    /** The worst second is that of the container's own limit, so it is left out if the pod's limit throttles more. */
+    private static final Table MOST_THROTTLED = Table.highest(
+                    Rows.CONTAINERS,
+                    ">= 0.05",
+                    "Throttled containers",
+                    "Containers that were throttled in at least 5 % of the last minute's periods. If they use far less than"
+                            + " the limit, the work comes in bursts: raise the limit, or run fewer threads at once. If they use all of"
+                            + " it, raise request and limit.",
+                    value("Throttled", Unit.SHARE, THROTTLED),
+                    value("By pod's limit", Unit.SHARE, "kubepods_container_cpu_throttle_ratio_by_pod{@} > 0"),
+                    value("Worst second", Unit.SHARE, "kubepods_container_cpu_throttle_ratio_max{@} >= " + THROTTLED),
+                    value(
+                            "Used",
+                            Unit.MILLICORES,
+                            "rate(kubepods_container_cpu_usage_seconds_total{@}[$__rate_interval])"),
+                    value("Limit", Unit.MILLICORES, "kubepods_container_cpu_effective_limit_cores{@}"))
+            .ifEmpty("No container is throttled in 5 % of its periods.");
+
+    private static final Table NEAR_LIMIT = Table.highest(
+                    Rows.CONTAINERS,
+                    ">= 0.8",
+                    "Containers near their memory limit",
+                    "Containers whose working set is at least 80 % of the limit. Anonymous memory cannot be reclaimed: if it is"
+                            + " near the limit, an OOM kill is next. Raise the limit or look for a leak.",
+                    value(
+                            "Of the limit",
+                            Unit.SHARE,
+                            "kubepods_container_memory_working_set_bytes{@} / kubepods_container_memory_limit_bytes{@}"),
+                    value("Working set", Unit.MEBIBYTES, "kubepods_container_memory_working_set_bytes{@}"),
+                    value("Anonymous", Unit.MEBIBYTES, "kubepods_container_memory_stat_bytes{@, type=\"anon\"}"),
+                    value("Limit", Unit.MEBIBYTES, "kubepods_container_memory_limit_bytes{@}"))
+            .size(24, 6)
+            .ifEmpty("No working set is at 80 % of its limit.");
+
+    private static final Table NODES = Table.lowest(
+            Rows.NODES,
+            "Nodes, closest to an eviction first",
+            "All values are shares of the node's memory or CPUs. If little memory is left, move pods away, or raise the requests"
+                    + " of pods that use more than they request. Memory limits far above 100 % can lead to OOMs. With requests near"
+                    + " 100 %, the node has no room for another pod.",
+            value("Left until eviction", Unit.SHARE, UNTIL_EVICTION),
+            value("Memory requests", Unit.SHARE, "kubepods_node_memory_requests_bytes{@}" + NODE_MEMORY),
+            value("Memory limits", Unit.SHARE, "kubepods_node_memory_limits_bytes{@}" + NODE_MEMORY),
+            value(
+                    "CPU requests",
+                    Unit.SHARE,
+                    "kubepods_node_cpu_requests_cores{@} / kubepods_node_cpu_capacity_cores{@}"));
+
+    private static final Graph WAITING = Graph.of(
+            "Pods waiting for memory, by node",
+            Unit.SHARE,
+            "Share of time in which some task of the node's pods waited for memory, for the top ten nodes. Above a few percent"
+                    + " the node is busy with reclaim: see its dashboard.",
+            line(
+                    "{{instance}}",
+                    "topk(10, sum by (@node) (rate(kubepods_slice_pressure_waiting_seconds_total{@,"
+                            + " slice=\"kubepods\", resource=\"memory\"}[$__rate_interval])))"));
+
+    private static final Graph THROTTLED_TIME = Graph.of(
+                    "Throttled time by namespace",
+                    Unit.SECONDS_PER_SECOND,
+                    "Time per second in which containers were throttled although they had work, summed over CPUs, for the top"
+                            + " ten namespaces. If it rises after a deployment, look at the namespace's throttled containers.",
+                    line("{{namespace}}", "topk(10, namespace:kubepods_cpu_stalled_seconds:rate5m{@})"))
+            .ifEmpty("No data. This graph needs the recording rules.");
 
     static final Dashboard DASHBOARD = new Dashboard(
             "kubepods-cluster",
             "kubepods / Cluster",
-            "Where to look first: the most throttled containers, those closest to their memory "
-                    + "limit, OOMs by cause, the nodes closest to eviction, and overcommit.",
+            "Start here: which pods have problems, and what to do about them.",
             "now-3h",
             List.of(Variable.CLUSTER, Variable.NAMESPACES),
             List.of(),
             List.of(
-                    RulesNotice.of("Without the rules, the throttled time by namespace is empty, and several OOMs"
-                            + " of a container between two scrapes count as one."),
-                    Panel.stat(
-                            "Nodes",
-                            "short",
-                            "Nodes whose agent answers. If the cluster has more nodes, the Agent dashboard shows "
-                                    + "which agents are missing.",
-                            "count(kubepods_node_info{@})"),
-                    Worst.OOM_COUNT,
-                    Worst.THROTTLED_COUNT,
-                    Worst.NEAR_LIMIT_COUNT,
-                    Panel.stat(
-                                    "Nodes near eviction",
-                                    "short",
-                                    "Nodes with less than 5 % of their memory left before the kubelet evicts pods, or before "
-                                            + "the memory is full if the kubelet never evicts. The table of nodes closest to eviction "
-                                            + "lists them.",
-                                    "sum(" + DISTANCE + " < bool 0.05)")
-                            .levels(1, 2),
-                    Panel.stat(
-                                    "Overcommitted nodes",
-                                    "short",
-                                    "Nodes whose pods have memory limits of more than 150 % of the node's memory in total. "
-                                            + "If many pods use their limits, the node runs out of memory. The table of overcommit "
-                                            + "lists the nodes.",
-                                    "sum(kubepods_node_memory_limits_bytes{@} / kubepods_node_memory_capacity_bytes{@} > bool 1.5)")
-                            .levels(1, 10),
-                    Worst.THROTTLED,
-                    Worst.NEAREST_TO_LIMIT,
-                    Panel.of(
-                            Panel.Kind.BARS,
-                            "OOMs by cause",
-                            "short",
-                            "OOM events over time, by the limit that was hit. Many at once with cause node or "
-                                    + "node_allocatable point to one node in trouble. A steady rate with cause container_limit "
-                                    + "points to one container with a low limit. The next table shows which.",
-                            line(
-                                    "{{cause}}",
-                                    "sum by (cause) (" + Ooms.RECORDED.inPods("$__rate_interval") + ")"
-                                            + Ooms.OR_NO_CAUSE)),
-                    Worst.OOM_LIST.width(12),
-                    Worst.TERMINATIONS.width(12),
-                    Worst.EVICTIONS.width(12),
-                    Panel.least(
-                                    20,
-                                    Rows.NODES,
-                                    "Nodes closest to eviction",
-                                    "Memory left before the kubelet evicts pods, as a share of the node's memory. The node's "
-                                            + "dashboard shows which pod is evicted first. Move pods away, or raise the requests of "
-                                            + "pods that use more than they request.",
-                                    column("To eviction", "percentunit", DISTANCE),
-                                    column("Available", "bytes", "kubepods_node_memory_available_bytes{@}"),
-                                    column("Threshold", "bytes", "kubepods_node_memory_eviction_threshold_bytes{@}"),
-                                    column("Memory", "bytes", "kubepods_node_memory_capacity_bytes{@}"),
-                                    column(
-                                            "Used by pods",
-                                            "bytes",
-                                            "kubepods_slice_memory_usage_bytes{@, slice=\"kubepods\"}"),
-                                    column(
-                                            "OOM kills",
-                                            "short",
-                                            "increase(kubepods_node_oom_kills_total{@}[$__range])"))
-                            .levels(0.1, 0.05),
-                    Panel.most(
-                                    20,
-                                    Rows.NODES,
-                                    "Overcommit by node",
-                                    "Total requests and limits of a node's pods, as a share of the node's resources. Memory "
-                                            + "limits far above 100 % can lead to OOMs: raise requests to the real usage. CPU limits "
-                                            + "above 100 % only mean that pods may wait for each other. With requests near 100 % the "
-                                            + "node has no room for another pod.",
-                                    column(
-                                            "Memory limits",
-                                            "percentunit",
-                                            "kubepods_node_memory_limits_bytes{@} / kubepods_node_memory_capacity_bytes{@}"),
-                                    column(
-                                            "Memory requests",
-                                            "percentunit",
-                                            "kubepods_node_memory_requests_bytes{@} / kubepods_node_memory_capacity_bytes{@}"),
-                                    column(
-                                            "CPU limits",
-                                            "percentunit",
-                                            "kubepods_node_cpu_limits_cores{@} / kubepods_node_cpu_capacity_cores{@}"),
-                                    column(
-                                            "CPU requests",
-                                            "percentunit",
-                                            "kubepods_node_cpu_requests_cores{@} / kubepods_node_cpu_capacity_cores{@}"),
-                                    column("Memory", "bytes", "kubepods_node_memory_capacity_bytes{@}"),
-                                    column("CPUs", "suffix:cores", "kubepods_node_cpu_capacity_cores{@}"))
-                            .levels(1, 1.5),
-                    Panel.of(
-                            Panel.Kind.LINES,
-                            "Throttled time by namespace",
-                            "suffix:s/s",
-                            "Time per second in which containers were throttled although they had work, summed over "
-                                    + "CPUs, for the top ten namespaces. If it rises after a deployment, select the namespace "
-                                    + "and look at its most throttled containers.",
-                            line("{{namespace}}", "topk(10, namespace:kubepods_cpu_stalled_seconds:rate5m{@})")),
-                    Panel.of(
-                            Panel.Kind.LINES,
-                            "Pods waiting for memory, by node",
-                            "percentunit",
-                            "Share of time in which some task of the node's pods waited for memory, for the top ten "
-                                    + "nodes. Above a few percent the node is busy with reclaim. The node's dashboard shows "
-                                    + "which container is closest to its limit.",
-                            line(
-                                    "{{instance}}",
-                                    "topk(10, sum by (@node) (rate(kubepods_slice_pressure_waiting_seconds_total{@,"
-                                            + " slice=\"kubepods\", resource=\"memory\"}[$__rate_interval])))")),
-                    Panel.of(
-                            Panel.Kind.TABLE,
-                            "Kernels and kubelets",
-                            "",
-                            "Versions that change the meaning of some values. Before Linux 6.6, stalled time is an "
-                                    + "estimate. With a linear cpu_weight_conversion, a container with a small CPU request "
-                                    + "gets a smaller share of its pod's CPU time than with a quadratic one. The same pod "
-                                    + "behaves differently on such nodes, so use one version everywhere.",
-                            column(
-                                    "Nodes",
-                                    "short",
-                                    "count by (cluster, kernel, cgroup_driver, cpu_weight_conversion) (kubepods_node_info{@})"))));
+                    Problems.WORST_OF_EACH_POD.size(21, 20),
+                    Problems.COUNT.size(3, 5),
+                    OOM_COUNT.size(3, 5),
+                    NEAR_EVICTION.size(3, 5),
+                    NODE_COUNT.size(3, 5)),
+            List.of(
+                    Row.of("All problems", Problems.EVERY_PROBLEM.size(24, 12)),
+                    Row.of(
+                            "OOMs and other ends",
+                            Ends.terminations("@container", CLUSTER, NAMESPACE, POD, CONTAINER),
+                            OOMS,
+                            Ends.oomBars(Ooms.RECORDED.inPods("$__rate_interval"))
+                                    .size(24, 6),
+                            EVICTIONS),
+                    Row.of("CPU", MOST_THROTTLED, THROTTLED_TIME.size(24, 7)),
+                    Row.of("Memory", NEAR_LIMIT, WAITING.size(24, 7)),
+                    Row.of("Nodes", NODES)));
 
     private ClusterDashboard() {}
 }

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
  * @param from the start of the default time range
  * @param variables in addition to $datasource
  * @param marks annotations in every graph
+ * @param firstScreen the panels that say what is wrong and what to do
+ * @param details rows that are folded at first
  */
 public record Dashboard(
         String uid,
@@ -20,9 +22,16 @@ public record Dashboard(
         String from,
         List<Variable> variables,
         List<Mark> marks,
-        List<Panel> panels) {
+        List<Panel> firstScreen,
+        List<Row> details) {
 
-    /** Marks the times at which the query has a value. */
+    public record Row(String title, List<Panel> panels) {
+        static Row of(String title, Panel... panels) {
+            return new Row(title, List.of(panels));
+        }
+    }
+
+    /** Marks the times that are the values of the query, in seconds. */
     public record Mark(String name, String color, String text, String expression) {}
 
     private static final Pattern SCOPE = Pattern.compile("([\\w:]+)\\{@");
@@ -36,6 +45,11 @@ public record Dashboard(
                 RequestsDashboard.DASHBOARD,
                 WorkloadsDashboard.DASHBOARD,
                 AgentDashboard.DASHBOARD);
+    }
+
+    public List<Panel> panels() {
+        return Stream.concat(firstScreen.stream(), details.stream().flatMap(row -> row.panels().stream()))
+                .toList();
     }
 
     /** The file name. */

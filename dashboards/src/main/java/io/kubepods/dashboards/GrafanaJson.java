@@ -14,7 +14,7 @@ import tools.jackson.databind.ObjectMapper;
  */
 public final class GrafanaJson {
     private static final int SCHEMA_VERSION = 42;
-    private static final int PAGE_WIDTH = 24;
+    private static final int IDS_OF_ROW = 100;
     private static final String TAG = "kubepods-exporter";
     private static final Object DATASOURCE = object("type", "prometheus", "uid", "${datasource}");
 
@@ -52,8 +52,8 @@ public final class GrafanaJson {
 
     /** Links to the other dashboards, with the same variables and time range. */
     private static Object link() {
-        Map<String, Object> link = object("type", "dashboards", "tags", List.of(TAG), "title", TAG);
-        link.put("asDropdown", false);
+        Map<String, Object> link = object("type", "dashboards", "tags", List.of(TAG), "title", "Dashboards");
+        link.put("asDropdown", true); // six links would take a line of the first screen
         link.put("includeVars", true);
         link.put("keepTime", true);
         link.put("targetBlank", false);
@@ -70,6 +70,7 @@ public final class GrafanaJson {
             Map<String, Object> json = object("name", variable.name(), "label", variable.title(), "type", "query");
             json.put("datasource", DATASOURCE);
             json.put("query", object("query", variable.query(), "refId", variable.name()));
+            json.put("regex", variable.regex());
             json.put("refresh", 2); // when the time range changes, so that deleted pods can be selected
             json.put("sort", 1);
             json.put("multi", variable.several());
@@ -86,73 +87,68 @@ public final class GrafanaJson {
     private static Object annotation(Dashboard dashboard, Dashboard.Mark mark) {
         Map<String, Object> json = object("name", mark.name(), "enable", true, "iconColor", mark.color());
         json.put("datasource", DATASOURCE);
-        String expression = dashboard.expand(mark.expression());
+        String expression = "1000 * " + dashboard.expand(mark.expression());
         json.put("target", object("refId", mark.name(), "expr", expression, "interval", "1m"));
         // Grafana 11 reads these instead of the target.
         json.put("expr", expression);
         json.put("step", "1m");
+        json.put("useValueForTime", true);
         json.put("titleFormat", mark.name());
         json.put("textFormat", mark.text());
         return json;
     }
 
-    /** Places the panels from left to right, in as many rows as needed. */
     private static List<Object> panels(Dashboard dashboard) {
-        List<Object> panels = new ArrayList<>();
-        int x = 0;
-        int y = 0;
-        int height = 0;
-        for (Panel panel : dashboard.panels()) {
-            if (x + panel.width() > PAGE_WIDTH) {
-                y += height;
-                x = 0;
-                height = 0;
-            }
-            Object position = object("x", x, "y", y, "w", panel.width(), "h", panel.kind().height);
-            panels.add(panel(dashboard, panel, panels.size() + 1, position));
-            x += panel.width();
-            height = Math.max(height, panel.kind().height);
+        Layout page = new Layout(0);
+        List<Object> all = panels(dashboard, dashboard.firstScreen(), page, 0);
+        for (Dashboard.Row row : dashboard.details()) {
+            int id = IDS_OF_ROW * (dashboard.details().indexOf(row) + 1);
+            Map<String, Object> json = object("id", id, "type", "row", "title", row.title(), "collapsed", true);
+            json.put("gridPos", page.place(new Panel.Size(Layout.PAGE_WIDTH, 1)));
+            json.put("panels", panels(dashboard, row.panels(), new Layout(page.bottom()), id));
+            all.add(json);
         }
-        return panels;
+        return all;
     }
 
-    private static Object panel(Dashboard dashboard, Panel panel, int id, Object position) {
-        Map<String, Object> json = object("id", id, "type", panel.kind().type, "title", panel.title());
-        json.put("description", panel.description());
-        json.put("gridPos", position);
-        json.put("datasource", DATASOURCE);
-        if (panel.kind() == Panel.Kind.BARS || panel.kind() == Panel.Kind.HEATMAP) {
-            json.put("interval", "1m");
+    private static List<Object> panels(Dashboard dashboard, List<Panel> panels, Layout layout, int lastId) {
+        List<Object> all = new ArrayList<>();
+        for (Panel panel : panels) {
+            Map<String, Object> json = object("id", lastId + all.size() + 1, "title", panel.title());
+            json.put("description", panel.description());
+            json.put("gridPos", layout.place(panel.size()));
+            json.put("datasource", DATASOURCE);
+            json.put("targets", targets(dashboard, panel));
+            json.putAll(panel.settings());
+            all.add(json);
         }
-        json.put("targets", targets(dashboard, panel));
-        json.put("fieldConfig", PanelStyle.fields(panel, dashboard.uid()));
-        json.put("options", PanelStyle.options(panel));
-        if (panel.kind().isTable()) {
-            json.put("transformations", PanelStyle.transformations(panel));
-        }
-        return json;
+        return all;
     }
 
     private static List<Object> targets(Dashboard dashboard, Panel panel) {
         List<Object> targets = new ArrayList<>();
         for (Query query : panel.targets()) {
-            Map<String, Object> target = object("refId", PanelStyle.refId(targets.size()), "datasource", DATASOURCE);
+            Map<String, Object> target = object("refId", refId(targets.size()), "datasource", DATASOURCE);
             target.put("expr", dashboard.expand(query.expression()));
-            boolean isNow = panel.kind().isTable() || panel.kind().type.equals("stat");
-            target.put("instant", isNow);
-            target.put("range", !isNow);
-            target.put(
-                    "format",
-                    panel.kind().isTable() && panel.ranking() == null
-                            ? "table"
-                            : panel.kind() == Panel.Kind.HEATMAP ? "heatmap" : "time_series");
-            if (!panel.kind().isTable() && !query.name().isEmpty()) {
+            target.putAll(panel.targetSettings());
+            if (!query.name().isEmpty()) {
                 target.put("legendFormat", query.name());
             }
             target.put("editorMode", "code");
             targets.add(target);
         }
         return targets;
+    }
+
+    static String refId(int index) {
+        return String.valueOf((char) ('A' + index));
+    }
+
+    /** Settings for the fields that a matcher of Grafana selects. */
+    static Object override(String matcher, String value, Map<String, Object> settings) {
+        List<Object> properties = new ArrayList<>();
+        settings.forEach((id, setting) -> properties.add(object("id", id, "value", setting)));
+        return object("matcher", object("id", matcher, "options", value), "properties", properties);
     }
 
     /** Keeps the given order. */

@@ -13,9 +13,6 @@ enum Ooms {
 
     private static final String OF_NODES = "kubepods_slice_oom_incidents_total{@, slice=\"kubepods\"}";
 
-    /** Keeps a graph without OOMs from saying "No data". */
-    static final String OR_NO_CAUSE = " or 0 * count by (cause) (" + OF_NODES + ")";
-
     private final String ofContainers;
     private final String ofPods;
 
@@ -30,12 +27,12 @@ enum Ooms {
                 + count(ofPods, "kubepods_pod_unattributed_oom_last_timestamp_seconds{@}", "@pod", range);
     }
 
-    String inContainers(String range) {
+    private String inContainers(String range) {
         return count(ofContainers, "kubepods_container_oom_last_timestamp_seconds{@}", "@container", range);
     }
 
     static String inNodes(String range) {
-        return higher(
+        return SCRAPED.higher(
                 rise(OF_NODES, range),
                 "kubepods_slice_oom_last_timestamp_seconds{@, slice=\"kubepods\"}",
                 "@node",
@@ -43,11 +40,12 @@ enum Ooms {
     }
 
     private String count(String counter, String times, String labels, String range) {
-        String ofNewSeries = over("last", counter, range) + ifSeenFromZero(range) + " and " + over("min", times, range)
-                + " > " + start(range) + " unless last_over_time(" + times + "[5m] offset " + range + ")";
+        String ofNewSeries = over("last", counter, range) + ifSeenFromZero(range) + " and "
+                + over("min", joined(times), range) + " > " + start(range) + " unless last_over_time(" + joined(times)
+                + "[5m] offset " + range + ")";
         String counted = "(" + ofNewSeries + " or " + rise(counter, range) + ")";
         // A recorded counter rises later than its timestamp. The OOM must not count again in the next bar.
-        String inTime = this == RECORDED ? " and " + over("max", times, range) + " > " + start(range) : "";
+        String inTime = this == RECORDED ? " and " + over("max", joined(times), range) + " > " + start(range) : "";
         return higher(counted + inTime, times, labels, range);
     }
 
@@ -60,13 +58,21 @@ enum Ooms {
         };
     }
 
-    private static String higher(String counted, String times, String labels, String range) {
+    private String higher(String counted, String times, String labels, String range) {
         // VictoriaMetrics counts the first sample of a series as a change.
-        String changes = "changes(" + times + "[" + range + "]) * (" + over("max", times, range) + " > bool "
-                + over("min", times, range) + ")";
-        String newTimes = changes + " + (" + over("min", times, range) + " > bool " + start(range) + ")";
+        String changes = "changes(" + times + "[" + range + "]) * (" + over("max", joined(times), range) + " > bool "
+                + over("min", joined(times), range) + ")";
+        String newTimes = changes + " + (" + over("min", joined(times), range) + " > bool " + start(range) + ")";
         return "max by (" + labels + ", cause) (" + counted + " or label_replace(" + newTimes
                 + ", \"from\", \"times\", \"\", \"\")) > 0";
+    }
+
+    /**
+     * For a selector that is joined with another one, which already selects the namespaces. Each copy of a long list of namespaces counts
+     * against VictoriaMetrics' limit of 16 KiB for a query.
+     */
+    private String joined(String selector) {
+        return this == RECORDED ? selector.replace("{@}", "{cluster=~\"$cluster\"}") : selector;
     }
 
     /** Unlike {@code increase()}, it does not extrapolate. OOMs before a reset are left to the timestamps. */

@@ -1,124 +1,121 @@
 package io.kubepods.dashboards;
 
-import static io.kubepods.dashboards.Query.column;
+import static io.kubepods.dashboards.Column.label;
+import static io.kubepods.dashboards.Column.value;
 
+import io.kubepods.dashboards.Dashboard.Row;
 import java.util.List;
 
 /** Which workloads should request less, and which need higher limits. Uses the recording rules of deploy/rules. */
 final class WorkloadsDashboard {
+    private static final Table MANIFESTS = Table.of(
+                    Rows.WORKLOAD_CONTAINERS,
+                    "Write these values into the manifests, and keep the others",
+                    "The highest need of all replicas in the time range. Apply a whole row, so that the QoS class stays; only a BestEffort"
+                            + " pod becomes Burstable. Do not lower a value whose cell is empty: less than a day was observed, it was raised in the last day, or it is withheld."
+                            + " A container that ends before it is scraped gets limits, because its current ones are unknown."
+                            + " Lower a memory limit by at most half in a day. `kubectl kubepods advise` does that, and also respects autoscalers.",
+                    value("Observed", Unit.AGE, Needs.observedSeconds()),
+                    value("requests.cpu", Unit.MILLICORES, Needs.CPU.requestToWrite()),
+                    value("requests.memory", Unit.MEBIBYTES, Needs.MEMORY.requestToWrite()),
+                    value("limits.cpu", Unit.MILLICORES, Needs.CPU.limitToWrite()),
+                    value("limits.memory", Unit.MEBIBYTES, Needs.MEMORY.limitToWrite()))
+            .sorted(Table.Order.BY_NAME)
+            .size(24, 14)
+            .ifEmpty("Nothing to change yet. Higher values appear after ten minutes, and lower ones after a day.");
+
+    private static final Table WITHHELD = Table.of(
+                    "Withheld values",
+                    "Values whose need was unknown in a replica at some time of the range, and why. Keep them as they are, unless a"
+                            + " table of low limits lists them.",
+                    Column.CLUSTER,
+                    Column.NAMESPACE,
+                    Column.KIND,
+                    Column.WORKLOAD,
+                    Column.CONTAINER,
+                    label("Setting", "setting", 150),
+                    label("Reason", "reason", 170),
+                    Column.hidden(
+                            "Withheld", "max by (@workload, container, setting, reason) (" + Needs.allWithheld() + ")"))
+            .sorted(Table.Order.BY_NAME)
+            .ifEmpty("No value is withheld.");
+
     static final Dashboard DASHBOARD = new Dashboard(
             "kubepods-workloads",
             "kubepods / Recommended resources",
-            "Which workloads request more than they need, and whose limits are too low. Choose a time range of 1 to 30"
-                    + " days that includes the busiest hours. Lower values appear after a day. Needs the recording rules of kubepods-exporter.",
+            "Requests and limits to write into the manifests. Choose a time range of 1 to 30 days that includes the busiest"
+                    + " hours. Lower values appear after a day. Needs the recording rules of kubepods-exporter.",
             "now-7d",
-            List.of(Variable.CLUSTER, Variable.NAMESPACES),
+            List.of(
+                    Variable.CLUSTER,
+                    Variable.namespacesOf("workload_container:kubepods_recommendation_observed:group")),
             List.of(),
             List.of(
+                    lowLimitCount("memory", "may be killed", Needs.MEMORY),
+                    lowLimitCount("CPU", "are slowed down", Needs.CPU),
+                    toFree("Memory", Unit.BYTES, Needs.MEMORY),
+                    toFree("CPU", Unit.CORES, Needs.CPU),
                     RulesNotice.of("All panels of this dashboard need the rules."),
-                    Panel.stat(
-                                    "CPU to free",
-                                    "suffix:cores",
-                                    "CPU that the selected workloads request but do not need. Lower their requests to"
-                                            + " the recommended values to use it for other pods, or to run fewer nodes.",
-                                    "sum(clamp_min(" + Needs.CPU.surplus() + ", 0))")
-                            .width(6),
-                    Panel.stat(
-                                    "Memory to free",
-                                    "bytes",
-                                    "Memory that the selected workloads request but do not need. Lower their requests"
-                                            + " to the recommended values to use it for other pods, or to run fewer"
-                                            + " nodes.",
-                                    "sum(clamp_min(" + Needs.MEMORY.surplus() + ", 0))")
-                            .width(6),
-                    Panel.stat(
-                                    "Low memory limits",
-                                    "short",
-                                    "Containers that may be killed, because their memory limit is lower than the"
-                                            + " recommended one. The table of memory limits lists them.",
-                                    below(Needs.MEMORY))
-                            .width(6)
-                            .levels(1, 10),
-                    Panel.stat(
-                                    "Low CPU limits",
-                                    "short",
-                                    "Containers that are slowed down, because their CPU limit is lower than the"
-                                            + " recommended one. The table of CPU limits lists them.",
-                                    below(Needs.CPU))
-                            .width(6)
-                            .levels(1, 10),
-                    savings("CPU", "suffix:cores", Needs.CPU),
-                    savings("memory", "bytes", Needs.MEMORY),
-                    limits(
-                                    "memory",
-                                    "bytes",
-                                    Needs.MEMORY,
-                                    "The container may be OOM-killed: raise its limits.memory to the"
-                                            + " recommended value.")
-                            .levels(1, 1.2),
-                    limits(
-                                    "CPU",
-                                    "suffix:cores",
-                                    Needs.CPU,
-                                    "The container is throttled in more than 1 % of periods: raise its"
-                                            + " limits.cpu to the recommended value.")
-                            .levels(1, 2),
-                    Panel.of(
-                            Panel.Kind.TABLE,
-                            "Requests to write into the manifests",
-                            "",
-                            "The highest need of all replicas in the time range. Apply a whole row, so that the QoS class stays; only a BestEffort"
-                                    + " pod becomes Burstable. Do not lower a value whose cell is empty: less than a day was observed, it was raised in the last day, or it is withheld."
-                                    + " A container that ends before it is scraped gets limits, because its current ones are unknown."
-                                    + " Lower a memory limit by at most half in a day. `kubectl kubepods advise` does that, and also respects autoscalers.",
-                            setting("Observed", "s", Needs.observedSeconds()),
-                            setting("requests.cpu", "suffix:cores", Needs.CPU.requestToWrite()),
-                            setting("requests.memory", "bytes", Needs.MEMORY.requestToWrite()),
-                            setting("limits.cpu", "suffix:cores", Needs.CPU.limitToWrite()),
-                            setting("limits.memory", "bytes", Needs.MEMORY.limitToWrite())),
-                    Panel.of(
-                            Panel.Kind.TABLE,
-                            "Withheld values",
-                            "",
-                            "Values whose need was unknown in a replica at some time of the range, and why. Keep them as they are, unless a"
-                                    + " table of low limits lists them.",
-                            column(
-                                    "Withheld",
-                                    "bool_yes_no",
-                                    "max by (@workload, container, setting, reason) (" + Needs.allWithheld() + ")"))));
+                    MANIFESTS),
+            List.of(
+                    Row.of(
+                            "Limits that are too low",
+                            lowLimits("memory", Unit.MEBIBYTES, Needs.MEMORY, "may be OOM-killed"),
+                            lowLimits("CPU", Unit.MILLICORES, Needs.CPU, "are throttled in more than 1 % of periods")),
+                    Row.of(
+                            "Possible savings",
+                            savings("memory", Unit.MEBIBYTES, Needs.MEMORY),
+                            savings("CPU", Unit.MILLICORES, Needs.CPU)),
+                    Row.of("Why a value is missing", WITHHELD)));
 
     private WorkloadsDashboard() {}
 
-    private static Query setting(String title, String unit, String expression) {
-        return column(title, unit, Rows.WORKLOAD_CONTAINERS.each(expression));
+    private static Stat lowLimitCount(String resource, String harm, Needs needs) {
+        return Stat.of(
+                        "Low " + resource + " limits",
+                        Unit.COUNT,
+                        "Containers that " + harm
+                                + ", because their limit is lower than the recommended one. The row of"
+                                + " limits lists them.",
+                        "count(" + needs.lowLimits() + ") or 0 * count(" + needs.limit() + ")")
+                .warnFrom(1);
     }
 
-    private static Panel savings(String resource, String unit, Needs needs) {
-        return Panel.most(
-                30,
-                Rows.WORKLOADS,
-                "Possible savings of " + resource,
-                "What each workload requests minus what its pods need, by the highest recommendation of the time"
-                        + " range. A negative value means that it should request more. A table below has the values for"
-                        + " the manifests.",
-                column("To free", unit, needs.surplus()),
-                column("Requested", unit, needs.requested()),
-                column("Pods", "short", Needs.PODS));
+    private static Stat toFree(String resource, Unit unit, Needs needs) {
+        return Stat.of(
+                        resource + " to free",
+                        unit,
+                        "What the selected workloads request but do not need. Lower their requests to use it for other pods, or"
+                                + " to run fewer nodes. Savings appear after a day.",
+                        "sum(" + needs.surplus() + " > 0)")
+                .ifEmpty("None yet");
     }
 
-    private static String below(Needs needs) {
-        return "count(" + needs.lowLimits() + ") or 0 * count(" + needs.limit() + ")";
+    private static Table lowLimits(String resource, Unit unit, Needs needs, String harm) {
+        return Table.highest(
+                        Rows.WORKLOAD_CONTAINERS,
+                        "> 0",
+                        "Low " + resource + " limits of workloads",
+                        "These containers " + harm
+                                + ". Raise the limit to the recommended value. If the request equals the"
+                                + " limit, raise it too.",
+                        value("Raise by", Unit.SHARE, needs.lowLimits() + " - 1"),
+                        value("Limit", unit, needs.limit()),
+                        value("Recommended", unit, needs.limitNeed()))
+                .ifEmpty("None, as far as the recording rules have seen.");
     }
 
-    private static Panel limits(String name, String unit, Needs needs, String advice) {
-        return Panel.most(
-                30,
-                Rows.WORKLOAD_CONTAINERS,
-                "Low " + name + " limits of workloads",
-                "The recommended limit as a share of the current one. Raise a request that equals the limit with it. "
-                        + advice,
-                column("Need", "percentunit", needs.lowLimits()),
-                column("Limit", unit, needs.limit()),
-                column("Recommended", unit, needs.limitNeed()));
+    private static Table savings(String resource, Unit unit, Needs needs) {
+        return Table.highest(
+                        Rows.WORKLOADS,
+                        "> 0",
+                        "Possible savings of " + resource,
+                        "What all pods of a workload request, minus what they need, by the highest recommendation of the time"
+                                + " range. The first table has the values for the manifests.",
+                        value("To free", unit, needs.surplus()),
+                        value("Requested", unit, needs.requested()),
+                        value("Pods", Unit.COUNT, Needs.PODS))
+                .ifEmpty("No savings yet. They appear after a workload was observed for a day.")
+                .size(24, 7);
     }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +29,14 @@ class DashboardFilesTest {
     private static final Path DIRECTORY = Path.of(".");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([a-z]\\w*)");
     private static final Pattern LINK = Pattern.compile("/d/([\\w-]+)");
-    private static final int PAGE_WIDTH = 24;
+    private static final Pattern NAMELESS = Pattern.compile("(?<![\\w:])\\{");
+
+    /** Lines of the grid in a window of 900 pixels, below Grafana's bars. */
+    private static final int FIRST_SCREEN = 20;
+    /** In a window of 1,600 pixels. */
+    private static final int COLUMN_PIXELS = 65;
+
+    private static final int SCROLL_BAR = 10;
 
     static List<Dashboard> dashboards() {
         return Dashboard.all();
@@ -52,15 +60,11 @@ class DashboardFilesTest {
 
     @ParameterizedTest
     @MethodSource("dashboards")
-    void everyPanelSaysWhatToDoAndInWhichUnit(Dashboard dashboard) {
+    void everyPanelSaysWhatToDo(Dashboard dashboard) {
         for (Panel panel : dashboard.panels()) {
             assertTrue(panel.description().length() > 60, () -> "description of " + panel.title());
             assertTrue(panel.description().endsWith("."), () -> "description of " + panel.title());
-            assertEquals(panel.kind().isTable(), panel.unit().isEmpty(), panel.title());
             assertFalse(panel.queries().isEmpty(), panel.title());
-            for (Query query : panel.queries()) {
-                assertEquals(panel.kind().isTable(), !query.unit().isEmpty(), panel.title() + " " + query.name());
-            }
         }
     }
 
@@ -69,20 +73,103 @@ class DashboardFilesTest {
     void panelsHaveAPlaceOfTheirOwn(Dashboard dashboard) {
         Set<Integer> ids = new HashSet<>();
         Set<String> titles = new HashSet<>();
-        Set<String> taken = new HashSet<>();
-        for (JsonNode panel : json(dashboard).get("panels")) {
-            assertTrue(ids.add(panel.get("id").asInt()), () -> "an id twice: " + panel.get("title"));
-            assertTrue(titles.add(panel.get("title").asString() + panel.get("type")), () -> "a title twice: " + panel);
-            JsonNode place = panel.get("gridPos");
-            int right = place.get("x").asInt() + place.get("w").asInt();
-            assertTrue(right <= PAGE_WIDTH, () -> "beyond the page: " + panel.get("title"));
-            for (int x = place.get("x").asInt(); x < right; x++) {
-                for (int row = 0; row < place.get("h").asInt(); row++) {
-                    String cell = x + " " + (place.get("y").asInt() + row);
-                    assertTrue(taken.add(cell), () -> "on top of another: " + panel.get("title"));
+        JsonNode page = json(dashboard).get("panels");
+        for (JsonNode list : Stream.concat(Stream.of(page), page.findValues("panels").stream())
+                .toList()) {
+            Set<String> taken = new HashSet<>();
+            for (JsonNode panel : list) {
+                assertTrue(ids.add(panel.get("id").asInt()), () -> "an id twice: " + panel.get("title"));
+                assertTrue(titles.add(panel.get("title").asString() + panel.get("type")), () -> "twice: " + panel);
+                JsonNode place = panel.get("gridPos");
+                int right = place.get("x").asInt() + place.get("w").asInt();
+                assertTrue(right <= Layout.PAGE_WIDTH, () -> "beyond the page: " + panel.get("title"));
+                for (int x = place.get("x").asInt(); x < right; x++) {
+                    for (int row = 0; row < place.get("h").asInt(); row++) {
+                        String cell = x + " " + (place.get("y").asInt() + row);
+                        assertTrue(taken.add(cell), () -> "on top of another: " + panel.get("title"));
+                    }
                 }
             }
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("dashboards")
+    void whatIsNotFoldedFitsOnTheFirstScreen(Dashboard dashboard) {
+        for (JsonNode panel : json(dashboard).get("panels")) {
+            int bottom = panel.at("/gridPos/y").asInt() + panel.at("/gridPos/h").asInt();
+            assertTrue(
+                    panel.path("collapsed").asBoolean(false) || bottom <= FIRST_SCREEN, panel.get("title")::toString);
+        }
+    }
+
+    /** Also for tables that are empty in the demo, which the browser cannot measure. */
+    @ParameterizedTest
+    @MethodSource("dashboards")
+    void tablesAreSortedAndTheirColumnsFit(Dashboard dashboard) {
+        for (JsonNode table : panels(dashboard, "table")) {
+            String title = table.get("title").asString();
+            Set<String> withoutWidth = new HashSet<>();
+            table.findValue("renameByName").forEach(column -> withoutWidth.add(column.asString()));
+            int pixels = 0;
+            for (JsonNode column : table.at("/fieldConfig/overrides")) {
+                for (JsonNode setting : column.get("properties")) {
+                    if (setting.get("id").asString().matches("custom.(width|minWidth)")) {
+                        withoutWidth.remove(column.at("/matcher/options").asString());
+                        pixels += setting.get("value").asInt();
+                    }
+                }
+            }
+            assertEquals(Set.of(), withoutWidth, title);
+            assertTrue(pixels <= table.at("/gridPos/w").asInt() * COLUMN_PIXELS - SCROLL_BAR, title + ": " + pixels);
+            assertTrue(table.get("transformations").findValuesAsString("id").contains("sortBy"), title);
+            assertFalse(table.toString().contains("suffix:cores"), title);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("dashboards")
+    void aLineOfZerosGetsASmallAxis(Dashboard dashboard) {
+        for (JsonNode graph : panels(dashboard, "timeseries")) {
+            JsonNode field = graph.at("/fieldConfig/defaults");
+            double most = field.get("unit").asString().equals("percentunit") ? 1 : Double.MAX_VALUE;
+            double top = field.at("/custom/axisSoftMax").asDouble(0);
+            assertTrue(top > 0 && top <= most, graph.get("title")::toString);
+        }
+    }
+
+    /** One number cannot tell that a container is fine. Another panel may know better. */
+    @ParameterizedTest
+    @MethodSource("dashboards")
+    void noValueIsGreen(Dashboard dashboard) {
+        assertFalse(GrafanaJson.of(dashboard).contains("\"green\""));
+    }
+
+    /** Google's managed Prometheus refuses a pattern for a metric's name, and VictoriaMetrics a query above 16 KiB. */
+    @ParameterizedTest
+    @MethodSource("dashboards")
+    void queriesRunOnOtherServers(Dashboard dashboard) {
+        JsonNode json = json(dashboard);
+        List<String> queries = new ArrayList<>(json.findValuesAsString("expr"));
+        dashboard.variables().forEach(variable -> queries.add(variable.query()));
+        boolean hasSeveral = dashboard.variables().stream()
+                .anyMatch(variable -> variable.name().equals("namespace") && variable.several());
+        String namespaces = "(" + String.join("|", Collections.nCopies(hasSeveral ? 12 : 1, "n".repeat(63))) + ")";
+        for (String query : queries) {
+            assertFalse(query.contains("__name__") || NAMELESS.matcher(query).find(), query);
+            String sent = query.replace("$namespace", namespaces).replaceAll("\\$(cluster|node|pod)", "n".repeat(45));
+            assertTrue(sent.length() <= 16_384, () -> sent.length() + " bytes: " + query);
+        }
+    }
+
+    @Test
+    void theFirstStepOfEachFixFitsBesideThePod() {
+        assertEquals(
+                List.of(),
+                Words.ofPods().stream()
+                        .map(Words::firstStep)
+                        .filter(step -> step.length() > 80)
+                        .toList());
     }
 
     @ParameterizedTest
@@ -137,6 +224,15 @@ class DashboardFilesTest {
         }
         assertEquals(Set.of("kubepods-node", "kubepods-pod"), linked);
         assertTrue(uids.containsAll(linked), () -> linked + " of " + uids);
+    }
+
+    private static List<JsonNode> panels(Dashboard dashboard, String type) {
+        return json(dashboard)
+                .get("panels")
+                .valueStream()
+                .flatMap(each -> each.has("panels") ? each.get("panels").valueStream() : Stream.of(each))
+                .filter(panel -> panel.get("type").asString().equals(type))
+                .toList();
     }
 
     private static JsonNode json(Dashboard dashboard) {

@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("any-jdk")
 class DashboardsTest {
     private static final Set<String> SCRAPE_LABELS = Set.of("cluster", "instance", "job");
-    private static final Pattern CHOICE = Pattern.compile("label_values\\((.*), (\\w+)\\)");
 
     /** Labels that a scrape adds are allowed too. */
     @Test
@@ -35,7 +33,9 @@ class DashboardsTest {
                     Set<String> own = new HashSet<>(served.labels(selector.metric()));
                     own.addAll(SCRAPE_LABELS);
                     labels.addAll(own);
-                    if (!served.has(selector.metric()) || !own.containsAll(selector.labels())) {
+                    boolean exists =
+                            served.has(selector.metric()) || selector.metric().equals("up");
+                    if (!exists || !own.containsAll(selector.labels())) {
                         unknown.add(selector + " in " + dashboard.uid());
                     }
                 }
@@ -55,7 +55,7 @@ class DashboardsTest {
         dashboard
                 .variables()
                 .forEach(variable ->
-                        expressions.add(CHOICE.matcher(variable.query()).replaceFirst("sum by ($2) ($1)")));
+                        expressions.add("sum by (" + variable.label() + ") (" + variable.expression() + ")"));
         return expressions.stream().map(dashboard::expand).toList();
     }
 }

@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 record PromQl(List<Selector> selectors, Set<String> grouping) {
     record Selector(String metric, Set<String> labels) {}
 
-    private static final Pattern NAMES = Pattern.compile("\\{__name__=~\"([\\w|]+)\", ([^}]*)}");
     private static final Pattern STRING = Pattern.compile("\"[^\"]*\"");
     private static final Pattern RANGE = Pattern.compile("\\[[^]]*]| offset [$\\w]+");
     private static final Pattern GROUPING =
@@ -39,9 +38,7 @@ record PromQl(List<Selector> selectors, Set<String> grouping) {
             "group_right");
 
     static PromQl of(String expression) {
-        String named =
-                NAMES.matcher(expression).replaceAll(match -> match.group(1).replace("|", "{$2} or ") + "{$2}");
-        String rest = RANGE.matcher(STRING.matcher(named).replaceAll("")).replaceAll("");
+        String rest = RANGE.matcher(STRING.matcher(expression).replaceAll("")).replaceAll("");
         Set<String> grouping = GROUPING.matcher(rest)
                 .results()
                 .flatMap(match -> words(match.group(1)).stream())

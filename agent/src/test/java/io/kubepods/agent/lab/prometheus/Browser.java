@@ -49,6 +49,9 @@ final class Browser implements AutoCloseable {
                         "--disable-background-networking",
                         "--disable-component-update",
                         "--disable-sync",
+                        "--no-proxy-server",
+                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+                        "--disable-lcd-text",
                         "--remote-debugging-port=0",
                         "--user-data-dir=" + profile,
                         "about:blank")

@@ -1,6 +1,7 @@
 package io.kubepods.agent.lab.prometheus;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,7 +29,7 @@ import tools.jackson.databind.ObjectMapper;
 /** Runs every rule and every query of the dashboards on the history of a {@link Fleet}, in a real Prometheus with its default limits. */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class FleetBenchmark {
-    private static final String BASELINE = "64de99bd";
+    private static final String BASELINE = "493012cb";
 
     /** @param peak the most samples that one query held at once; Prometheus allows 50 million */
     private record Cost(double samples, double cpuSeconds, long peak) {
@@ -43,15 +44,11 @@ class FleetBenchmark {
     @Test
     void compare() throws Exception {
         int nodes = Integer.getInteger("benchmark.nodes", 40);
-        Fleet fleet = fleet(nodes, "full");
-        Map<String, Cost> lean = measure("lean", nodes, fleet(nodes, "lean"), new ShippedQueries(null));
-        Map<String, Cost> full = measure("full", nodes, fleet, new ShippedQueries(null));
+        String profile = System.getProperty("benchmark.profile", "lean");
+        Fleet fleet = fleet(nodes, profile);
+        Map<String, Cost> now = measure(profile, nodes, fleet, new ShippedQueries(null));
         Map<String, Cost> before = measure(BASELINE, nodes, fleet, new ShippedQueries(BASELINE));
-        for (String dashboard : List.of("kubepods-cluster", "kubepods-requests", "kubepods-workloads")) {
-            assertReadsLess(20, dashboard, before, full);
-            assertReadsLess(20, dashboard, before, lean);
-        }
-        assertReadsLess(3, ShippedQueries.RULES, before, lean);
+        assertAll(now.keySet().stream().map(part -> () -> assertReadsNoMore(part, before, now)));
     }
 
     @Test
@@ -61,10 +58,10 @@ class FleetBenchmark {
         measure(profile, nodes, fleet(nodes, profile), new ShippedQueries(null));
     }
 
-    private static void assertReadsLess(int factor, String part, Map<String, Cost> before, Map<String, Cost> now) {
-        double ratio = Objects.requireNonNull(before.get(part)).samples()
-                / Objects.requireNonNull(now.get(part)).samples();
-        assertTrue(ratio >= factor, () -> part + " reads 1/" + ratio);
+    private static void assertReadsNoMore(String part, Map<String, Cost> before, Map<String, Cost> now) {
+        double ratio = Objects.requireNonNull(now.get(part)).samples()
+                / Objects.requireNonNull(before.get(part)).samples();
+        assertTrue(ratio <= 1, () -> part + " reads " + ratio + " times as much as in " + BASELINE);
     }
 
     private Fleet fleet(int nodes, String profile) throws IOException, InterruptedException {

@@ -39,15 +39,17 @@ class PrometheusDashboardsLiveTest {
             "count(workload_container:kubepods_memory_recommended_limit_bytes:max) >= bool 10",
             "max(count_over_time(workload_container:kubepods_recommendation_observed:group[1m])) >= bool 5");
 
-    /** Queries without a result, with the reason, by dashboard, panel and query name. */
+    /** Queries that may have no result, with the reason. Each key is the beginning of "dashboard/panel/query name". */
     private static final Map<String, String> EMPTY = Map.of(
-            "kubepods-agent/Without names/", "the demo has no API server",
-            "kubepods-agent/Errors with the API server/{{reason}}", "the demo has no API server",
-            "kubepods-agent/Time since the last API event/{{instance}}", "the demo has no API server",
-            "kubepods-agent/Errors on the node/{{file}} {{errno}}", "no read fails",
-            "kubepods-agent/Errors on the node/{{file}} malformed", "no file is malformed",
-            "kubepods-agent/Errors on the node/state file", "the demo keeps no state",
-            "kubepods-requests/Drift/Found", "all files are as the spec says");
+            "kubepods-agent/What is wrong with the agents/", "the agent has no fault, unless the machine is busy",
+            "kubepods-agent/Errors with the API server/", "the demo has no API server",
+            "kubepods-agent/Errors on the node/", "nothing fails",
+            "kubepods-pod/Memory/pod's limit", "no pod has a memory limit of its own",
+            "kubepods-pod/Threads/limit", "no container has many threads",
+            "kubepods-requests/Kernel files that do not match the spec/", "all files match",
+            "kubepods-workloads/CPU to free/", "savings need a day",
+            "kubepods-workloads/Memory to free/", "savings need a day",
+            "kubepods-workloads/Possible savings of ", "savings need a day");
 
     private static final Pattern LEGEND_LABEL = Pattern.compile("\\{\\{(\\w+)}}");
 
@@ -72,7 +74,7 @@ class PrometheusDashboardsLiveTest {
             List<String> problems = new ArrayList<>();
             Set<String> empty = new TreeSet<>();
             for (Dashboard dashboard : Dashboard.all()) {
-                Map<String, String> variables = variables(dashboard, prometheus);
+                Map<String, String> variables = variables(dashboard, prometheus, time);
                 for (Panel panel : dashboard.panels()) {
                     for (Query query : Stream.concat(panel.queries().stream(), panel.targets().stream())
                             .distinct()
@@ -85,7 +87,7 @@ class PrometheusDashboardsLiveTest {
                             problems.add(where + ": " + answer.at("/error").asString() + " in " + expression);
                         } else if (!hasNumber(answer)) {
                             empty.add(where);
-                        } else if (!panel.kind().isTable() && !labels.containsAll(legendLabels(query.name()))) {
+                        } else if (!labels.containsAll(legendLabels(query.name()))) {
                             problems.add(where + ": series have only " + labels);
                         }
                     }
@@ -99,25 +101,25 @@ class PrometheusDashboardsLiveTest {
                 }
             }
             assertEquals(List.of(), problems);
-            assertEquals(new TreeSet<>(EMPTY.keySet()), empty);
+            empty.removeIf(where -> EMPTY.keySet().stream().anyMatch(where::startsWith));
+            assertEquals(Set.of(), empty);
             assertEquals(List.of(), prometheus.complaints());
         }
     }
 
     /** Replaces the variables like Grafana: "All" by {@code .*}, others here by all possible values. */
-    private static Map<String, String> variables(Dashboard dashboard, RunningPrometheus prometheus)
+    private static Map<String, String> variables(Dashboard dashboard, RunningPrometheus prometheus, String time)
             throws IOException, InterruptedException {
         Map<String, String> variables = new LinkedHashMap<>();
         variables.put("__rate_interval", "1m");
         variables.put("__range", "1m");
         for (Variable variable : dashboard.variables()) {
-            String matched = filledIn(variable.query().replaceFirst("label_values\\((.*), \\w+\\)", "$1"), variables);
-            List<String> values = new ArrayList<>();
-            answer(prometheus, "label/" + variable.label() + "/values?match%5B%5D=", matched)
-                    .get("data")
-                    .forEach(value -> values.add(value.asString()));
+            List<String> values = answer(
+                            prometheus, "query?time=" + time + "&query=", filledIn(variable.expression(), variables))
+                    .at("/data/result")
+                    .findValuesAsString(variable.label());
             assertEquals(variable.name().equals("cluster"), values.isEmpty(), () -> "choices of " + variable);
-            variables.put(variable.name(), variable.all() ? ".*" : String.join("|", values));
+            variables.put(variable.name(), variable.all() ? ".*" : String.join("|", new TreeSet<>(values)));
         }
         return variables;
     }

@@ -1,15 +1,11 @@
 package io.kubepods.agent.lab.prometheus;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.RunningJar;
-import io.kubepods.dashboards.Dashboard;
-import io.kubepods.dashboards.Panel;
 import java.io.IOException;
-import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -71,8 +67,6 @@ class PrometheusFormatsLiveTest {
             prometheus.await("1", "max(kubepods_container_oom_incidents_total) >= bool 1");
             assertEquals("", prometheus.query("kubepods_container_cpu_throttle_tick_ratio_count"));
             prometheus.await("1", "count(" + burstsAlertWithoutWaits() + ") > bool 0");
-            String heatMap = prometheus.get("/api/v1/query?query=" + URLEncoder.encode(heatMap(), UTF_8));
-            assertTrue(heatMap.contains("\"buckets\":"), heatMap);
             String exemplars = prometheus.get(
                     "/api/v1/query_exemplars?query=kubepods_container_oom_incidents_total&start=0&end=9999999999");
             assertTrue(exemplars.contains("\"command\":"), exemplars);
@@ -90,16 +84,6 @@ class PrometheusFormatsLiveTest {
         return Rules.all().stream()
                 .filter(rule -> rule.path("alert").asString("").equals("KubepodsThrottledInBursts"))
                 .map(rule -> rule.path("expr").asString().replaceAll("([<>]) (36|300|3600)\\b", "$1 1"))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private static String heatMap() {
-        return Dashboard.all().stream()
-                .flatMap(dashboard -> dashboard.panels().stream())
-                .filter(panel -> panel.kind() == Panel.Kind.HEATMAP)
-                .map(panel ->
-                        panel.queries().get(0).expression().replace("{@}", "").replace("$__rate_interval", "10m"))
                 .findFirst()
                 .orElseThrow();
     }

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -183,10 +182,8 @@ class PrometheusOomLiveTest {
                 "kubepods_slice_oom_incidents_total{slice=\"kubepods\",cause=\"container_limit\"}", List.of(ofNode));
         valuesOf.put("kubepods_node_info", List.of(ofNode.replaceAll("\\d+x", "1x")));
         for (Dashboard dashboard : Dashboard.all()) {
-            Stream.concat(
-                            dashboard.marks().stream().map(Dashboard.Mark::expression),
-                            dashboard.panels().stream()
-                                    .map(panel -> panel.queries().get(0).expression()))
+            dashboard.panels().stream()
+                    .map(panel -> panel.queries().get(0).expression())
                     .filter(query -> query.contains("kubepods_container_oom_last_timestamp_seconds"))
                     .map(query -> dashboard
                             .expand(query)

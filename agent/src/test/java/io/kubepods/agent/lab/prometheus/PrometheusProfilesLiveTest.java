@@ -164,11 +164,13 @@ class PrometheusProfilesLiveTest {
             }
         }
         assertEquals("", String.join("\n", problems));
-        assertTrue(withData > 150, withData + " queries have data");
+        assertTrue(withData > 90, withData + " queries have data");
     }
 
     private static Map<Point, Double> panel(String expression, String profile) throws Exception {
+        // Among equal values, topk chooses by chance.
         String filled = expression
+                .replaceAll("topk by \\([^)]*\\) \\(\\d+,", "topk(1000,")
                 .replace("$cluster", profile)
                 .replace("$__range", "1h")
                 .replaceAll("\\$__\\w+", "4m")

@@ -42,7 +42,7 @@ import tools.jackson.databind.JsonNode;
  */
 class PrometheusWeekLiveTest {
     private static final int WORKLOADS = 50;
-    private static final String MANIFESTS = "Requests to write into the manifests";
+    private static final String MANIFESTS = "Write these values into the manifests, and keep the others";
     private static final int NODES = 20;
     private static final int SCRAPE_SECONDS = 3_600;
     private static final long MIB = 1 << 20;

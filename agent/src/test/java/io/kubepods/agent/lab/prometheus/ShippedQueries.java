@@ -34,7 +34,8 @@ final class ShippedQueries {
     private static final Pattern SELECTOR =
             Pattern.compile("([\\w:]+)(?:\\{[^}]*})?(?:\\[(\\w+)[:\\w]*])?(?: offset (\\w+))?");
     private static final Pattern SUBQUERY = Pattern.compile("\\)\\[(\\w+):");
-    private static final Pattern CHOICES = Pattern.compile("label_values\\((.*), (\\w+)\\)");
+    private static final Pattern QUERY_RESULT = Pattern.compile("query_result\\((.*)\\)");
+    private static final Pattern LABEL_VALUES = Pattern.compile("label_values\\((.*), (\\w+)\\)");
 
     /**
      * @param part {@link #RULES}, or a dashboard
@@ -96,16 +97,23 @@ final class ShippedQueries {
         String period = "?start=" + (Fleet.NOW - range) + "&end=" + Fleet.NOW;
         Map<String, String> variables = new HashMap<>(Map.of("__range", range + "s"));
         for (JsonNode variable : dashboard.at("/templating/list")) {
-            Matcher choices = CHOICES.matcher(variable.at("/query/query").asString(""));
-            if (choices.matches()) {
-                String name = variable.path("name").asString();
-                String start = "label/" + choices.group(2) + "/values" + period + "&match%5B%5D=";
-                requests.add(new Request(part, name, path(start, filledIn(choices.group(1), variables), range), 1));
-                variables.put(name, variable.path("allValue").asString(Fleet.selected(name)));
+            String name = variable.path("name").asString();
+            String query = variable.at("/query/query").asString("");
+            Matcher labels = LABEL_VALUES.matcher(query);
+            Matcher result = QUERY_RESULT.matcher(query);
+            if (labels.matches()) {
+                String start = "label/" + labels.group(2) + "/values" + period + "&match%5B%5D=";
+                requests.add(new Request(part, name, path(start, filledIn(labels.group(1), variables), range), 1));
+            } else if (result.matches()) {
+                String start = "query?time=" + Fleet.NOW + "&stats=all&query=";
+                requests.add(new Request(part, name, path(start, filledIn(result.group(1), variables), 0), 1));
             }
+            variables.put(name, variable.path("allValue").asString(Fleet.selected(name)));
         }
+        // Folded rows count too, although Grafana loads them only when they are opened.
         for (JsonNode panel : Stream.of("/panels", "/annotations/list")
                 .flatMap(list -> dashboard.at(list).valueStream())
+                .flatMap(each -> each.has("panels") ? each.path("panels").valueStream() : Stream.of(each))
                 .toList()) {
             long step = step(panel, range);
             variables.put("__interval", step + "s");

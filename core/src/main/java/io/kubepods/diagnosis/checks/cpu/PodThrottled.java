@@ -17,7 +17,7 @@ public final class PodThrottled implements Check {
                 "pod_throttled",
                 Scope.RUNNING_CONTAINER,
                 "Like `throttled`, but by the CPU limit that the pod's containers share. The container's own counters may show nothing.",
-                "Raise `spec.resources.limits.cpu`. If the pod has none, its limit is the sum of the containers' `limits.cpu`, so raise those.",
+                "Raise the pod's CPU limit. That is `spec.resources.limits.cpu`, or else the sum of the containers' `limits.cpu`.",
                 Set.of("listen_overflows"));
     }
 

@@ -18,7 +18,7 @@ public final class Evicted implements Check {
                 "evicted",
                 Scope.END,
                 "The kubelet ended the pod, because the node was short of memory, disk space or process ids, or the pod used more storage than its limit.",
-                "For memory, the verdict names the pods that grew. Give each pod requests that cover its use.");
+                "Give each pod requests that cover its use. For memory, `explain` names the pods that grew.");
     }
 
     @Override

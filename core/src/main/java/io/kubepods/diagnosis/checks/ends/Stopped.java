@@ -18,7 +18,7 @@ public final class Stopped implements Check {
                 Scope.END,
                 "Kubernetes stopped the pod or a container for another reason: a taint, a deadline, the node's shutdown, a failed admission, a"
                         + " lost sandbox or a failed postStart hook.",
-                "The verdict names the reason, and what to change for it.");
+                "Run `explain`. It names the reason, and what to change for it.");
     }
 
     @Override

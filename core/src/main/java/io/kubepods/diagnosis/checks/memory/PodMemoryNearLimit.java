@@ -17,7 +17,7 @@ public final class PodMemoryNearLimit implements Check {
                 "pod_memory_near_limit",
                 Scope.POD,
                 "Like `memory_near_limit`, for the limit that the pod's containers share.",
-                "Raise `spec.resources.limits.memory`. If the pod has none, its limit is the sum of the containers' `limits.memory`, so raise those.");
+                "Raise the pod's memory limit. That is `spec.resources.limits.memory`, or else the sum of the containers' `limits.memory`.");
     }
 
     @Override

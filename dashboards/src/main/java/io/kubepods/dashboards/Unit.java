@@ -1,0 +1,59 @@
+package io.kubepods.dashboards;
+
+import static io.kubepods.dashboards.GrafanaJson.object;
+
+import java.util.Map;
+
+/** How a number is shown. Queries give base units: cores, bytes, seconds. */
+enum Unit {
+    /** increase() of a counter is a whole number, except for its extrapolation. */
+    COUNT("short", 2),
+    NUMBER("none", 1),
+    SHARE("percentunit", 0.1),
+    SECONDS("s", 0.01),
+    /** "3 minutes". */
+    AGE("dtdurations", 60),
+    PER_SECOND("cps", 1),
+    SECONDS_PER_SECOND("suffix:s/s", 0.1),
+    BYTES("bytes", 1 << 20),
+    CORES("suffix:cores", 0.1),
+    /** In a table, it reads as in a manifest: 410m. */
+    MILLICORES("suffix:m", 10),
+    /** For tables, as in a manifest: 256Mi. */
+    MEBIBYTES("mbytes", 1);
+
+    private final String id;
+
+    /** Without it, Grafana gives a line of zeros an axis up to 100, which is 10000 % for a share. */
+    final double leastAxis;
+
+    Unit(String id, double leastAxis) {
+        this.id = id;
+        this.leastAxis = leastAxis;
+    }
+
+    String convert(String expression) {
+        return switch (this) {
+            case MILLICORES -> "round(1000 * (" + expression + "))";
+            case MEBIBYTES -> "ceil((" + expression + ") / 1048576)";
+            default -> expression;
+        };
+    }
+
+    /** The suffix of a Kubernetes quantity; "" for other units. */
+    String quantitySuffix() {
+        return switch (this) {
+            case MILLICORES -> "m";
+            case MEBIBYTES -> "Mi";
+            default -> "";
+        };
+    }
+
+    /** Grafana's settings of a field. */
+    Map<String, Object> settings() {
+        return switch (this) {
+            case COUNT, SHARE, AGE, MILLICORES -> object("unit", id, "decimals", 0);
+            default -> object("unit", id);
+        };
+    }
+}

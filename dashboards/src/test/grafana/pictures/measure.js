@@ -1,0 +1,81 @@
+// Measures what the browser has laid out.
+
+/** A window of 900 pixels, without Grafana's two bars and its line of variables. */
+export const FIRST_SCREEN = 900 - 144;
+
+const panels = () => [...document.querySelectorAll('[data-panel]')];
+const nextFrame = () => new Promise(requestAnimationFrame);
+const box = element => element.getBoundingClientRect();
+
+/** Waits until each panel has content, and nothing moves any more. */
+export async function drawn() {
+  const hasContent = panel => panel.querySelector('[data-error], [data-text], [role=gridcell], .uplot canvas');
+  let before;
+  for (;;) {
+    await nextFrame();
+    await nextFrame();
+    await document.fonts.ready;
+    const now = document.body.innerHTML;
+    if (now === before && panels().every(hasContent)) {
+      return;
+    }
+    before = now;
+  }
+}
+
+/** Returns a sentence for each panel that was not drawn, each table that hides columns, and each text that is cut. */
+export function faults() {
+  return panels().flatMap(panel => {
+    const error = panel.querySelector('[data-error]');
+    const grid = panel.querySelector('[role=grid]');
+    const found = error ? [`cannot be drawn: ${error.textContent}`] : grid ? faultsOfTable(grid, JSON.parse(panel.dataset.sentences)) : [];
+    const title = panel.querySelector('h2');
+    if (title.scrollWidth > title.clientWidth) {
+      found.push('cuts its title');
+    }
+    return found.map(fault => `${panel.dataset.panel}: ${fault}`);
+  });
+}
+
+/** @param sentences the columns that take the rest of the width, and may be cut */
+function faultsOfTable(grid, sentences) {
+  const found = new Set(grid.scrollWidth > grid.clientWidth + 1 ? ['hides columns'] : []);
+  for (const cell of grid.querySelectorAll('[role=columnheader], [role=gridcell]')) {
+    const column = grid.querySelector(`[role=columnheader][aria-colindex="${cell.ariaColIndex}"]`).textContent;
+    if (isCut(cell) && !sentences.includes(column)) {
+      found.add(`cuts the column ${column}`);
+    }
+  }
+  return [...found];
+}
+
+function isCut(cell) {
+  const texts = document.createTreeWalker(cell, NodeFilter.SHOW_TEXT);
+  const range = document.createRange();
+  while (texts.nextNode()) {
+    range.selectNode(texts.currentNode);
+    for (let around = texts.currentNode.parentElement; around !== cell.parentElement; around = around.parentElement) {
+      if (!fits(box(range), box(around))) {
+        return true;
+      }
+    }
+  }
+  return false;
+}
+
+const fits = (inner, outer) =>
+  [inner.left - outer.left, outer.right - inner.right, inner.top - outer.top, outer.bottom - inner.bottom].every(room => room > -0.5);
+
+/** Returns the rows of tables, and the texts of other panels, that are fully visible without scrolling. */
+export function firstScreen() {
+  return panels().flatMap(panel => {
+    const bottom = Math.min(FIRST_SCREEN, box(panel).bottom);
+    const isVisible = element => box(element).bottom <= bottom;
+    const rows = [...panel.querySelectorAll('[role=row]')]
+      .map(row => [...row.querySelectorAll('[role=gridcell]')])
+      .filter(cells => cells.length > 0 && cells.every(isVisible))
+      .map(cells => cells.map(cell => cell.textContent + (isCut(cell) ? '…' : '')).join(' | '));
+    const texts = [...panel.querySelectorAll('[data-text]')].filter(isVisible).map(text => `${panel.dataset.panel}: ${text.textContent}`);
+    return [...rows, ...texts];
+  });
+}

@@ -1,0 +1,100 @@
+// Draws a dashboard without Grafana's server. GrafanaLiveTest calls draw(), and waits for the result in window.seen.
+import { createTheme, dateTime, ThemeContext } from '@grafana/data';
+import { GlobalStyles, Icon, PortalContainer } from '@grafana/ui';
+import { flushSync } from 'react-dom';
+import { createRoot } from 'react-dom/client';
+import 'uplot/dist/uPlot.min.css';
+import { prepare } from './fields.js';
+import { drawn, faults, firstScreen } from './measure.js';
+import { Panel } from './panels.jsx';
+import { Prometheus } from './prometheus.js';
+
+// Grafana's grid, in pixels.
+const COLUMNS = 24;
+const LINE = 38;
+const GAP = 8;
+const MARGIN = 16;
+
+const LONG_POD = 'recommendation-model-worker-84c7b5d9f6-wqm2d8';
+
+const theme = createTheme({ colors: { mode: 'dark' } });
+const root = createRoot(document.getElementById('dashboard'));
+let drawings = 0;
+
+/**
+ * @param view.from, view.to in seconds
+ * @param view.unfolded true to open all rows
+ * @param view.crowded true to give each pod a name of 45 characters, and each series a cluster
+ */
+window.draw = (dashboard, view) => {
+  window.seen = null;
+  show(dashboard, view).then(seen => (window.seen = seen), error => (window.seen = { faults: [error.stack], firstScreen: [], height: 0 }));
+};
+
+async function show(dashboard, view) {
+  const prometheus = new Prometheus({ ...view, relabel: view.crowded ? crowded() : labels => labels });
+  const from = dateTime(1000 * view.from);
+  const to = dateTime(1000 * view.to);
+  const shared = { timeRange: { from, to, raw: { from, to } }, marks: await marks(dashboard, prometheus) };
+  const panels = view.unfolded ? unfold(dashboard.panels) : dashboard.panels;
+  const loaded = await Promise.all(panels.map(panel => load(panel, prometheus)));
+  flushSync(() => root.render(
+    <ThemeContext.Provider value={theme}>
+      <GlobalStyles />
+      <PortalContainer />
+      <div key={drawings++}>{loaded.map(data => <Place key={data.panel.id} {...data} {...shared} />)}</div>
+    </ThemeContext.Provider>));
+  await drawn();
+  const height = LINE * Math.max(...panels.map(({ gridPos }) => gridPos.y + gridPos.h));
+  return { faults: faults(), firstScreen: firstScreen(), height };
+}
+
+/** Different pods keep different names, so that their rows are not merged. */
+function crowded() {
+  const pods = new Map();
+  const longName = pod => {
+    if (!pods.has(pod)) {
+      pods.set(pod, LONG_POD.slice(0, -2) + String(pods.size).padStart(2, '0'));
+    }
+    return pods.get(pod);
+  };
+  return labels => ({ ...labels, ...(labels.pod && { pod: longName(labels.pod) }), ...((labels.namespace || labels.instance) && { cluster: 'production' }) });
+}
+
+async function marks(dashboard, prometheus) {
+  const all = await Promise.all(dashboard.annotations.list.filter(annotation => annotation.enable).map(async annotation =>
+    (await prometheus.marks(annotation)).map(time => ({ time, color: annotation.iconColor }))));
+  return all.flat().filter(({ time }) => time > 1000 * prometheus.view.from);
+}
+
+/** Opening a row moves everything below it down. */
+function unfold(panels) {
+  let added = 0;
+  return panels.flatMap(panel => {
+    const inside = panel.panels ?? [];
+    const moved = [{ ...panel, collapsed: false }, ...inside].map(each => ({ ...each, gridPos: { ...each.gridPos, y: each.gridPos.y + added } }));
+    added += Math.max(0, ...inside.map(({ gridPos }) => gridPos.y + gridPos.h - panel.gridPos.y - 1));
+    return moved;
+  });
+}
+
+async function load(json, prometheus) {
+  const panel = { ...json, title: prometheus.interpolate(json.title) };
+  try {
+    return { panel, frames: panel.type === 'row' ? [] : await prepare(panel, await prometheus.frames(panel), theme) };
+  } catch (error) {
+    return { panel, frames: [], error: String(error) };
+  }
+}
+
+function Place(props) {
+  const { type, title, collapsed, gridPos: { x, y, w, h } } = props.panel;
+  const column = (innerWidth - 2 * MARGIN + GAP) / COLUMNS;
+  const size = { width: Math.round(w * column - GAP), height: h * LINE - GAP };
+  const style = { position: 'absolute', left: Math.round(MARGIN + x * column), top: GAP / 2 + y * LINE, ...size };
+  if (type === 'row') {
+    return <h5 style={{ ...style, lineHeight: `${size.height}px` }}><Icon name={collapsed ? 'angle-right' : 'angle-down'} /> {title}</h5>;
+  }
+  const sentences = (props.frames[0]?.fields ?? []).filter(field => field.config.custom?.minWidth).map(field => field.state.displayName);
+  return <div style={style} data-panel={title} data-sentences={JSON.stringify(sentences)}><Panel {...props} {...size} /></div>;
+}

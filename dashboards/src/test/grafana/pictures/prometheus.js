@@ -1,0 +1,75 @@
+// Runs queries as Grafana's data source for Prometheus does. That data source is not on npm without its server.
+import { renderLegendFormat, toDataFrame } from '@grafana/data';
+
+const SCRAPE_SECONDS = 15;
+const MAX_POINTS = 900;
+
+/** @param view.from, view.to in seconds. view.relabel may change the labels of each result */
+export class Prometheus {
+  constructor(view) {
+    this.view = view;
+  }
+
+  /** Returns the data frames of a panel's queries. */
+  async frames(panel) {
+    const step = this.step(panel.interval);
+    const results = await Promise.all(panel.targets.map(target => this.query(target, step)));
+    const severalAnswer = results.filter(result => result.length > 0).length > 1;
+    return panel.targets.flatMap((target, i) =>
+      target.format === 'table'
+        ? table(target, results[i], severalAnswer)
+        : results[i].map(series => timeSeries(target, series, step)));
+  }
+
+  /** Returns the times of an annotation whose values are times, in milliseconds. */
+  async marks(annotation) {
+    const result = await this.query(annotation.target, this.step(annotation.target.interval));
+    return [...new Set(result.flatMap(series => series.values.map(([, value]) => Number(value))))];
+  }
+
+  interpolate(text, step = SCRAPE_SECONDS) {
+    const { from, to, variables } = this.view;
+    const all = { ...variables, __range: `${to - from}s`, __rate_interval: `${Math.max(4 * SCRAPE_SECONDS, step + SCRAPE_SECONDS)}s` };
+    return text.replace(/\$(\w+)/g, (unknown, name) => all[name] ?? unknown);
+  }
+
+  step(minutes) {
+    const ofRange = Math.ceil((this.view.to - this.view.from) / MAX_POINTS / SCRAPE_SECONDS) * SCRAPE_SECONDS;
+    return Math.max(ofRange, minutes ? 60 * parseInt(minutes) : 0);
+  }
+
+  async query(target, step) {
+    const { from, to, relabel } = this.view;
+    const time = target.instant ? { time: to } : { start: from, end: to, step };
+    const body = new URLSearchParams({ query: this.interpolate(target.expr, step), ...time });
+    const response = await fetch(`/api/v1/${target.instant ? 'query' : 'query_range'}`, { method: 'POST', body });
+    const answer = await response.json();
+    if (answer.error) {
+      throw new Error(answer.error);
+    }
+    return answer.data.result.map(series => ({ labels: relabel(series.metric), values: series.values ?? [series.value] }));
+  }
+}
+
+function table(target, result, severalAnswer) {
+  if (result.length === 0) {
+    return [];
+  }
+  const labels = [...new Set(result.flatMap(series => Object.keys(series.labels)))].sort();
+  const column = (name, type, valueOf) => ({ name, type, values: result.map(valueOf) });
+  const fields = [
+    column('Time', 'time', series => 1000 * series.values[0][0]),
+    ...labels.map(label => column(label, 'string', series => series.labels[label] ?? '')),
+    column(severalAnswer ? `Value #${target.refId}` : 'Value', 'number', series => Number(series.values[0][1])),
+  ];
+  return [toDataFrame({ refId: target.refId, fields })];
+}
+
+function timeSeries(target, { labels, values }, step) {
+  const config = target.legendFormat ? { displayNameFromDS: renderLegendFormat(target.legendFormat, labels) } : {};
+  const fields = [
+    { name: 'Time', type: 'time', config: { interval: 1000 * step }, values: values.map(([time]) => 1000 * time) },
+    { name: 'Value', type: 'number', config, labels, values: values.map(([, value]) => Number(value)) },
+  ];
+  return toDataFrame({ refId: target.refId, fields });
+}
