@@ -183,7 +183,7 @@ podMonitor:
   apiVersion: ""
   # Default: the agent's namespace.
   namespace: ""
-  # Labels that your Prometheus selects. additionalLabels means the same.
+  # Labels that your Prometheus selects. kube-prometheus-stack needs {release: NAME}, with the name of its release. additionalLabels means the same.
   labels: {}
   # Scrape interval.
   interval: 15s
@@ -218,7 +218,7 @@ prometheusRule:
   enabled: false
   # Default: the agent's namespace.
   namespace: ""
-  # Labels that your Prometheus selects. additionalLabels means the same.
+  # Labels that your Prometheus selects. kube-prometheus-stack needs {release: NAME}, with the name of its release. additionalLabels means the same.
   labels: {}
   # Alerts to leave out, for example [KubepodsDrift] or {KubepodsDrift: true}.
   disabled: null

@@ -1,6 +1,9 @@
 # Rules for Prometheus. README.md describes each alert; kubepods-exporter.test.yaml has cases for `promtool test rules`.
-# The agents' job must be kubepods-exporter, or end with /kubepods-exporter. Scrape with honor_labels, so that namespace, pod and container name
-# the measured container and not the agent. Groups run side by side, so a slow one does not delay the others.
+# Scrape with honor_labels, so that namespace, pod and container name the measured container and not the agent. Groups run side by side, so a slow
+# one does not delay the others.
+#
+# Descriptions look up values with the template function query. Each such line adds nothing if its value is missing, and can be deleted.
+# Their template "size" writes bytes as in a manifest: it takes the first of three forms (2Gi, 500M, 1500Mi) that has no fraction.
 groups:
 - name: kubepods-exporter.records
   rules:
@@ -215,8 +218,12 @@ groups:
       summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} is slowed down by its CPU limit.
       description: >-
         In the last five minutes, {{ $value | humanizePercentage }} of its CPU periods ended throttled.
+        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod $labels.container }}
+        {{- range printf `max(kubepods_container_cpu_effective_limit_cores{%s})` $container | query }} Its CPU limit is {{ value . | humanize }}.{{ end }}
+        {{- range printf `max(kubepods_container_cpu_recommended_limit_cores{%[1]s} > kubepods_container_cpu_effective_limit_cores{%[1]s})` $container | query }} The agent recommends a limit of {{ value . | humanize }}.{{ end }}
+        Raise limits.cpu, or let the program run fewer threads at once.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottled
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
 
   - alert: KubepodsPodThrottled
     expr: |
@@ -232,18 +239,34 @@ groups:
       summary: The containers of {{ $labels.namespace }}/{{ $labels.pod }} are slowed down by the pod's CPU limit.
       description: >-
         In the last five minutes, {{ $value | humanizePercentage }} of the periods ended throttled by the limit that the containers share.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- range printf `max(kubepods_pod_cpu_limit_cores{%s})` $pod | query }} That limit is {{ value . | humanize }}.{{ end }}
+        Raise spec.resources.limits.cpu. If the pod has none, raise the containers' limits.cpu.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspodthrottled
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#pod_throttled
 
   - alert: KubepodsPodEvicted
     expr: time() - max_over_time(kubepods_pod_eviction_last_timestamp_seconds[15m]) < 900
     labels: {severity: warning}
     annotations:
-      summary: The kubelet of {{ $labels.instance }} has evicted {{ $labels.namespace }}/{{ $labels.pod }} ({{ $labels.resource }}).
+      summary: The kubelet of {{ or $labels.node $labels.instance }} has evicted {{ $labels.namespace }}/{{ $labels.pod }} ({{ $labels.resource }}).
       description: >-
-        Another pod may have caused the shortage. The agent's log and the pod's page have the details.
+        The kubelet ended the pod because
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
+        {{- if eq $labels.resource "memory" }} the node was short of memory.
+        {{- range printf `max(kubepods_node_memory_eviction_threshold_bytes{cluster=%q,instance=%q}) > 0` $labels.cluster $labels.instance | query }} It evicts when less than {{ template "size" (value .) }} are available.{{ end }}
+        {{- range printf `max(last_over_time(kubepods_pod_memory_request_bytes{%s}[20m])) > 0` $pod | query }} The pod requested {{ template "size" (value .) }}.{{ end }}
+        Another pod may have caused the shortage. Raise requests.memory of the node's pods to what they use.
+        {{- else if eq $labels.resource "ephemeral-storage" }} it exceeded a storage limit, or the node was short of disk space.
+        {{- range printf `max(last_over_time(kubepods_pod_ephemeral_storage_limit_bytes{%s}[20m]))` $pod | query }} Its containers' limits.ephemeral-storage add up to {{ template "size" (value .) }}.{{ end }}
+        Let it write less, or raise the limit that was hit.
+        {{- else if eq $labels.resource "inodes" }} the node was short of inodes. Find the pod that creates many files.
+        {{- else if eq $labels.resource "pids" }} the node was short of process ids. Find the pod that leaks threads or processes.
+        {{- else }} of a shortage or a limit. Read the message in the pod's status.
+        {{- end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspodevicted
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted
 
   - alert: KubepodsRestartsWhileThrottled
     expr: |
@@ -256,19 +279,25 @@ groups:
       summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} ends again and again while it is throttled.
       description: >-
         It has ended {{ $value }} times after most of its CPU periods were throttled. The CPU limit may make a probe fail.
+        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod $labels.container }}
+        {{- range printf `max(last_over_time(kubepods_container_cpu_effective_limit_cores{%s}[20m]))` $container | query }} That limit is {{ value . | humanize }}.{{ end }}
+        Raise limits.cpu, or the probe's timeoutSeconds.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsrestartswhilethrottled
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#probe_failed
 
   - alert: KubepodsCpuContention
     expr: avg_over_time(kubepods_container_cpu_contention_ratio[5m]) > 0.25
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} is slowed down by others on {{ $labels.instance }}.
+      summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} is slowed down by others on {{ or $labels.node $labels.instance }}.
       description: >-
         In {{ $value | humanizePercentage }} of the last five minutes, it waited for CPUs that others used.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- range printf `max(kubepods_pod_cpu_request_cores{%s}) > 0` $pod | query }} Its pod's CPU request is {{ value . | humanize }}.{{ end }}
+        Raise requests.cpu, or limit the pods that use more than they request. A higher limit does not help.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodscpucontention
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#cpu_contention
 
   - alert: KubepodsReclaiming
     expr: |
@@ -281,8 +310,14 @@ groups:
       summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} is slowed down by its memory limit.
       description: >-
         It reaches a memory limit {{ $value | humanize }} times a second, and waits for memory for more than 5 % of the time.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
+        {{- $used := printf `(kubepods_container_memory_working_set_bytes{%[1]s} + ignoring (type) kubepods_container_memory_stat_bytes{%[1]s,type="inactive_file"})` $pod }}
+        {{- $full := printf `max by (container) (kubepods_container_memory_limit_bytes{%s} < %s / 0.9)` $pod $used }}
+        {{- range printf `%s or on () max(kubepods_pod_memory_limit_bytes{%s})` $full $pod | query | sortByLabel "container" }} The limit of {{ with label "container" . }}container {{ . }}{{ else }}the pod{{ end }} is {{ template "size" (value .) }}.{{ end }}
+        Raise limits.memory, or the pod's limit if that is the one it reaches.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsreclaiming
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#reclaiming
 
   - alert: KubepodsMemoryGrows
     expr: min without (limit) (kubepods_container_memory_time_to_limit_seconds) < 24 * 3600
@@ -292,30 +327,40 @@ groups:
       summary: The memory of container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} grows steadily.
       description: >-
         At this rate, it reaches a limit in {{ $value | humanizeDuration }}.
+        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod $labels.container }}
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
+        {{- $limit := printf `max(kubepods_%%s_memory_limit_bytes{%s,container=~"%s|"})` $pod $labels.container }}
+        {{- range printf `bottomk(1, kubepods_container_memory_time_to_limit_seconds{%s})` $container | query }} That is the limit of the {{ label "limit" . }}{{ range printf $limit (label "limit" .) | query }}, {{ template "size" (value .) }}{{ end }}.{{ end }}
+        Look for a leak, or for a cache without a bound. A higher limit only delays the kill.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsmemorygrows
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_grows
 
   - alert: KubepodsMemoryNearLimit
     expr: |
       namespace_pod_container:kubepods_working_set:ratio > 0.95
       and
-        sum without (type) (kubepods_container_memory_stat_bytes{type=~"active_file|inactive_file"})
+        sum without (type) (kubepods_container_memory_stat_bytes{type=~"active_file|inactive_file|slab_reclaimable"})
         / kubepods_container_memory_limit_bytes < 0.05
     for: 15m
     labels: {severity: warning}
     annotations:
       summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} is close to its memory limit.
       description: >-
-        Its working set is {{ $value | humanizePercentage }} of the limit, and there is hardly any page cache left that the kernel could free.
+        Its working set is {{ $value | humanizePercentage }} of the limit, and the kernel can free hardly any of it.
+        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod $labels.container }}
+        {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
+        {{- range printf `max(kubepods_container_memory_limit_bytes{%s})` $container | query }} The limit is {{ template "size" (value .) }}.{{ end }}
+        Raise limits.memory, or let the program use less.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsmemorynearlimit
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_near_limit
 
   - alert: KubepodsPodMemoryNearLimit
     expr: |
       (
         kubepods_pod_memory_working_set_bytes / kubepods_pod_memory_limit_bytes > 0.95
         and
-          sum without (container, type) (kubepods_container_memory_stat_bytes{type=~"active_file|inactive_file"})
+          sum without (container, type) (kubepods_container_memory_stat_bytes{type=~"active_file|inactive_file|slab_reclaimable"})
           / kubepods_pod_memory_limit_bytes < 0.05
       )
       unless max without (container) (namespace_pod_container:kubepods_working_set:ratio) > 0.95
@@ -325,8 +370,12 @@ groups:
       summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} is close to its memory limit, although none of its containers is.
       description: >-
         The pod's working set is {{ $value | humanizePercentage }} of the limit that its containers share.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
+        {{- range printf `max(kubepods_pod_memory_limit_bytes{%s})` $pod | query }} That limit is {{ template "size" (value .) }}.{{ end }}
+        Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspodmemorynearlimit
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#pod_memory_near_limit
 
   - alert: KubepodsPodThreadsNearLimit
     expr: kubepods_pod_threads / kubepods_pod_threads_limit > 0.9
@@ -336,8 +385,11 @@ groups:
       summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} is close to its limit of threads.
       description: >-
         It has {{ $value | humanizePercentage }} of the allowed threads. At the limit, its containers cannot start threads or processes.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- range printf `max(kubepods_pod_threads_limit{%s})` $pod | query }} The limit is {{ value . | printf "%.0f" }}.{{ end }}
+        Look for a leak of threads or for zombies, or raise the kubelet's podPidsLimit.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspodthreadsnearlimit
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#threads_near_limit
 
   - alert: KubepodsPodStorageNearLimit
     expr: kubepods_pod_ephemeral_storage_usage_bytes / kubepods_pod_ephemeral_storage_limit_bytes > 0.9
@@ -347,8 +399,12 @@ groups:
       summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} is close to its limit of ephemeral storage.
       description: >-
         It uses {{ $value | humanizePercentage }} of the allowed disk space. Above the limit, the kubelet evicts it.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
+        {{- range printf `max(kubepods_pod_ephemeral_storage_limit_bytes{%s})` $pod | query }} The limit is {{ template "size" (value .) }}.{{ end }}
+        Let it write less or delete old files, or raise limits.ephemeral-storage.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspodstoragenearlimit
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#storage_near_limit
 
   - alert: KubepodsDrift
     expr: kubepods_container_drift == 1 or kubepods_pod_drift == 1 or kubepods_slice_drift == 1
@@ -357,9 +413,10 @@ groups:
     annotations:
       summary: '{{ $labels.file }} of {{ with $labels.slice }}slice {{ . }}{{ else }}{{ with $labels.container }}container {{ . }} of {{ end }}{{ $labels.namespace }}/{{ $labels.pod }}{{ end }} differs from the spec.'
       description: >-
-        For half an hour, the kernel has been enforcing another value than the spec asks for.
-        Run: kubectl kubepods {{ if $labels.slice }}top -A --node {{ $labels.instance }}{{ else }}explain {{ $labels.pod }} -n {{ $labels.namespace }}{{ end }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsdrift
+        For half an hour, the kernel has been enforcing another value than the spec asks for. Find out what wrote it.
+        {{- if not $labels.slice }} A new pod gets the spec's values.{{ end }}
+        Run: kubectl kubepods {{ if $labels.slice }}top -A --node {{ or $labels.node $labels.instance }}{{ else }}explain {{ $labels.pod }} -n {{ $labels.namespace }}{{ end }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#drift
 
   - alert: KubepodsMemoryProtectionBroken
     expr: kubepods_container_finding{finding="memory_protection_broken"} == 1
@@ -369,38 +426,67 @@ groups:
       summary: memory.min or memory.low of container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} has no effect.
       description: >-
         The pod or its QoS class protects less memory than the container asks for.
+        Ask the node's operator to give the cgroups above the container at least the same protection.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsmemoryprotectionbroken
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_protection_broken
 
 - name: kubepods-exporter.ooms
   rules:
-  # increase() misses an OOM before the first scrape of its series. In the profiles lean and alerts, that is each first OOM. The
-  # timestamps miss all but the last OOM between two scrapes. So the higher of both counts is taken. The factor of changes() is for
-  # VictoriaMetrics, which counts the first sample of a series as a change.
-  - alert: KubepodsOom
+  # Two counts of the OOMs of the last 15 minutes, and the higher of both. They have series only after an OOM. A series without a container
+  # has the OOMs that the agent could not assign to one.
+  #
+  # The counters miss an OOM before the first scrape of their series. In the profiles lean and alerts, that is each first OOM.
+  - record: namespace_pod_container:kubepods_oom_incidents:increase15m
     expr: |
-      sum without (container) (max without (from) (
-        round(increase(kubepods_container_oom_incidents_total{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m]) != 0)
-        or round(increase(kubepods_pod_unattributed_oom_incidents_total{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m]) != 0)
-        or label_replace(
-          changes(kubepods_container_oom_last_timestamp_seconds{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m])
-          * (max_over_time(kubepods_container_oom_last_timestamp_seconds{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m])
-            > bool min_over_time(kubepods_container_oom_last_timestamp_seconds{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m]))
-          + (min_over_time(kubepods_container_oom_last_timestamp_seconds{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m]) > bool time() - 900)
-          or changes(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m])
-          * (max_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m])
-            > bool min_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m]))
-          + (min_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause=~"inner_limit|container_limit|pod_limit|unknown"}[15m]) > bool time() - 900),
-          "from", "times", "", ""
-        )
-      )) > 0
+      round(increase(kubepods_container_oom_incidents_total[15m])) > 0
+      or round(increase(kubepods_pod_unattributed_oom_incidents_total[15m])) > 0
+  - record: namespace_pod_container:kubepods_oom_timestamp_seconds:min15m
+    expr: min_over_time(kubepods_container_oom_last_timestamp_seconds[15m]) or min_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds[15m])
+  # The timestamps miss all but the last OOM between two scrapes. Each change is one OOM, and so is a recent first value. The factor is for
+  # VictoriaMetrics, which counts the first sample of a series as a change.
+  - record: namespace_pod_container:kubepods_oom_timestamps:count15m
+    expr: |
+      (changes(kubepods_container_oom_last_timestamp_seconds[15m]) or changes(kubepods_pod_unattributed_oom_last_timestamp_seconds[15m]))
+      * (
+        (max_over_time(kubepods_container_oom_last_timestamp_seconds[15m]) or max_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds[15m]))
+        > bool namespace_pod_container:kubepods_oom_timestamp_seconds:min15m
+      )
+      + (namespace_pod_container:kubepods_oom_timestamp_seconds:min15m > bool time() - 900) > 0
+  - record: namespace_pod_container:kubepods_ooms:count15m
+    expr: |
+      namespace_pod_container:kubepods_oom_incidents:increase15m > namespace_pod_container:kubepods_oom_timestamps:count15m
+      or namespace_pod_container:kubepods_oom_timestamps:count15m
+      or namespace_pod_container:kubepods_oom_incidents:increase15m
+
+  # $hit is the limit at the time of the OOM. Older agents do not export it. Then the lowest limit that was scraped takes its place.
+  - alert: KubepodsOom
+    expr: sum without (container) (namespace_pod_container:kubepods_ooms:count15m{cause=~"inner_limit|container_limit|pod_limit|unknown"}) > 0
     labels: {severity: warning}
     annotations:
       summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} ran out of memory ({{ $labels.cause }}).
       description: >-
-        OOMs in the last 15 minutes: {{ $value | printf `%.0f` }}. Each may have killed several processes.
+        OOMs in the last 15 minutes: {{ $value | printf `%.0f` }}.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
+        {{- $ooms := printf `namespace_pod_container:kubepods_ooms:count15m{%s,container!="",cause=%q}` $pod $labels.cause }}
+        {{- $hit := printf `last_over_time(kubepods_container_oom_last_limit_bytes{%s,cause=%q}[15m]) and on (container) %s` $pod $labels.cause $ooms }}
+        {{- $step := "Raise limits.memory, or find out what fills the memory." }}
+        {{- if eq $labels.cause "container_limit" }}
+        {{- $scraped := printf `min_over_time(kubepods_container_memory_limit_bytes{%s}[20m]) and on (container) %s` $pod $ooms }}
+        {{- range printf `max by (container) (%s or on (container) %s or on (container) 0 * %s)` $hit $scraped $ooms | query | sortByLabel "container" }} Container {{ label "container" . }} hit its memory limit{{ with value . }} of {{ template "size" . }}{{ end }}.{{ end }}
+        {{- else if eq $labels.cause "pod_limit" }}
+        {{- range printf `max(%s) or max(min_over_time(kubepods_pod_memory_limit_bytes{%s}[20m]))` $hit $pod | query }} The pod hit its memory limit of {{ template "size" (value .) }}.{{ end }}
+        {{- $step = "Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory." }}
+        {{- else if eq $labels.cause "inner_limit" }}
+        {{- range printf `max by (container) (%s)` $hit | query }} A cgroup inside container {{ label "container" . }} hit its limit of {{ template "size" (value .) }}.{{ end }}
+        {{- $step = "Raise the limit where it is set: in Docker, Podman or systemd inside the container." }}
+        {{- else }}
+        {{- $step = "The agent could not tell which limit was hit. Compare the pod's memory with its limits." }}
+        {{- end }}
+        {{- if printf `last_over_time(kubepods_container_memory_time_to_limit_seconds{%s}[15m]) and on (container) %s` $pod $ooms | query }}{{ $step = "Its memory grows steadily, so look for a leak. A higher limit only delays the next kill." }}{{ end }}
+        {{ $step }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
 
   # Waits, because an OOM may get its pod a minute later.
   - alert: KubepodsOomInUnknownPod
@@ -413,10 +499,10 @@ groups:
     for: 2m
     labels: {severity: warning}
     annotations:
-      summary: An unknown pod on {{ $labels.instance }} ran out of memory.
+      summary: An unknown pod on {{ or $labels.node $labels.instance }} ran out of memory.
       description: >-
         The pod was deleted before the agent could read it, and the kernel log does not name it.
-        Run: kubectl kubepods incidents -A --node {{ $labels.instance }}
+        Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoominunknownpod
 
   - alert: KubepodsNodeOom
@@ -427,36 +513,32 @@ groups:
       ) > 0
     labels: {severity: critical}
     annotations:
-      summary: Node {{ $labels.instance }} killed processes of pods that were within their limits ({{ $labels.cause }}).
+      summary: Node {{ or $labels.node $labels.instance }} killed processes of pods that were within their limits ({{ $labels.cause }}).
       description: >-
         OOMs in the last 15 minutes, caused by a limit on all pods or by the node's own memory: {{ $value | printf `%.0f` }}.
-        Run: kubectl kubepods incidents -A --node {{ $labels.instance }}
+        Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
 
   - alert: KubepodsNodeOomVictim
-    expr: |
-      sum without (container) (max without (from) (
-        round(increase(kubepods_container_oom_incidents_total{cause=~"node|node_allocatable|qos_limit"}[15m]) != 0)
-        or round(increase(kubepods_pod_unattributed_oom_incidents_total{cause=~"node|node_allocatable|qos_limit"}[15m]) != 0)
-        or label_replace(
-          changes(kubepods_container_oom_last_timestamp_seconds{cause=~"node|node_allocatable|qos_limit"}[15m])
-          * (max_over_time(kubepods_container_oom_last_timestamp_seconds{cause=~"node|node_allocatable|qos_limit"}[15m])
-            > bool min_over_time(kubepods_container_oom_last_timestamp_seconds{cause=~"node|node_allocatable|qos_limit"}[15m]))
-          + (min_over_time(kubepods_container_oom_last_timestamp_seconds{cause=~"node|node_allocatable|qos_limit"}[15m]) > bool time() - 900)
-          or changes(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause=~"node|node_allocatable|qos_limit"}[15m])
-          * (max_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause=~"node|node_allocatable|qos_limit"}[15m])
-            > bool min_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause=~"node|node_allocatable|qos_limit"}[15m]))
-          + (min_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause=~"node|node_allocatable|qos_limit"}[15m]) > bool time() - 900),
-          "from", "times", "", ""
-        )
-      )) > 0
+    expr: sum without (container) (namespace_pod_container:kubepods_ooms:count15m{cause=~"node|node_allocatable|qos_limit"}) > 0
     labels: {severity: warning}
     annotations:
-      summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} was OOM-killed because memory was short on {{ $labels.instance }} ({{ $labels.cause }}).
+      summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} was OOM-killed because memory was short on {{ or $labels.node $labels.instance }} ({{ $labels.cause }}).
       description: >-
-        OOMs in the last 15 minutes: {{ $value | printf `%.0f` }}. The pod was within its own limits.
+        OOMs in the last 15 minutes: {{ $value | printf `%.0f` }}. The pod was within its own limits, but
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
+        {{- $ooms := printf `namespace_pod_container:kubepods_ooms:count15m{%s,container!="",cause=%q}` $pod $labels.cause }}
+        {{- $hit := printf `last_over_time(kubepods_container_oom_last_limit_bytes{%s,cause=%q}[15m]) and on (container) %s` $pod $labels.cause $ooms }}
+        {{- if eq $labels.cause "node" }} the node had no memory left.
+        {{- range printf `max(kubepods_node_memory_capacity_bytes{cluster=%q,instance=%q})` $labels.cluster $labels.instance | query }} The node has {{ value . | humanize1024 }}.{{ end }}
+        {{- else }} all pods {{ if eq $labels.cause "qos_limit" }}of its QoS class{{ else }}of the node{{ end }} together hit their limit.
+        {{- range printf `max(%s)` $hit | query }} That limit is {{ value . | humanize1024 }}.{{ end }}
+        {{- end }}
+        {{- range printf `max(last_over_time(kubepods_pod_memory_request_bytes{%s}[20m])) > 0` $pod | query }} The pod requested {{ template "size" (value .) }}.{{ end }}
+        Raise requests.memory to what the pods use. A higher limit does not help.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoomvictim
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#node_oom_killed
 
 # Reads an hour of each container with a CPU limit.
 - name: kubepods-exporter.bursts
@@ -485,8 +567,12 @@ groups:
       summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} is throttled in bursts.
       description: >-
         Most CPU periods ended throttled in {{ $value | printf "%.0f" }} seconds of the last hour, although few did on average.
+        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod $labels.container }}
+        {{- range printf `max(kubepods_container_cpu_effective_limit_cores{%s})` $container | query }} Its CPU limit is {{ value . | humanize }}.{{ end }}
+        {{- range printf `max(kubepods_container_cpu_recommended_limit_cores{%[1]s} > kubepods_container_cpu_effective_limit_cores{%[1]s})` $container | query }} The agent recommends a limit of {{ value . | humanize }}.{{ end }}
+        Raise limits.cpu until it covers the bursts. The request can stay.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledinbursts
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled_in_bursts
 
 - name: kubepods-exporter.nodes
   rules:
@@ -501,18 +587,23 @@ groups:
     for: 5m
     labels: {severity: warning}
     annotations:
-      summary: The kubelet of {{ $labels.instance }} will soon evict pods, because memory is short.
+      summary: The kubelet of {{ or $labels.node $labels.instance }} will soon evict pods, because memory is short.
       description: >-
         {{ $value | humanizePercentage }} of the node's memory is left before it does.
-        Run: kubectl kubepods top -A --node {{ $labels.instance }} --sort-by eviction
+        Run: kubectl kubepods top -A --node {{ or $labels.node $labels.instance }} --sort-by eviction
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeneareviction
 
+  # A job that finds its targets by annotation has any name, but copies the labels of the Service or the pod. nameOverride changes only the first.
   - alert: KubepodsAgentDown
-    expr: up{job=~"(.*/)?kubepods-exporter"} == 0
+    expr: |
+      up{job=~"(.*/)?kubepods-exporter"} == 0
+      or up{app_kubernetes_io_name="kubepods-exporter"} == 0
+      or up{app_kubernetes_io_part_of="kubepods-exporter"} == 0
+      or up{kubepods_exporter_agent="true"} == 0
     for: 10m
     labels: {severity: warning}
     annotations:
-      summary: The agent of {{ $labels.instance }} cannot be scraped.
+      summary: The agent of {{ or $labels.node $labels.instance }} cannot be scraped.
       description: With --state.file, OOM kills of this time are still counted later. Ratios of throttling are missing.
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentdown
 
@@ -523,11 +614,11 @@ groups:
       or kubepods_agent_hidden{by="cgroup_namespace"} == 1
       or kubepods_agent_containers_left_out > 0
       or kubepods_agent_kmsg_up == 0
-        and (max_over_time(kubepods_agent_kmsg_up[2h]) == 1 or max_over_time(instance:kubepods_agent_kmsg_up:max2h[7d]) == 1)
+        and (max_over_time(kubepods_agent_kmsg_up[2h:2m]) == 1 or max_over_time(instance:kubepods_agent_kmsg_up:max2h[7d]) == 1)
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: The agent of {{ $labels.instance }} does not see everything on its node.
+      summary: The agent of {{ or $labels.node $labels.instance }} does not see everything on its node.
       description: It gets no names from the API server, has lost the kernel log, has no memory for all containers, or runs in its own cgroup namespace. Its log says which.
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentblind
 
@@ -536,7 +627,7 @@ groups:
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: The agent of {{ $labels.instance }} cannot keep up.
+      summary: The agent of {{ or $labels.node $labels.instance }} cannot keep up.
       description: "It skipped {{ $value | printf `%.0f` }} reads in the last 15 minutes, so short bursts of throttling are averaged out."
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentlagging
 
@@ -545,7 +636,7 @@ groups:
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: The agent of {{ $labels.instance }} cannot write its state file.
+      summary: The agent of {{ or $labels.node $labels.instance }} cannot write its state file.
       description: After a restart, OOM counts continue from the last version that was written.
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentforgetful
 
@@ -555,6 +646,6 @@ groups:
     for: 5m
     labels: {severity: warning}
     annotations:
-      summary: The agent of {{ $labels.instance }} rejects its web config file.
+      summary: The agent of {{ or $labels.node $labels.instance }} rejects its web config file.
       description: The previous users and certificates stay in use, and the certificates may expire. The agent's log says what is wrong.
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentconfigrejected

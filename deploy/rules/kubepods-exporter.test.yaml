@@ -18,8 +18,8 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, pod: p, container: c, job: kubepods-exporter, instance: n1, severity: warning}
       exp_annotations:
-        description: "In the last five minutes, 66.67% of its CPU periods ended throttled. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottled"
+        description: "In the last five minutes, 66.67% of its CPU periods ended throttled. Its CPU limit is 200m. Raise limits.cpu, or let the program run fewer threads at once. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled"
         summary: "Container c of shop/p is slowed down by its CPU limit."
 - name: "KubepodsThrottled: periods of a second"
   interval: 1m
@@ -37,8 +37,8 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, pod: p, container: c, job: kubepods-exporter, instance: n1, severity: warning}
       exp_annotations:
-        description: "In the last five minutes, 66.67% of its CPU periods ended throttled. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottled"
+        description: "In the last five minutes, 66.67% of its CPU periods ended throttled. Its CPU limit is 200m. Raise limits.cpu, or let the program run fewer threads at once. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled"
         summary: "Container c of shop/p is slowed down by its CPU limit."
 - name: "KubepodsThrottled: an idle container, throttled in three of four periods of the few that ran"
   interval: 1m
@@ -154,8 +154,8 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, pod: p, container: c, job: kubepods-exporter, instance: n1, severity: info}
       exp_annotations:
-        description: "Most CPU periods ended throttled in 120 seconds of the last hour, although few did on average. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledinbursts"
+        description: "Most CPU periods ended throttled in 120 seconds of the last hour, although few did on average. Its CPU limit is 200m. Raise limits.cpu until it covers the bursts. The request can stay. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled_in_bursts"
         summary: "Container c of shop/p is throttled in bursts."
 - name: "KubepodsThrottledInBursts: half a second of each minute"
   interval: 1m
@@ -224,8 +224,8 @@ tests:
     exp_alerts:
     - exp_labels: {job: kubepods-exporter, instance: n1, namespace: shop, pod: p, container: c, severity: info}
       exp_annotations:
-        description: "Most CPU periods ended throttled in 120 seconds of the last hour, although few did on average. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledinbursts"
+        description: "Most CPU periods ended throttled in 120 seconds of the last hour, although few did on average. Raise limits.cpu until it covers the bursts. The request can stay. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled_in_bursts"
         summary: "Container c of shop/p is throttled in bursts."
 - name: "KubepodsThrottledInBursts: without classic buckets, and hardly any calm seconds"
   interval: 1m
@@ -247,8 +247,8 @@ tests:
     exp_alerts:
     - exp_labels: {job: kubepods-exporter, instance: n1, namespace: shop, pod: p, container: c, severity: info}
       exp_annotations:
-        description: "Most CPU periods ended throttled in 120 seconds of the last hour, although few did on average. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledinbursts"
+        description: "Most CPU periods ended throttled in 120 seconds of the last hour, although few did on average. Raise limits.cpu until it covers the bursts. The request can stay. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled_in_bursts"
         summary: "Container c of shop/p is throttled in bursts."
 - name: "KubepodsThrottledInBursts: in its first hour"
   interval: 1m
@@ -280,8 +280,8 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, pod: p, job: kubepods-exporter, instance: n1, cause: pod_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 2. Each may have killed several processes. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom"
+        description: "OOMs in the last 15 minutes: 2. Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (pod_limit)."
 - name: "KubepodsOom: one that no container can be named for"
   interval: 1m
@@ -298,8 +298,8 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, pod: p, job: kubepods-exporter, instance: n1, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. Each may have killed several processes. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom"
+        description: "OOMs in the last 15 minutes: 1. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
 - name: "KubepodsOom: one OOM of a child long ago"
   interval: 1m
@@ -345,8 +345,8 @@ tests:
     exp_alerts:
     - exp_labels: {job: kubepods-exporter, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. Each may have killed several processes. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom"
+        description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
   - {alertname: KubepodsOom, eval_time: 19m, exp_alerts: []}
   - {alertname: KubepodsOom, eval_time: 35m, exp_alerts: []}
@@ -361,8 +361,8 @@ tests:
     exp_alerts:
     - exp_labels: {job: kubepods-exporter, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. Each may have killed several processes. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom"
+        description: "OOMs in the last 15 minutes: 1. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
 - name: "KubepodsOom: an old one when Prometheus starts, and after a restart of the agent"
   interval: 1m
@@ -400,8 +400,8 @@ tests:
     exp_alerts:
     - exp_labels: {job: kubepods-exporter, instance: n1, namespace: shop, pod: p, cause: node, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. The pod was within its own limits. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoomvictim"
+        description: "OOMs in the last 15 minutes: 1. The pod was within its own limits, but the node had no memory left. Raise requests.memory to what the pods use. A higher limit does not help. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#node_oom_killed"
         summary: "Pod shop/p was OOM-killed because memory was short on n1 (node)."
   - {alertname: KubepodsNodeOomVictim, eval_time: 35m, exp_alerts: []}
 - name: "KubepodsOomInUnknownPod: only the slice has it on n1, a pod too on n2"
@@ -458,8 +458,8 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, pod: p, job: kubepods-exporter, instance: n1, event: max, severity: warning}
       exp_annotations:
-        description: "It reaches a memory limit 5 times a second, and waits for memory for more than 5 % of the time. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsreclaiming"
+        description: "It reaches a memory limit 5 times a second, and waits for memory for more than 5 % of the time. Raise limits.memory, or the pod's limit if that is the one it reaches. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#reclaiming"
         summary: "Pod shop/p is slowed down by its memory limit."
 - name: "KubepodsReclaiming: page cache that is given up without anybody waiting"
   interval: 1m
@@ -497,8 +497,8 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, pod: p, container: c, job: kubepods-exporter, instance: n1, severity: warning}
       exp_annotations:
-        description: "At this rate, it reaches a limit in 10m 0s. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsmemorygrows"
+        description: "At this rate, it reaches a limit in 10m 0s. That is the limit of the pod. Look for a leak, or for a cache without a bound. A higher limit only delays the kill. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_grows"
         summary: "The memory of container c of shop/p grows steadily."
 - name: "KubepodsMemoryGrows: two days left"
   interval: 1m
@@ -526,8 +526,8 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, pod: p, container: c, job: kubepods-exporter, instance: n1, severity: warning}
       exp_annotations:
-        description: "Its working set is 97% of the limit, and there is hardly any page cache left that the kernel could free. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsmemorynearlimit"
+        description: "Its working set is 97% of the limit, and the kernel can free hardly any of it. The limit is 1000. Raise limits.memory, or let the program use less. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_near_limit"
         summary: "Container c of shop/p is close to its memory limit."
 - name: "KubepodsMemoryNearLimit: much of it is cache in use, which can be given up"
   interval: 1m
@@ -606,8 +606,8 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, pod: p, container: c, job: kubepods-exporter, instance: n1, file: cpu.max, severity: warning}
       exp_annotations:
-        description: "For half an hour, the kernel has been enforcing another value than the spec asks for. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsdrift"
+        description: "For half an hour, the kernel has been enforcing another value than the spec asks for. Find out what wrote it. A new pod gets the spec's values. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#drift"
         summary: "cpu.max of container c of shop/p differs from the spec."
 - name: "KubepodsDrift: of a slice"
   interval: 1m
@@ -619,8 +619,8 @@ tests:
     exp_alerts:
     - exp_labels: {job: kubepods-exporter, instance: n1, file: cpu.weight, slice: burstable, severity: warning}
       exp_annotations:
-        description: "For half an hour, the kernel has been enforcing another value than the spec asks for. Run: kubectl kubepods top -A --node n1"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsdrift"
+        description: "For half an hour, the kernel has been enforcing another value than the spec asks for. Find out what wrote it. Run: kubectl kubepods top -A --node n1"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#drift"
         summary: "cpu.weight of slice burstable differs from the spec."
 - name: "KubepodsDrift: put right after twenty minutes"
   interval: 1m
@@ -638,8 +638,8 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, pod: p, container: c, job: kubepods-exporter, instance: n1, finding: memory_protection_broken, severity: info}
       exp_annotations:
-        description: "The pod or its QoS class protects less memory than the container asks for. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsmemoryprotectionbroken"
+        description: "The pod or its QoS class protects less memory than the container asks for. Ask the node's operator to give the cgroups above the container at least the same protection. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_protection_broken"
         summary: "memory.min or memory.low of container c of shop/p has no effect."
 - name: "KubepodsMemoryProtectionBroken: another finding"
   interval: 1m
@@ -830,8 +830,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, job: kubepods-exporter, instance: n1, namespace: shop, pod: p}
       exp_annotations:
-        description: "In the last five minutes, 98% of the periods ended throttled by the limit that the containers share. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspodthrottled"
+        description: "In the last five minutes, 98% of the periods ended throttled by the limit that the containers share. That limit is 500m. Raise spec.resources.limits.cpu. If the pod has none, raise the containers' limits.cpu. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#pod_throttled"
         summary: "The containers of shop/p are slowed down by the pod's CPU limit."
 - name: "KubepodsPodThrottled: a pod that hardly uses its limit"
   interval: 1m
@@ -874,8 +874,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, job: kubepods-exporter, instance: n1, namespace: shop, pod: p}
       exp_annotations:
-        description: "The pod's working set is 97% of the limit that its containers share. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspodmemorynearlimit"
+        description: "The pod's working set is 97% of the limit that its containers share. That limit is 100. Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#pod_memory_near_limit"
         summary: "Pod shop/p is close to its memory limit, although none of its containers is."
 - name: "KubepodsPodMemoryNearLimit: a container is close to its own limit, which KubepodsMemoryNearLimit reports"
   interval: 1m
@@ -913,8 +913,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, job: kubepods-exporter, instance: n1, namespace: shop, pod: p, resource: memory}
       exp_annotations:
-        description: "Another pod may have caused the shortage. The agent's log and the pod's page have the details. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspodevicted"
+        description: "The kubelet ended the pod because the node was short of memory. Another pod may have caused the shortage. Raise requests.memory of the node's pods to what they use. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted"
         summary: "The kubelet of n1 has evicted shop/p (memory)."
 - name: "KubepodsPodEvicted: twenty minutes later"
   interval: 1m
@@ -933,8 +933,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, job: kubepods-exporter, instance: n1, namespace: shop, pod: p, container: c}
       exp_annotations:
-        description: "It has ended 2 times after most of its CPU periods were throttled. The CPU limit may make a probe fail. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsrestartswhilethrottled"
+        description: "It has ended 2 times after most of its CPU periods were throttled. The CPU limit may make a probe fail. Raise limits.cpu, or the probe's timeoutSeconds. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#probe_failed"
         summary: "Container c of shop/p ends again and again while it is throttled."
 - name: "KubepodsRestartsWhileThrottled: only once, not throttled, or long ago"
   interval: 1m
@@ -964,8 +964,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, job: kubepods-exporter, instance: n1, namespace: shop, pod: p, container: c}
       exp_annotations:
-        description: "In 50% of the last five minutes, it waited for CPUs that others used. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodscpucontention"
+        description: "In 50% of the last five minutes, it waited for CPUs that others used. Raise requests.cpu, or limit the pods that use more than they request. A higher limit does not help. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#cpu_contention"
         summary: "Container c of shop/p is slowed down by others on n1."
 - name: "KubepodsCpuContention: for five minutes"
   interval: 1m
@@ -984,8 +984,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, job: kubepods-exporter, instance: n1, namespace: shop, pod: p}
       exp_annotations:
-        description: "It uses 95% of the allowed disk space. Above the limit, the kubelet evicts it. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspodstoragenearlimit"
+        description: "It uses 95% of the allowed disk space. Above the limit, the kubelet evicts it. The limit is 1G. Let it write less or delete old files, or raise limits.ephemeral-storage. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#storage_near_limit"
         summary: "Pod shop/p is close to its limit of ephemeral storage."
 - name: "KubepodsPodStorageNearLimit: a peak of one minute, and a pod without a limit"
   interval: 1m
@@ -1006,8 +1006,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, job: kubepods-exporter, instance: n1, namespace: shop, pod: p}
       exp_annotations:
-        description: "It has 97.66% of the allowed threads. At the limit, its containers cannot start threads or processes. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspodthreadsnearlimit"
+        description: "It has 97.66% of the allowed threads. At the limit, its containers cannot start threads or processes. The limit is 4096. Look for a leak of threads or for zombies, or raise the kubelet's podPidsLimit. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#threads_near_limit"
         summary: "Pod shop/p is close to its limit of threads."
 - name: "KubepodsPodThreadsNearLimit: 3,000 of 4,096 threads"
   interval: 1m
@@ -1048,7 +1048,332 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 2. Each may have killed several processes. Run: kubectl kubepods explain p -n shop"
-        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom"
+        description: "OOMs in the last 15 minutes: 2. Container c hit its memory limit. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
   - {alertname: KubepodsOom, eval_time: 41m, exp_alerts: []}
+- name: "KubepodsOom: the limit at the time of the kill, although it was raised and the pod is gone"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_x4 240x5'}
+  - {series: 'kubepods_container_oom_last_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_x4 268435456x5'}
+  - {series: 'kubepods_container_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c"}', values: '_x5 536870912x4'}
+  alert_rule_test:
+  - alertname: KubepodsOom
+    eval_time: 17m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
+      exp_annotations:
+        description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit of 256Mi. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
+        summary: "Pod shop/p ran out of memory (container_limit)."
+- name: "KubepodsOom: an older agent, a healthy sidecar, and the same names in another cluster"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_x4 240x5'}
+  - {series: 'kubepods_container_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c"}', values: '2147483648x5 4294967296x4'}
+  - {series: 'kubepods_container_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="d"}', values: '67108864x10'}
+  - {series: 'kubepods_container_memory_time_to_limit_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", container="d", limit="container"}', values: '9000x10'}
+  - {series: 'kubepods_container_memory_limit_bytes{cluster="test", instance="n1", namespace="shop", pod="p", container="c"}', values: '134217728x10'}
+  alert_rule_test:
+  - alertname: KubepodsOom
+    eval_time: 10m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
+      exp_annotations:
+        description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit of 2Gi. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
+        summary: "Pod shop/p ran out of memory (container_limit)."
+- name: "KubepodsOom: two containers, with limits of 1500Mi and of 500M in whole pages"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_x4 240x5'}
+  - {series: 'kubepods_container_oom_last_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_x4 1572864000x5'}
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", container="d", cause="container_limit"}', values: '_x4 240x5'}
+  - {series: 'kubepods_container_oom_last_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="d", cause="container_limit"}', values: '_x4 499998720x5'}
+  alert_rule_test:
+  - alertname: KubepodsOom
+    eval_time: 10m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
+      exp_annotations:
+        description: "OOMs in the last 15 minutes: 2. Container c hit its memory limit of 1500Mi. Container d hit its memory limit of 500M. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
+        summary: "Pod shop/p ran out of memory (container_limit)."
+- name: "KubepodsOom: a leak"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_x4 240x5'}
+  - {series: 'kubepods_container_oom_last_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_x4 268435456x5'}
+  - {series: 'kubepods_container_memory_time_to_limit_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", limit="container"}', values: '240-60x3'}
+  alert_rule_test:
+  - alertname: KubepodsOom
+    eval_time: 10m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
+      exp_annotations:
+        description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit of 256Mi. Its memory grows steadily, so look for a leak. A higher limit only delays the next kill. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
+        summary: "Pod shop/p ran out of memory (container_limit)."
+- name: "KubepodsOom: the pod's limit"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="pod_limit"}', values: '_x4 240x5'}
+  - {series: 'kubepods_container_oom_last_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="pod_limit"}', values: '_x4 1073741824x5'}
+  alert_rule_test:
+  - alertname: KubepodsOom
+    eval_time: 10m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: pod_limit, severity: warning}
+      exp_annotations:
+        description: "OOMs in the last 15 minutes: 1. The pod hit its memory limit of 1Gi. Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
+        summary: "Pod shop/p ran out of memory (pod_limit)."
+- name: "KubepodsOom: the pod's limit, with an older agent"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="pod_limit"}', values: '_x4 240x5'}
+  - {series: 'kubepods_pod_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p"}', values: '1073741824x10'}
+  alert_rule_test:
+  - alertname: KubepodsOom
+    eval_time: 10m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: pod_limit, severity: warning}
+      exp_annotations:
+        description: "OOMs in the last 15 minutes: 1. The pod hit its memory limit of 1Gi. Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
+        summary: "Pod shop/p ran out of memory (pod_limit)."
+- name: "KubepodsOom: a limit inside the container"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="inner_limit"}', values: '_x4 240x5'}
+  - {series: 'kubepods_container_oom_last_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="inner_limit"}', values: '_x4 67108864x5'}
+  - {series: 'kubepods_container_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c"}', values: '536870912x10'}
+  alert_rule_test:
+  - alertname: KubepodsOom
+    eval_time: 10m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: inner_limit, severity: warning}
+      exp_annotations:
+        description: "OOMs in the last 15 minutes: 1. A cgroup inside container c hit its limit of 64Mi. Raise the limit where it is set: in Docker, Podman or systemd inside the container. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
+        summary: "Pod shop/p ran out of memory (inner_limit)."
+- name: "KubepodsOom: an unknown limit"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="unknown"}', values: '_x4 240x5'}
+  - {series: 'kubepods_container_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c"}', values: '536870912x10'}
+  alert_rule_test:
+  - alertname: KubepodsOom
+    eval_time: 10m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: unknown, severity: warning}
+      exp_annotations:
+        description: "OOMs in the last 15 minutes: 1. The agent could not tell which limit was hit. Compare the pod's memory with its limits. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
+        summary: "Pod shop/p ran out of memory (unknown)."
+- name: "KubepodsNodeOomVictim: the limit of all pods"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="node_allocatable"}', values: '_x4 240x5'}
+  - {series: 'kubepods_container_oom_last_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="node_allocatable"}', values: '_x4 8053063680x5'}
+  - {series: 'kubepods_pod_memory_request_bytes{cluster="prod", instance="n1", namespace="shop", pod="p"}', values: '67108864x4'}
+  alert_rule_test:
+  - alertname: KubepodsNodeOomVictim
+    eval_time: 10m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: node_allocatable, severity: warning}
+      exp_annotations:
+        description: "OOMs in the last 15 minutes: 1. The pod was within its own limits, but all pods of the node together hit their limit. That limit is 7.5Gi. The pod requested 64Mi. Raise requests.memory to what the pods use. A higher limit does not help. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#node_oom_killed"
+        summary: "Pod shop/p was OOM-killed because memory was short on n1 (node_allocatable)."
+- name: "KubepodsNodeOomVictim: the node's memory"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="node"}', values: '_x4 240x5'}
+  - {series: 'kubepods_node_memory_capacity_bytes{cluster="prod", instance="n1"}', values: '8589934592x10'}
+  alert_rule_test:
+  - alertname: KubepodsNodeOomVictim
+    eval_time: 10m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: node, severity: warning}
+      exp_annotations:
+        description: "OOMs in the last 15 minutes: 1. The pod was within its own limits, but the node had no memory left. The node has 8Gi. Raise requests.memory to what the pods use. A higher limit does not help. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#node_oom_killed"
+        summary: "Pod shop/p was OOM-killed because memory was short on n1 (node)."
+- name: "KubepodsPodEvicted: the threshold and the request"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_pod_eviction_last_timestamp_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", resource="memory"}', values: '_x4 240x10'}
+  - {series: 'kubepods_pod_memory_request_bytes{cluster="prod", instance="n1", namespace="shop", pod="p"}', values: '67108864x4'}
+  - {series: 'kubepods_node_memory_eviction_threshold_bytes{cluster="prod", instance="n1"}', values: '104857600x15'}
+  alert_rule_test:
+  - alertname: KubepodsPodEvicted
+    eval_time: 15m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, resource: memory, severity: warning}
+      exp_annotations:
+        description: "The kubelet ended the pod because the node was short of memory. It evicts when less than 100Mi are available. The pod requested 64Mi. Another pod may have caused the shortage. Raise requests.memory of the node's pods to what they use. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted"
+        summary: "The kubelet of n1 has evicted shop/p (memory)."
+- name: "KubepodsPodEvicted: disk space"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_pod_eviction_last_timestamp_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", resource="ephemeral-storage"}', values: '_x4 240x10'}
+  - {series: 'kubepods_pod_ephemeral_storage_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p"}', values: '1073741824x4'}
+  alert_rule_test:
+  - alertname: KubepodsPodEvicted
+    eval_time: 15m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, resource: ephemeral-storage, severity: warning}
+      exp_annotations:
+        description: "The kubelet ended the pod because it exceeded a storage limit, or the node was short of disk space. Its containers' limits.ephemeral-storage add up to 1Gi. Let it write less, or raise the limit that was hit. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted"
+        summary: "The kubelet of n1 has evicted shop/p (ephemeral-storage)."
+- name: "KubepodsReclaiming: names the container that is full"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_pod_memory_events_total{cluster="prod", instance="n1", namespace="shop", pod="p", event="max"}', values: '0+300x30'}
+  - {series: 'kubepods_pod_pressure_stalled_seconds_total{cluster="prod", instance="n1", namespace="shop", pod="p", resource="memory"}', values: '0+6x30'}
+  - {series: 'kubepods_pod_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p"}', values: '335544320x30'}
+  - {series: 'kubepods_container_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c"}', values: '268435456x30'}
+  - {series: 'kubepods_container_memory_working_set_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c"}', values: '157286400x30'}
+  - {series: 'kubepods_container_memory_stat_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", type="inactive_file"}', values: '110100480x30'}
+  - {series: 'kubepods_container_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="d"}', values: '67108864x30'}
+  - {series: 'kubepods_container_memory_working_set_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="d"}', values: '10485760x30'}
+  - {series: 'kubepods_container_memory_stat_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="d", type="inactive_file"}', values: '5242880x30'}
+  alert_rule_test:
+  - alertname: KubepodsReclaiming
+    eval_time: 20m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, event: max, severity: warning}
+      exp_annotations:
+        description: "It reaches a memory limit 5 times a second, and waits for memory for more than 5 % of the time. The limit of container c is 256Mi. Raise limits.memory, or the pod's limit if that is the one it reaches. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#reclaiming"
+        summary: "Pod shop/p is slowed down by its memory limit."
+- name: "KubepodsReclaiming: no container is full, so it is the pod's limit"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_pod_memory_events_total{cluster="prod", instance="n1", namespace="shop", pod="p", event="max"}', values: '0+300x30'}
+  - {series: 'kubepods_pod_pressure_stalled_seconds_total{cluster="prod", instance="n1", namespace="shop", pod="p", resource="memory"}', values: '0+6x30'}
+  - {series: 'kubepods_pod_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p"}', values: '335544320x30'}
+  - {series: 'kubepods_container_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c"}', values: '335544320x30'}
+  - {series: 'kubepods_container_memory_working_set_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c"}', values: '157286400x30'}
+  - {series: 'kubepods_container_memory_stat_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", type="inactive_file"}', values: '10485760x30'}
+  alert_rule_test:
+  - alertname: KubepodsReclaiming
+    eval_time: 20m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, event: max, severity: warning}
+      exp_annotations:
+        description: "It reaches a memory limit 5 times a second, and waits for memory for more than 5 % of the time. The limit of the pod is 320Mi. Raise limits.memory, or the pod's limit if that is the one it reaches. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#reclaiming"
+        summary: "Pod shop/p is slowed down by its memory limit."
+- name: "KubepodsMemoryGrows: the limit of the container comes first"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_memory_time_to_limit_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", limit="container"}', values: '3600x10'}
+  - {series: 'kubepods_container_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c"}', values: '268435456x10'}
+  - {series: 'kubepods_pod_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p"}', values: '335544320x10'}
+  alert_rule_test:
+  - alertname: KubepodsMemoryGrows
+    eval_time: 5m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, container: c, severity: warning}
+      exp_annotations:
+        description: "At this rate, it reaches a limit in 1h 0m 0s. That is the limit of the container, 256Mi. Look for a leak, or for a cache without a bound. A higher limit only delays the kill. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_grows"
+        summary: "The memory of container c of shop/p grows steadily."
+- name: "KubepodsMemoryGrows: the limit of the pod comes first"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_memory_time_to_limit_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", limit="pod"}', values: '3600x10'}
+  - {series: 'kubepods_container_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c"}', values: '268435456x10'}
+  - {series: 'kubepods_pod_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p"}', values: '335544320x10'}
+  alert_rule_test:
+  - alertname: KubepodsMemoryGrows
+    eval_time: 5m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, container: c, severity: warning}
+      exp_annotations:
+        description: "At this rate, it reaches a limit in 1h 0m 0s. That is the limit of the pod, 320Mi. Look for a leak, or for a cache without a bound. A higher limit only delays the kill. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_grows"
+        summary: "The memory of container c of shop/p grows steadily."
+- name: "KubepodsMemoryGrows: the limit of the node comes first"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_memory_time_to_limit_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", limit="node"}', values: '3600x10'}
+  - {series: 'kubepods_container_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c"}', values: '268435456x10'}
+  - {series: 'kubepods_pod_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p"}', values: '335544320x10'}
+  alert_rule_test:
+  - alertname: KubepodsMemoryGrows
+    eval_time: 5m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, container: c, severity: warning}
+      exp_annotations:
+        description: "At this rate, it reaches a limit in 1h 0m 0s. That is the limit of the node. Look for a leak, or for a cache without a bound. A higher limit only delays the kill. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_grows"
+        summary: "The memory of container c of shop/p grows steadily."
+- name: "KubepodsMemoryNearLimit: much of it is slab that the kernel can free"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c"}', values: '268435456x30'}
+  - {series: 'kubepods_container_memory_working_set_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c"}', values: '264241152x30'}
+  - {series: 'kubepods_container_memory_stat_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", type="inactive_file"}', values: '1048576x30'}
+  - {series: 'kubepods_container_memory_stat_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", type="slab_reclaimable"}', values: '104857600x30'}
+  alert_rule_test:
+  - {alertname: KubepodsMemoryNearLimit, eval_time: 20m, exp_alerts: []}
+- name: "KubepodsMemoryNearLimit: the same without slab"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c"}', values: '268435456x30'}
+  - {series: 'kubepods_container_memory_working_set_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c"}', values: '264241152x30'}
+  - {series: 'kubepods_container_memory_stat_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", type="inactive_file"}', values: '1048576x30'}
+  alert_rule_test:
+  - alertname: KubepodsMemoryNearLimit
+    eval_time: 20m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, container: c, severity: warning}
+      exp_annotations:
+        description: "Its working set is 98.44% of the limit, and the kernel can free hardly any of it. The limit is 256Mi. Raise limits.memory, or let the program use less. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_near_limit"
+        summary: "Container c of shop/p is close to its memory limit."
+- name: "KubepodsPodMemoryNearLimit: much of it is slab that the kernel can free"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_pod_memory_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p"}', values: '268435456x30'}
+  - {series: 'kubepods_pod_memory_working_set_bytes{cluster="prod", instance="n1", namespace="shop", pod="p"}', values: '264241152x30'}
+  - {series: 'kubepods_container_memory_stat_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", type="inactive_file"}', values: '0x30'}
+  - {series: 'kubepods_container_memory_stat_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", type="slab_reclaimable"}', values: '104857600x30'}
+  alert_rule_test:
+  - {alertname: KubepodsPodMemoryNearLimit, eval_time: 20m, exp_alerts: []}
+- name: "KubepodsThrottledInBursts: with a recommendation"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_cpu_throttle_ticks_total{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", throttled="most"}', values: '0+2x120'}
+  - {series: 'kubepods_container_cpu_throttle_ticks_total{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", throttled="few"}', values: '0+53x120'}
+  - {series: 'kubepods_container_cpu_effective_limit_cores{cluster="prod", instance="n1", namespace="shop", pod="p", container="c"}', values: '0.5x120'}
+  - {series: 'kubepods_container_cpu_recommended_limit_cores{cluster="prod", instance="n1", namespace="shop", pod="p", container="c"}', values: '2x120'}
+  alert_rule_test:
+  - alertname: KubepodsThrottledInBursts
+    eval_time: 100m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, container: c, severity: info}
+      exp_annotations:
+        description: "Most CPU periods ended throttled in 120 seconds of the last hour, although few did on average. Its CPU limit is 500m. The agent recommends a limit of 2. Raise limits.cpu until it covers the bursts. The request can stay. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled_in_bursts"
+        summary: "Container c of shop/p is throttled in bursts."
+- name: "KubepodsAgentDown: found by the annotation of a pod, with nameOverride"
+  interval: 1m
+  input_series:
+  - {series: 'up{cluster="prod", instance="n1", job="kubernetes-pods", node="n", app_kubernetes_io_name="agent", kubepods_exporter_agent="true"}', values: '0x20'}
+  - {series: 'up{cluster="prod", instance="n2", job="kubernetes-pods", app_kubernetes_io_name="shop"}', values: '0x20'}
+  alert_rule_test:
+  - alertname: KubepodsAgentDown
+    eval_time: 15m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, job: kubernetes-pods, node: "n", app_kubernetes_io_name: agent, kubepods_exporter_agent: "true", severity: warning}
+      exp_annotations:
+        description: "With --state.file, OOM kills of this time are still counted later. Ratios of throttling are missing."
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentdown"
+        summary: "The agent of n cannot be scraped."

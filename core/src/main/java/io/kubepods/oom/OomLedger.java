@@ -399,10 +399,10 @@ public final class OomLedger {
             Instant time = report == null && afterRestart && history.downtimeNanos() > LONG_DOWNTIME_NANOS
                     ? null
                     : incident.time();
-            counts.addIncident(limit.cause(), time);
+            counts.addIncident(limit, time);
             for (CgroupOomCounters at = container.parent; at != null; at = at.parent) {
                 if (at.pod == null) {
-                    at.counts.addIncident(limit.cause(), time);
+                    at.counts.addIncident(limit, time);
                 }
             }
         }

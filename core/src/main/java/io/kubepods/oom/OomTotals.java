@@ -44,8 +44,10 @@ public final class OomTotals {
 
         private final long[] incidents = new long[CAUSES.length];
 
-        /** The time of the last OOM event of each cause; null before the first, because most containers never have one. */
-        private @Nullable Map<OomCause, Instant> last;
+        private record Event(Instant time, long limitBytes) {}
+
+        /** The last OOM event of each cause; null before the first, because most containers never have one. */
+        private @Nullable Map<OomCause, Event> last;
 
         private long kills;
         private boolean known;
@@ -89,22 +91,29 @@ public final class OomTotals {
 
         /** The time of the last OOM event; null if there was none, or if its time is not known. */
         public @Nullable Instant last(OomCause cause) {
-            return last == null ? null : last.get(cause);
+            Event event = last == null ? null : last.get(cause);
+            return event == null ? null : event.time;
+        }
+
+        /** The limit that the last OOM event hit; {@link Value#ABSENT} if it is not known. */
+        public long lastLimitBytes(OomCause cause) {
+            Event event = last == null ? null : last.get(cause);
+            return event == null ? Value.ABSENT : event.limitBytes;
         }
 
         /** @param time null if it is not known */
-        void addIncident(OomCause cause, @Nullable Instant time) {
-            addIncidents(cause, 1);
+        void addIncident(OomLimit limit, @Nullable Instant time) {
+            addIncidents(limit.cause(), 1);
             if (time != null) {
-                addTime(cause, time);
+                addEvent(limit.cause(), new Event(time, limit.bytes()));
             }
         }
 
-        private void addTime(OomCause cause, Instant time) {
+        private void addEvent(OomCause cause, Event event) {
             if (last == null) {
                 last = new EnumMap<>(OomCause.class);
             }
-            last.merge(cause, time, (one, other) -> one.isAfter(other) ? one : other);
+            last.merge(cause, event, (one, other) -> one.time.isAfter(other.time) ? one : other);
         }
 
         /** Exports the counts from now on, even if they are 0. */
@@ -131,7 +140,7 @@ public final class OomTotals {
             first = first == null ? other.first : first;
             kills += other.kills;
             if (other.last != null) {
-                other.last.forEach(this::addTime);
+                other.last.forEach(this::addEvent);
             }
             for (int i = 0; i < incidents.length; i++) {
                 incidents[i] += other.incidents[i];
@@ -178,7 +187,7 @@ public final class OomTotals {
                     keepLater(label, count, times.get(label));
                 }
             });
-            times.forEach((label, time) -> addTime(OomCause.ofLabel(label), time));
+            times.forEach((label, time) -> addEvent(OomCause.ofLabel(label), new Event(time, Value.ABSENT)));
             first = saved.first();
         }
     }
@@ -337,17 +346,18 @@ public final class OomTotals {
             slice(path).restore(counts);
             sliceRemoved(path, now);
         });
-        if (state.clock() == null) {
-            state.incidents().forEach(this::restoreTime);
-        }
+        state.incidents().forEach(incident -> restoreEvent(incident, state.clock() != null));
     }
 
-    /** Earlier versions have saved times only in their incidents. */
-    private void restoreTime(OomIncident incident) {
+    /** Limits are saved only in the incidents. In earlier versions, so are the times. */
+    private void restoreEvent(OomIncident incident, boolean hasTimes) {
         for (PodOoms pod : allPods) {
             Counts counts = pod.byName.getOrDefault(incident.container(), pod.unattributed);
-            if (pod.uid.equals(incident.podUid()) && counts.incidents(incident.cause()) > 0) {
-                counts.addTime(incident.cause(), incident.time());
+            boolean isCounted = hasTimes
+                    ? incident.time().equals(counts.last(incident.cause()))
+                    : counts.incidents(incident.cause()) > 0;
+            if (pod.uid.equals(incident.podUid()) && isCounted) {
+                counts.addEvent(incident.cause(), new Counts.Event(incident.time(), incident.limitBytes()));
             }
         }
     }

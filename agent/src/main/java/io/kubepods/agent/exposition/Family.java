@@ -43,10 +43,10 @@ public record Family<T>(
 
     /** @param labelValues as many as the family has labels */
     public record Point<T>(List<String> labelValues, ToDoubleFunction<T> value) {
-        public Point<T> withoutZeros() {
+        public Point<T> onlyAbove(double threshold) {
             return new Point<>(labelValues, subject -> {
                 double number = value.applyAsDouble(subject);
-                return number == 0 ? Double.NaN : number;
+                return number > threshold ? number : Double.NaN;
             });
         }
     }

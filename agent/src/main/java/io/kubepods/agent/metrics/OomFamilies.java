@@ -9,6 +9,7 @@ import io.kubepods.oom.OomTotals;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * OOM counts, which continue when a container restarts or a pod is replaced. Every cause starts with a series at 0, so
@@ -20,8 +21,10 @@ import java.util.function.Function;
  * </pre>
  */
 final class OomFamilies {
-    static final List<Family<OomSeries>> CONTAINERS =
-            of("kubepods_container_oom_", "in the container, across restarts", OomSeries::counts);
+    static final List<Family<OomSeries>> CONTAINERS = Stream.concat(
+                    of("kubepods_container_oom_", "in the container, across restarts", OomSeries::counts).stream(),
+                    lastLimit().stream())
+            .toList();
 
     static final List<Family<OomSeries>> PODS = of(
             "kubepods_pod_unattributed_oom_",
@@ -32,6 +35,18 @@ final class OomFamilies {
             of("kubepods_slice_oom_", "in all pods of the slice, deleted ones included", OomTotals.Slice::counts);
 
     private OomFamilies() {}
+
+    /** For alerts. The container may be gone, have another limit by now, or never have been scraped. */
+    private static List<Family<OomSeries>> lastLimit() {
+        Families<OomSeries> all = new Families<>("kubepods_container_oom_");
+        all.add("last_limit_bytes", "cause")
+                .help(
+                        "Memory limit that the last OOM event in the container hit. No series before the first one, or if the limit is not known.");
+        for (OomCause cause : OomCause.values()) {
+            all.with(cause.label(), subject -> MetricUnits.of(subject.counts().lastLimitBytes(cause)));
+        }
+        return all.toList();
+    }
 
     private static <T> List<Family<T>> of(String prefix, String where, Function<T, OomTotals.Counts> counts) {
         Families<T> all = new Families<>(prefix);

@@ -33,8 +33,9 @@ public record Profile(String name, List<String> included) {
     /**
      * @param profile the smallest profile that has the line
      * @param labelValues empty for all
+     * @param threshold values up to it are left out; negative for none
      */
-    private record Line(String profile, Predicate<String> family, List<String> labelValues, boolean hasZeros) {
+    private record Line(String profile, Predicate<String> family, List<String> labelValues, long threshold) {
         boolean has(Family.Point<?> point) {
             return labelValues.isEmpty() || labelValues.containsAll(point.labelValues());
         }
@@ -63,9 +64,10 @@ public record Profile(String name, List<String> included) {
                 if (line.startsWith("[")) {
                     profile = line.substring(1, line.length() - 1);
                 } else if (!line.isEmpty() && !line.startsWith("#")) {
-                    List<String> words = List.of(line.replace(" > 0", "").split("[{,}]"));
-                    lines.add(new Line(
-                            profile, glob(words.get(0)), words.subList(1, words.size()), !line.endsWith(" > 0")));
+                    String[] sides = line.split(" > ", -1);
+                    List<String> words = List.of(sides[0].split("[{,}]"));
+                    long threshold = sides.length == 1 ? -1 : Long.parseLong(sides[1]);
+                    lines.add(new Line(profile, glob(words.get(0)), words.subList(1, words.size()), threshold));
                 }
             }
             return lines;
@@ -97,7 +99,7 @@ public record Profile(String name, List<String> included) {
         return hasAllOf(family) || !lines(family).isEmpty();
     }
 
-    /** Returns the family without the label values and zeros that the profile leaves out. */
+    /** Returns the family without the label values and small values that the profile leaves out. */
     <T> Family<T> narrow(Family<T> family) {
         if (hasAllOf(family.name())) {
             return family;
@@ -105,11 +107,11 @@ public record Profile(String name, List<String> included) {
         List<Line> lines = lines(family.name());
         List<Family.Point<T>> points = new ArrayList<>();
         for (Family.Point<T> point : family.points()) {
-            if (lines.stream().anyMatch(line -> line.has(point) && line.hasZeros)) {
-                points.add(point);
-            } else if (lines.stream().anyMatch(line -> line.has(point))) {
-                points.add(point.withoutZeros());
-            }
+            lines.stream()
+                    .filter(line -> line.has(point))
+                    .mapToLong(Line::threshold)
+                    .min()
+                    .ifPresent(threshold -> points.add(threshold < 0 ? point : point.onlyAbove(threshold)));
         }
         return family.withPoints(points);
     }

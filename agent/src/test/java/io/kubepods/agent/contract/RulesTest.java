@@ -22,7 +22,8 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 @Tag("any-jdk")
 class RulesTest {
     private static final Path TESTS = Path.of("../deploy/rules/kubepods-exporter.test.yaml");
-    private static final String PAGE = "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md";
+    private static final String PAGES = "https://github.com/kubepods/kubepods-exporter/blob/main/";
+    private static final String MANUAL = "deploy/rules/README.md";
     private static final Set<String> OF_THE_SCRAPE = Set.of("job", "instance", "cluster");
     private static final Set<String> SEVERITIES = Set.of("critical", "warning", "info");
 
@@ -54,6 +55,9 @@ class RulesTest {
             for (PromQl.Selector selector : query.selectors()) {
                 Set<String> own = new HashSet<>(served.labels(selector.metric()));
                 own.addAll(OF_THE_SCRAPE);
+                if (selector.metric().equals("up")) {
+                    own.addAll(selector.labels()); // those of the target
+                }
                 labels.addAll(own);
                 boolean isKnown =
                         served.has(selector.metric()) || selector.metric().equals("up");
@@ -70,20 +74,26 @@ class RulesTest {
 
     @Test
     void everyAlertSaysWhatItIsAndWhatToDo() throws IOException {
-        List<String> headings = Files.readAllLines(Path.of("../deploy/rules/README.md")).stream()
-                .filter(line -> line.startsWith("## "))
-                .map(line -> line.substring(3).toLowerCase(Locale.ROOT))
-                .toList();
         for (JsonNode alert : alerts()) {
             String name = text(alert, "alert");
             assertTrue(SEVERITIES.contains(text(alert, "labels", "severity")), name);
             assertTrue(text(alert, "annotations", "summary").endsWith("."), name);
-            String end = name.startsWith("KubepodsAgent") ? "" : " Run: kubectl kubepods .*}}[ a-z-]*";
-            assertTrue(text(alert, "annotations", "description").matches(".*\\." + end), name);
-            String runbook = text(alert, "annotations", "runbook_url");
-            assertTrue(runbook.startsWith(PAGE + "#"), name);
-            assertTrue(headings.contains(runbook.substring(PAGE.length() + 1)), () -> name + ": " + runbook);
+            String description = text(alert, "annotations", "description");
+            String end = name.startsWith("KubepodsAgent") ? "\\." : "(\\.|}}) Run: kubectl kubepods .*}}[ a-z-]*";
+            assertTrue(description.matches(".*" + end), name);
+            String[] runbook = text(alert, "annotations", "runbook_url").split("#", -1);
+            String page = description.contains("$labels.pod") ? "core/PROBLEMS.md" : MANUAL;
+            assertEquals(PAGES + page, runbook[0], name);
+            assertTrue(anchors(page).contains(runbook[1]), name);
+            assertTrue(anchors(MANUAL).contains(name.toLowerCase(Locale.ROOT)), "released rules link to " + name);
         }
+    }
+
+    private static List<String> anchors(String page) throws IOException {
+        return Files.readAllLines(Path.of("..", page)).stream()
+                .filter(line -> line.startsWith("##"))
+                .map(line -> line.replaceAll("[#` ]", "").toLowerCase(Locale.ROOT))
+                .toList();
     }
 
     @Test

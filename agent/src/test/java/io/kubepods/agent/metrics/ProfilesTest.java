@@ -98,6 +98,9 @@ class ProfilesTest {
         Set<String> missing = new TreeSet<>();
         for (MatchResult selector : SELECTOR.matcher(queries).results().toList()) {
             String name = selector.group(1).replaceFirst("_(bucket|count|sum)$", "");
+            if (queries.startsWith("=", selector.end())) {
+                continue; // a label
+            }
             if (!profile.has(name)) {
                 missing.add(name);
                 continue;

@@ -4,7 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
@@ -19,6 +24,11 @@ public final class Rules {
         return Files.readString(FILE).replaceAll("(?m)^  interval: .*\n", "").replace("[1h:10m]", "[1m:1s]");
     }
 
+    /** As {@link #withoutIntervals}, and alerts fire at once. */
+    public static String withoutWaiting() throws IOException {
+        return withoutIntervals().replaceAll("(?m)^ +for: .*\n", "");
+    }
+
     /** The alert's condition with the expressions of the recorded series in their place, for times at which no rules ran. */
     public static String expanded(String alert) throws IOException {
         List<JsonNode> rules = all();
@@ -28,13 +38,24 @@ public final class Rules {
                 .orElseThrow()
                 .get("expr")
                 .asString();
+        Collections.reverse(rules); // a rule reads only earlier ones
         for (JsonNode rule : rules) {
             if (rule.has("record")) {
-                expression = expression.replace(
-                        rule.get("record").asString(), "(" + rule.get("expr").asString() + ")");
+                String inner = "(" + rule.get("expr").asString() + ")";
+                expression = Pattern.compile(rule.get("record").asString() + "(?:\\{(\\w+)=~\"(.*?)\"})?")
+                        .matcher(expression)
+                        .replaceAll(use -> Matcher.quoteReplacement(
+                                use.group(1) == null ? inner : only(inner, use.group(1), use.group(2))));
             }
         }
         return expression;
+    }
+
+    /** A matcher cannot follow an expression. */
+    private static String only(String expression, String label, String alternatives) {
+        return Stream.of(alternatives.split("\\|", -1))
+                .map(value -> "label_replace(vector(1), \"%s\", \"%s\", \"\", \"\")".formatted(label, value))
+                .collect(Collectors.joining(" or ", "(" + expression + " and on (" + label + ") (", "))"));
     }
 
     public static List<JsonNode> all() throws IOException {

@@ -2,10 +2,8 @@ package io.kubepods.agent.lab.prometheus;
 
 import static io.kubepods.agent.lab.prometheus.TroubledNodes.SCRAPE_SECONDS;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Map.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.view.PodSearch;
@@ -35,27 +33,9 @@ import tools.jackson.databind.ObjectMapper;
 
 /**
  * An alert about a pod sends its reader to {@code explain}. A real Prometheus evaluates each such alert on the scrapes of {@link TroubledNodes}.
- * In each minute in which it fires, the same agent must report the same problem.
+ * In each minute in which it fires, the same agent must report the problem that its runbook link leads to.
  */
 class PrometheusAlertsLiveTest {
-    private static final Map<String, String> PROBLEMS = Map.ofEntries(
-            entry("KubepodsThrottled", "throttled"),
-            entry("KubepodsPodThrottled", "pod_throttled"),
-            entry("KubepodsThrottledInBursts", "throttled_in_bursts"),
-            entry("KubepodsRestartsWhileThrottled", "probe_failed"),
-            entry("KubepodsCpuContention", "cpu_contention"),
-            entry("KubepodsReclaiming", "reclaiming"),
-            entry("KubepodsMemoryGrows", "memory_grows"),
-            entry("KubepodsMemoryNearLimit", "memory_near_limit"),
-            entry("KubepodsPodMemoryNearLimit", "pod_memory_near_limit"),
-            entry("KubepodsPodThreadsNearLimit", "threads_near_limit"),
-            entry("KubepodsPodStorageNearLimit", "storage_near_limit"),
-            entry("KubepodsDrift", "drift"),
-            entry("KubepodsMemoryProtectionBroken", "memory_protection_broken"),
-            entry("KubepodsOom", "oom_killed"),
-            entry("KubepodsNodeOomVictim", "node_oom_killed"),
-            entry("KubepodsPodEvicted", "evicted"));
-
     /** Long enough for the longest {@code for} after the gap in the scrapes. */
     private static final int SECONDS = 75 * 60;
 
@@ -108,15 +88,14 @@ class PrometheusAlertsLiveTest {
                 .filter(rule -> rule.path("annotations").toString().contains("$labels.pod"))
                 .map(rule -> new Object[] {
                     rule.get("alert").asString(),
+                    rule.at("/annotations/runbook_url").asString().replaceFirst(".*#", ""),
                     Duration.parse("PT" + rule.path("for").asString("0m"))
                 });
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("alertsAboutAPod")
-    void explainAndTopHaveTheSameProblem(String alert, Duration pending) throws Exception {
-        String id = PROBLEMS.get(alert);
-        assertNotNull(id, "Name the problem of " + alert + ", and cause it in TroubledNodes.");
+    void explainAndTopHaveTheSameProblem(String alert, String id, Duration pending) throws Exception {
         List<Moment> firing = firing(alert, pending);
         assertFalse(firing.isEmpty(), alert + " never fires. Cause its problem in TroubledNodes.");
         List<String> misses = new ArrayList<>();

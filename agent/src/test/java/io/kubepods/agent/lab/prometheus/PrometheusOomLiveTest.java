@@ -161,6 +161,32 @@ class PrometheusOomLiveTest {
         assertPromtoolAgrees();
     }
 
+    @Test
+    void theLimitOfAnOomOutlivesTheAgentAndThePod() throws Exception {
+        DayNode.Pod pod = node.add("shop-0", false);
+        expect("");
+        assertEquals(List.of(), valuesOfApi("kubepods_container_oom_last_limit_bytes"));
+        List<Double> limit = valuesOfApi("kubepods_container_memory_limit_bytes");
+        assertEquals(1, limit.size());
+
+        kill(pod, 1);
+        expect("api");
+        restartAgent();
+        node.remove(pod);
+        expect("");
+
+        assertEquals(List.of(), valuesOfApi("kubepods_container_memory_limit_bytes"));
+        assertEquals(limit, valuesOfApi("kubepods_container_oom_last_limit_bytes"));
+    }
+
+    private List<Double> valuesOfApi(String metric) throws IOException {
+        return ServedCounters.read(new NodeMetrics(agent.sampler()), Format.TEXT).stream()
+                .filter(sample -> sample.name().equals(metric)
+                        && "api".equals(sample.labels().get("container")))
+                .map(Sample::value)
+                .toList();
+    }
+
     /** The OOMs are at 595 s, between the scrapes 39 and 40. */
     @ParameterizedTest
     @CsvSource({

@@ -54,10 +54,11 @@ final class RunningPrometheus implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
-        port = awaitPort();
+        port = awaitPort(process, log);
     }
 
-    private int awaitPort() throws IOException {
+    /** Returns the port that Prometheus or Alertmanager has logged. */
+    static int awaitPort(Process process, Path log) throws IOException {
         while (process.isAlive()) {
             Matcher matcher = LISTENING.matcher(Files.readString(log));
             if (matcher.find()) {
@@ -65,7 +66,7 @@ final class RunningPrometheus implements AutoCloseable {
             }
             LockSupport.parkNanos(PAUSE.toNanos());
         }
-        throw new IOException("Prometheus ended: " + Files.readString(log));
+        throw new IOException("It ended: " + Files.readString(log));
     }
 
     /** The major version: 2 or 3. */

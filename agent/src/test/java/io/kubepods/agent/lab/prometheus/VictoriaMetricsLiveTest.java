@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,11 +77,7 @@ class VictoriaMetricsLiveTest {
                         .getBytes(UTF_8));
         post.getInputStream().close();
         await(server, "count(last_over_time(kubepods_container_oom_last_timestamp_seconds{pod=~'new|old'}[15m]))", 2);
-        String alert = Rules.all().stream()
-                .filter(rule -> rule.path("alert").asString("").equals("KubepodsOom"))
-                .map(rule -> rule.get("expr").asString())
-                .collect(Collectors.joining());
-        JsonNode firing = query(alert).at("/data/result");
+        JsonNode firing = query(Rules.expanded("KubepodsOom")).at("/data/result");
         assertEquals(List.of("new"), firing.findValuesAsString("pod"));
         assertEquals("1", firing.at("/0/value/1").asString());
     }
