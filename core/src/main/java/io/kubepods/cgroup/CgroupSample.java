@@ -164,6 +164,7 @@ public final class CgroupSample {
         long file = memoryStat(MemoryStat.FILE);
         long inactiveCache = file == Value.ABSENT ? inactive : Math.min(inactive, file - shmem - active);
         // Mapped pages stay inactive until reclaim looks at them. file_mapped includes an unknown part of shmem.
+        // So mapped files look unused beside tmpfs files and active cache. Refaults then raise the advice again.
         long mapped = Math.max(0, memoryStat(MemoryStat.FILE_MAPPED));
         return Math.max(0, inactiveCache - Math.max(0, mapped - Math.min(active, shmem)));
     }

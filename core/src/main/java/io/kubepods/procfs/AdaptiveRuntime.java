@@ -43,6 +43,7 @@ public enum AdaptiveRuntime {
         if (name.startsWith("otelcol")) { // its memory_limiter refuses data above a share of the limit
             return COLLECTOR;
         }
-        return name.endsWith(".js") || name.endsWith(".mjs") || name.endsWith(".cjs") ? NODE : null; // #!/usr/bin/node
+        // With #!/usr/bin/node, the process has the script's name. A script without such an ending is missed.
+        return name.endsWith(".js") || name.endsWith(".mjs") || name.endsWith(".cjs") ? NODE : null;
     }
 }

@@ -5,6 +5,7 @@ package io.kubepods.usage;
  * the next sample has only one.
  *
  * <p>The missing part counts as a file only if the container has written it to a disk, and if its page faults cannot explain it.
+ * A network file system has no io.stat, so a file that is replaced there still counts as a peak.
  */
 final class ReplacedFiles {
     private long lastNeed;
