@@ -187,10 +187,15 @@ class PrometheusProfilesLiveTest {
             // one OOM.
             points.replaceAll((point, ooms) -> point.second < 4 * 60 ? Math.signum(ooms) : ooms);
         }
-        // In a stack, a line of zeros may be missing.
+        // A line of zeros may be missing in a stack, and for the wait for memory.
         points.entrySet()
                 .removeIf(
                         point -> point.getValue() == 0 && point.getKey().labels.startsWith("{\"type\":"));
+        if (filled.contains("kubepods_pod_pressure_waiting_seconds_total")) {
+            points.entrySet()
+                    .removeIf(point ->
+                            point.getValue() == 0 && point.getKey().labels.equals("{\"resource\":\"memory\"}"));
+        }
         return points;
     }
 
