@@ -218,7 +218,7 @@ groups:
       summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} is slowed down by its CPU limit.
       description: >-
         In the last five minutes, {{ $value | humanizePercentage }} of its CPU periods ended throttled.
-        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod $labels.container }}
+        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod $labels.container }}
         {{- range printf `max(kubepods_container_cpu_effective_limit_cores{%s})` $container | query }} Its CPU limit is {{ value . | humanize }}.{{ end }}
         {{- range printf `max(kubepods_container_cpu_recommended_limit_cores{%[1]s} > kubepods_container_cpu_effective_limit_cores{%[1]s})` $container | query }} The agent recommends a limit of {{ value . | humanize }}.{{ end }}
         Raise limits.cpu, or let the program run fewer threads at once.
@@ -239,7 +239,7 @@ groups:
       summary: The containers of {{ $labels.namespace }}/{{ $labels.pod }} are slowed down by the pod's CPU limit.
       description: >-
         In the last five minutes, {{ $value | humanizePercentage }} of the periods ended throttled by the limit that the containers share.
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
         {{- range printf `max(kubepods_pod_cpu_limit_cores{%s})` $pod | query }} That limit is {{ value . | humanize }}.{{ end }}
         Raise spec.resources.limits.cpu. If the pod has none, raise the containers' limits.cpu.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
@@ -252,10 +252,10 @@ groups:
       summary: The kubelet of {{ or $labels.node $labels.instance }} has evicted {{ $labels.namespace }}/{{ $labels.pod }} ({{ $labels.resource }}).
       description: >-
         The kubelet ended the pod because
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
         {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
         {{- if eq $labels.resource "memory" }} the node was short of memory.
-        {{- range printf `max(kubepods_node_memory_eviction_threshold_bytes{cluster=%q,instance=%q}) > 0` $labels.cluster $labels.instance | query }} It evicts when less than {{ template "size" (value .) }} are available.{{ end }}
+        {{- range printf `max(kubepods_node_memory_eviction_threshold_bytes{cluster=%q,instance=%q}) > 0` (index $labels "cluster") $labels.instance | query }} It evicts when less than {{ template "size" (value .) }} are available.{{ end }}
         {{- range printf `max(last_over_time(kubepods_pod_memory_request_bytes{%s}[20m])) > 0` $pod | query }} The pod requested {{ template "size" (value .) }}.{{ end }}
         Another pod may have caused the shortage. Raise requests.memory of the node's pods to what they use.
         {{- else if eq $labels.resource "ephemeral-storage" }} it exceeded a storage limit, or the node was short of disk space.
@@ -279,7 +279,7 @@ groups:
       summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} ends again and again while it is throttled.
       description: >-
         It has ended {{ $value }} times after most of its CPU periods were throttled. The CPU limit may make a probe fail.
-        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod $labels.container }}
+        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod $labels.container }}
         {{- range printf `max(last_over_time(kubepods_container_cpu_effective_limit_cores{%s}[20m]))` $container | query }} That limit is {{ value . | humanize }}.{{ end }}
         Raise limits.cpu, or the probe's timeoutSeconds.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
@@ -293,7 +293,7 @@ groups:
       summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} is slowed down by others on {{ or $labels.node $labels.instance }}.
       description: >-
         In {{ $value | humanizePercentage }} of the last five minutes, it waited for CPUs that others used.
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
         {{- range printf `max(kubepods_pod_cpu_request_cores{%s}) > 0` $pod | query }} Its pod's CPU request is {{ value . | humanize }}.{{ end }}
         Raise requests.cpu, or limit the pods that use more than they request. A higher limit does not help.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
@@ -310,7 +310,7 @@ groups:
       summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} is slowed down by its memory limit.
       description: >-
         It reaches a memory limit {{ $value | humanize }} times a second, and waits for memory for more than 5 % of the time.
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
         {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
         {{- $used := printf `(kubepods_container_memory_working_set_bytes{%[1]s} + ignoring (type) kubepods_container_memory_stat_bytes{%[1]s,type="inactive_file"})` $pod }}
         {{- $full := printf `max by (container) (kubepods_container_memory_limit_bytes{%s} < %s / 0.9)` $pod $used }}
@@ -327,8 +327,8 @@ groups:
       summary: The memory of container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} grows steadily.
       description: >-
         At this rate, it reaches a limit in {{ $value | humanizeDuration }}.
-        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod $labels.container }}
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod $labels.container }}
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
         {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
         {{- $limit := printf `max(kubepods_%%s_memory_limit_bytes{%s,container=~"%s|"})` $pod $labels.container }}
         {{- range printf `bottomk(1, kubepods_container_memory_time_to_limit_seconds{%s})` $container | query }} That is the limit of the {{ label "limit" . }}{{ range printf $limit (label "limit" .) | query }}, {{ template "size" (value .) }}{{ end }}.{{ end }}
@@ -348,7 +348,7 @@ groups:
       summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} is close to its memory limit.
       description: >-
         Its working set is {{ $value | humanizePercentage }} of the limit, and the kernel can free hardly any of it.
-        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod $labels.container }}
+        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod $labels.container }}
         {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
         {{- range printf `max(kubepods_container_memory_limit_bytes{%s})` $container | query }} The limit is {{ template "size" (value .) }}.{{ end }}
         Raise limits.memory, or let the program use less.
@@ -370,7 +370,7 @@ groups:
       summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} is close to its memory limit, although none of its containers is.
       description: >-
         The pod's working set is {{ $value | humanizePercentage }} of the limit that its containers share.
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
         {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
         {{- range printf `max(kubepods_pod_memory_limit_bytes{%s})` $pod | query }} That limit is {{ template "size" (value .) }}.{{ end }}
         Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory.
@@ -385,7 +385,7 @@ groups:
       summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} is close to its limit of threads.
       description: >-
         It has {{ $value | humanizePercentage }} of the allowed threads. At the limit, its containers cannot start threads or processes.
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
         {{- range printf `max(kubepods_pod_threads_limit{%s})` $pod | query }} The limit is {{ value . | printf "%.0f" }}.{{ end }}
         Look for a leak of threads or for zombies, or raise the kubelet's podPidsLimit.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
@@ -399,7 +399,7 @@ groups:
       summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} is close to its limit of ephemeral storage.
       description: >-
         It uses {{ $value | humanizePercentage }} of the allowed disk space. Above the limit, the kubelet evicts it.
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
         {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
         {{- range printf `max(kubepods_pod_ephemeral_storage_limit_bytes{%s})` $pod | query }} The limit is {{ template "size" (value .) }}.{{ end }}
         Let it write less or delete old files, or raise limits.ephemeral-storage.
@@ -466,7 +466,7 @@ groups:
       summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} ran out of memory ({{ $labels.cause }}).
       description: >-
         OOMs in the last 15 minutes: {{ $value | printf `%.0f` }}.
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
         {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
         {{- $ooms := printf `namespace_pod_container:kubepods_ooms:count15m{%s,container!="",cause=%q}` $pod $labels.cause }}
         {{- $hit := printf `last_over_time(kubepods_container_oom_last_limit_bytes{%s,cause=%q}[15m]) and on (container) %s` $pod $labels.cause $ooms }}
@@ -526,12 +526,12 @@ groups:
       summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} was OOM-killed because memory was short on {{ or $labels.node $labels.instance }} ({{ $labels.cause }}).
       description: >-
         OOMs in the last 15 minutes: {{ $value | printf `%.0f` }}. The pod was within its own limits, but
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod }}
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
         {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
         {{- $ooms := printf `namespace_pod_container:kubepods_ooms:count15m{%s,container!="",cause=%q}` $pod $labels.cause }}
         {{- $hit := printf `last_over_time(kubepods_container_oom_last_limit_bytes{%s,cause=%q}[15m]) and on (container) %s` $pod $labels.cause $ooms }}
         {{- if eq $labels.cause "node" }} the node had no memory left.
-        {{- range printf `max(kubepods_node_memory_capacity_bytes{cluster=%q,instance=%q})` $labels.cluster $labels.instance | query }} The node has {{ value . | humanize1024 }}.{{ end }}
+        {{- range printf `max(kubepods_node_memory_capacity_bytes{cluster=%q,instance=%q})` (index $labels "cluster") $labels.instance | query }} The node has {{ value . | humanize1024 }}.{{ end }}
         {{- else }} all pods {{ if eq $labels.cause "qos_limit" }}of its QoS class{{ else }}of the node{{ end }} together hit their limit.
         {{- range printf `max(%s)` $hit | query }} That limit is {{ value . | humanize1024 }}.{{ end }}
         {{- end }}
@@ -567,7 +567,7 @@ groups:
       summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} is throttled in bursts.
       description: >-
         Most CPU periods ended throttled in {{ $value | printf "%.0f" }} seconds of the last hour, although few did on average.
-        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" $labels.cluster $labels.instance $labels.namespace $labels.pod $labels.container }}
+        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod $labels.container }}
         {{- range printf `max(kubepods_container_cpu_effective_limit_cores{%s})` $container | query }} Its CPU limit is {{ value . | humanize }}.{{ end }}
         {{- range printf `max(kubepods_container_cpu_recommended_limit_cores{%[1]s} > kubepods_container_cpu_effective_limit_cores{%[1]s})` $container | query }} The agent recommends a limit of {{ value . | humanize }}.{{ end }}
         Raise limits.cpu until it covers the bursts. The request can stay.

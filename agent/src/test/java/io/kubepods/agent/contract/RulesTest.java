@@ -1,6 +1,7 @@
 package io.kubepods.agent.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.support.Rules;
@@ -81,6 +82,9 @@ class RulesTest {
             String description = text(alert, "annotations", "description");
             String end = name.startsWith("KubepodsAgent") ? "\\." : "(\\.|}}) Run: kubectl kubepods .*}}[ a-z-]*";
             assertTrue(description.matches(".*" + end), name);
+            // In vmalert 1.79, a missing label is nil unless index reads it. The query is then invalid, and the alert
+            // does not fire.
+            assertFalse(description.contains("$labels.cluster"), name);
             String[] runbook = text(alert, "annotations", "runbook_url").split("#", -1);
             String page = description.contains("$labels.pod") ? "core/PROBLEMS.md" : MANUAL;
             assertEquals(PAGES + page, runbook[0], name);
