@@ -2,6 +2,14 @@ package io.kubepods.agent.plugin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.security.GeneralSecurityException;
+import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
+import tools.jackson.databind.json.JsonMapper;
 import io.kubepods.agent.cli.Version;
 import io.kubepods.agent.logging.Logging;
 import io.kubepods.agent.view.NearestNames;
@@ -37,6 +45,7 @@ public final class Plugin {
     @SuppressWarnings("SystemConsoleNull") // because of jdk.console
     public static void main(String[] arguments) {
         System.setProperty("jdk.console", "java.base"); // otherwise JDK 22 to 24 have a console without a terminal
+        CompletableFuture<Void> warmUp = CompletableFuture.runAsync(Plugin::warmUp, task -> new Thread(task, "warm-up").start());
         deleteUnusableArchive();
         Logging.configure(Level.ERROR, Logging.Format.LOGFMT);
         Console console = System.console();
@@ -46,7 +55,22 @@ public final class Plugin {
                 System.getenv(),
                 new PrintStream(System.out, true, charset),
                 new PrintStream(System.err, true, charset),
-                console != null));
+                console != null,
+ warmUp));
+    }
+
+    /** Initializes JSON and TLS on another core while the parser is built. Each takes about as long as the parser. */
+    private static void warmUp() {
+        JsonMapper.shared().readTree("{\"a\": [1]}");
+        try {
+            SSLContext tls = SSLContext.getInstance("TLS");
+            tls.init(new KeyManager[0], new TrustManager[0], null);
+            SSLEngine engine = tls.createSSLEngine();
+            engine.setUseClientMode(true);
+            engine.beginHandshake();
+        } catch (GeneralSecurityException | SSLException e) {
+            // the real connection reports it
+        }
     }
 
     /** The launcher then writes a new class archive. It cannot see by itself that the JVM has refused one. */
@@ -63,9 +87,20 @@ public final class Plugin {
             PrintStream out,
             PrintStream errors,
             boolean isTerminal) {
+        return run(arguments, environment, out, errors, isTerminal, CompletableFuture.completedFuture(null));
+    }
+
+    private static int run(
+            List<String> arguments,
+            Map<String, String> environment,
+            PrintStream out,
+            PrintStream errors,
+            boolean isTerminal,
+            CompletableFuture<Void> warmUp) {
         Terminal terminal = new Terminal(out, errors, isTerminal, environment);
         PluginCommands commands = new PluginCommands(environment, terminal);
         CommandLine parser = parser(commands, environment);
+        warmUp.join(); // two threads that initialize a library's classes can deadlock
         if (arguments.indexOf("__complete") == 0) {
             Completion.of(parser, commands.kubectl, arguments.subList(1, arguments.size()))
                     .forEach(terminal::line);
