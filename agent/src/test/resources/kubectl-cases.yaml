@@ -250,6 +250,12 @@ cases:
     expect: lists
     plugin: fails
     says: not an address
+  acting as a user whose name is not ASCII:
+    exception: The JDK cannot send such a header.
+    user: "token: t, as: jürgen"
+    expect: impersonate-user=j..rgen
+    plugin: fails
+    says: not ASCII
   --token beside a token file:
     exception: kubectl ignores the flag.
     user: "tokenFile: ../token"

@@ -2,6 +2,7 @@ package io.kubepods.agent.kube;
 
 import static io.kubepods.agent.kube.KubernetesJson.text;
 import static io.kubepods.agent.kube.KubernetesJson.texts;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kubepods.agent.kube.Credentials.Login;
@@ -114,6 +115,9 @@ final class KubeconfigUser {
         for (String key : extra.propertyNames()) {
             String header = "Extra-" + URLEncoder.encode(key, UTF_8).replace("+", "%20");
             texts(extra, key).forEach(value -> add.accept(header, value));
+        }
+        if (!headers.stream().allMatch(US_ASCII.newEncoder()::canEncode)) { // the JDK would send a question mark
+            throw invalid("Java cannot act as a user or group whose name is not ASCII");
         }
         if (!user.has("as") && !headers.isEmpty()) {
             throw flags.user().isEmpty()

@@ -99,7 +99,7 @@ public final class Plugin {
             CompletableFuture<Void> warmUp) {
         Terminal terminal = new Terminal(out, errors, isTerminal, environment);
         PluginCommands commands = new PluginCommands(environment, terminal);
-        CommandLine parser = parser(commands, environment);
+        CommandLine parser = parser(commands, environment, arguments.isEmpty() ? "" : arguments.get(0));
         warmUp.join(); // two threads that initialize a library's classes can deadlock
         if (arguments.indexOf("__complete") == 0) {
             Completion.of(parser, commands.kubectl, arguments.subList(1, arguments.size()))
@@ -125,9 +125,12 @@ public final class Plugin {
         return parser.execute(arguments.isEmpty() ? new String[] {"--help"} : arguments.toArray(String[]::new));
     }
 
-    private static CommandLine parser(PluginCommands commands, Map<String, String> environment) {
+    private static CommandLine parser(PluginCommands commands, Map<String, String> environment, String firstWord) {
         CommandLine parser = new CommandLine(commands);
         CommandSpec root = parser.getCommandSpec();
+        if (root.subcommands().containsKey(firstWord)) { // copying the flags to the other commands would slow the start
+            List.copyOf(root.subcommands().keySet()).stream().filter(name -> !name.equals(firstWord)).forEach(root::removeSubcommand);
+        }
         for (OptionSpec flag : List.copyOf(root.options())) {
             if (!flag.usageHelp() && !flag.versionHelp()) {
                 root.remove(flag);
