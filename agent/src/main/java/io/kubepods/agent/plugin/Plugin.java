@@ -2,14 +2,6 @@ package io.kubepods.agent.plugin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.GeneralSecurityException;
-import java.util.concurrent.CompletableFuture;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLException;
-import javax.net.ssl.TrustManager;
-import tools.jackson.databind.json.JsonMapper;
 import io.kubepods.agent.cli.Version;
 import io.kubepods.agent.logging.Logging;
 import io.kubepods.agent.view.NearestNames;
@@ -19,12 +11,19 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 import picocli.CommandLine;
@@ -33,6 +32,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Starts {@code kubectl kubepods}, and parses its command line. */
 public final class Plugin {
@@ -45,7 +45,8 @@ public final class Plugin {
     @SuppressWarnings("SystemConsoleNull") // because of jdk.console
     public static void main(String[] arguments) {
         System.setProperty("jdk.console", "java.base"); // otherwise JDK 22 to 24 have a console without a terminal
-        CompletableFuture<Void> warmUp = CompletableFuture.runAsync(Plugin::warmUp, task -> new Thread(task, "warm-up").start());
+        CompletableFuture<Void> warmUp =
+                CompletableFuture.runAsync(Plugin::warmUp, task -> new Thread(task, "warm-up").start());
         deleteUnusableArchive();
         Logging.configure(Level.ERROR, Logging.Format.LOGFMT);
         Console console = System.console();
@@ -56,7 +57,7 @@ public final class Plugin {
                 new PrintStream(System.out, true, charset),
                 new PrintStream(System.err, true, charset),
                 console != null,
- warmUp));
+                warmUp));
     }
 
     /** Initializes JSON and TLS on another core while the parser is built. Each takes about as long as the parser. */
@@ -87,7 +88,7 @@ public final class Plugin {
             PrintStream out,
             PrintStream errors,
             boolean isTerminal) {
-        return run(arguments, environment, out, errors, isTerminal, CompletableFuture.completedFuture(null));
+        return run(arguments, environment, out, errors, isTerminal, CompletableFuture.allOf());
     }
 
     private static int run(
@@ -129,7 +130,9 @@ public final class Plugin {
         CommandLine parser = new CommandLine(commands);
         CommandSpec root = parser.getCommandSpec();
         if (root.subcommands().containsKey(firstWord)) { // copying the flags to the other commands would slow the start
-            List.copyOf(root.subcommands().keySet()).stream().filter(name -> !name.equals(firstWord)).forEach(root::removeSubcommand);
+            List.copyOf(root.subcommands().keySet()).stream()
+                    .filter(name -> !name.equals(firstWord))
+                    .forEach(root::removeSubcommand);
         }
         for (OptionSpec flag : List.copyOf(root.options())) {
             if (!flag.usageHelp() && !flag.versionHelp()) {
