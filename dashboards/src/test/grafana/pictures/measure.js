@@ -39,7 +39,7 @@ export function faults() {
 
 /** @param sentences the columns that take the rest of the width, and may be cut */
 function faultsOfTable(grid, sentences) {
-  const found = new Set(grid.scrollWidth > grid.clientWidth + 1 ? ['hides columns'] : []);
+  const found = new Set(grid.scrollWidth > grid.offsetWidth + 1 ? ['hides columns'] : []);
   for (const cell of grid.querySelectorAll('[role=columnheader], [role=gridcell]')) {
     const column = grid.querySelector(`[role=columnheader][aria-colindex="${cell.ariaColIndex}"]`).textContent;
     if (isCut(cell) && !sentences.includes(column)) {

@@ -29,7 +29,8 @@ export class Prometheus {
 
   interpolate(text, step = SCRAPE_SECONDS) {
     const { from, to, variables } = this.view;
-    const all = { ...variables, __range: `${to - from}s`, __rate_interval: `${Math.max(4 * SCRAPE_SECONDS, step + SCRAPE_SECONDS)}s` };
+    const rate = Math.max(4 * SCRAPE_SECONDS, step + SCRAPE_SECONDS);
+    const all = { ...variables, __range: `${to - from}s`, __interval: `${step}s`, __rate_interval: `${rate}s` };
     return text.replace(/\$(\w+)/g, (unknown, name) => all[name] ?? unknown);
   }
 

@@ -161,8 +161,7 @@ final class ClusterDashboard {
                             "OOMs and other ends",
                             Ends.terminations("@container", CLUSTER, NAMESPACE, POD, CONTAINER),
                             OOMS,
-                            Ends.oomBars(Ooms.RECORDED.inPods("$__rate_interval"))
-                                    .size(24, 6),
+                            Ends.oomBars(Ooms.RECORDED.barsOfPods()).size(24, 6),
                             EVICTIONS),
                     Row.of("CPU", MOST_THROTTLED, THROTTLED_TIME.size(24, 7)),
                     Row.of("Memory", NEAR_LIMIT, WAITING.size(24, 7)),

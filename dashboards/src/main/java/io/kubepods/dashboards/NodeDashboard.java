@@ -22,8 +22,16 @@ final class NodeDashboard {
                     UNTIL_EVICTION)
             .warnBelow(1 << 28);
 
+    private static final Stat OOM_COUNT = Stat.of(
+                    "OOMs",
+                    Unit.COUNT,
+                    "OOM events in this node's pods in the selected time range. An event counts once, even if it killed several"
+                            + " processes.",
+                    "sum(" + Ooms.inNodes("$__range") + ") or 0 * count(kubepods_node_info{@})")
+            .warnFrom(1);
+
     private static final Stat OOM_KILLS = Stat.of(
-                    "OOM kills",
+                    "OOM-killed processes",
                     Unit.COUNT,
                     "Processes that the kernel killed on this machine in the selected time range, inside and outside pods. If"
                             + " no pod had an OOM, the system has too little memory: raise the kubelet's systemReserved.",
@@ -102,13 +110,17 @@ final class NodeDashboard {
                     Problems.WORST_OF_EACH_POD.size(21, 9),
                     Problems.COUNT.size(3, 3),
                     MEMORY_LEFT.size(3, 3),
-                    OOM_KILLS.size(3, 3),
+                    OOM_COUNT.size(3, 3),
                     MEMORY,
                     CPU),
             List.of(
                     Row.of("Who is evicted or killed first", EVICTION_ORDER, KILL_ORDER),
                     Row.of("Who uses the CPUs", PODS_BY_CPU),
-                    Row.of("Waiting and OOMs", WAITING, Ends.oomBars(Ooms.inNodes("$__rate_interval")))));
+                    Row.of(
+                            "Waiting and OOMs",
+                            WAITING.size(10, 8),
+                            Ends.oomBars(Ooms.barsOfNodes()).size(10, 8),
+                            OOM_KILLS.size(4, 8))));
 
     private NodeDashboard() {}
 }

@@ -12,6 +12,8 @@ enum Ooms {
             "namespace_pod:kubepods_unattributed_oom_incidents:nonzero");
 
     private static final String OF_NODES = "kubepods_slice_oom_incidents_total{@, slice=\"kubepods\"}";
+    private static final String TIMES_OF_NODES = "kubepods_slice_oom_last_timestamp_seconds{@, slice=\"kubepods\"}";
+    private static final String BAR = "$__rate_interval";
 
     private final String ofContainers;
     private final String ofPods;
@@ -27,16 +29,28 @@ enum Ooms {
                 + count(ofPods, "kubepods_pod_unattributed_oom_last_timestamp_seconds{@}", "@pod", range);
     }
 
+    /** For each bar of a graph. */
+    String barsOfPods() {
+        return "(" + inPods(BAR) + ")"
+                + unlessInLastBar("kubepods_container_oom_last_timestamp_seconds{@}", "@container")
+                + unlessInLastBar("kubepods_pod_unattributed_oom_last_timestamp_seconds{@}", "@container");
+    }
+
+    static String barsOfNodes() {
+        return inNodes(BAR) + SCRAPED.unlessInLastBar(TIMES_OF_NODES, "@node");
+    }
+
+    /** The ranges of two bars overlap by a scrape, so a single OOM could be in both. */
+    private String unlessInLastBar(String times, String labels) {
+        return " unless on (" + labels + ", cause) " + joined(times) + " == " + joined(times) + " offset $__interval";
+    }
+
     private String inContainers(String range) {
         return count(ofContainers, "kubepods_container_oom_last_timestamp_seconds{@}", "@container", range);
     }
 
     static String inNodes(String range) {
-        return SCRAPED.higher(
-                rise(OF_NODES, range),
-                "kubepods_slice_oom_last_timestamp_seconds{@, slice=\"kubepods\"}",
-                "@node",
-                range);
+        return SCRAPED.higher(rise(OF_NODES, range), TIMES_OF_NODES, "@node", range);
     }
 
     private String count(String counter, String times, String labels, String range) {

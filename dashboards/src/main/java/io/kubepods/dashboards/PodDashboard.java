@@ -144,8 +144,7 @@ final class PodDashboard {
                     Row.of(
                             "OOMs and other ends",
                             Ends.terminations("container", Column.CONTAINER).size(12, 7),
-                            Ends.oomBars(Ooms.SCRAPED.inPods("$__rate_interval"))
-                                    .size(12, 7)),
+                            Ends.oomBars(Ooms.SCRAPED.barsOfPods()).size(12, 7)),
                     Row.of("Throttling and waiting", THROTTLED, WAITING),
                     Row.of("Inside the memory", MEMORY_BY_TYPE, RECLAIM),
                     Row.of("Containers, their node and their threads", CONTAINERS, THREADS.size(24, 6))));

@@ -21,7 +21,7 @@ public record Variable(String name, String label, String title, String query, bo
     static final Variable NAMESPACES =
             new Variable("namespace", "namespace", "Namespace", ofAnyPod("namespace", OF_CLUSTER, "30m"), true, true);
 
-    static final Variable PODS = new Variable("pod", "pod", "Pod", ofAnyPod("pod", OF_NAMESPACE, "1m"), true, true);
+    static final Variable PODS = new Variable("pod", "pod", "Pod", ofAnyPod("pod", OF_NAMESPACE, "2m"), true, true);
 
     /** For long time ranges, because it reads no samples. */
     static Variable namespacesOf(String metric) {

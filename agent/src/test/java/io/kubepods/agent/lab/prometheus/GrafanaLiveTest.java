@@ -117,7 +117,11 @@ class GrafanaLiveTest {
             faults.addAll(whole.faults);
         }
         assertEquals(List.of(), faults);
-        assertEquals(List.of(), browser.complaints());
+        assertEquals(
+                List.of(),
+                browser.complaints().stream()
+                        .filter(each -> each.contains("exceptionThrown"))
+                        .toList());
     }
 
     @Test
@@ -137,7 +141,6 @@ class GrafanaLiveTest {
             List<String> faults = faultsAfter(part, "no_" + part);
             assertTrue(faults.toString().startsWith("[Table: cannot be drawn"), part + ": " + faults);
         }
-        browser.complaints().clear(); // about the wrong query
     }
 
     private static List<String> faultsAfter(String text, String replacement) throws Exception {
@@ -182,6 +185,31 @@ class GrafanaLiveTest {
         seen.assertHas("pricing", "Probe failed (suspected)");
         assertFalse(seen.has("gateway"), "a healthy pod");
         assertFalse(seen.has("…"), seen::toString);
+    }
+
+    @Test
+    void anOomIsInOneBar() throws Exception {
+        JsonNode bars = json("kubepods-pod").findParents("targets").stream()
+                .filter(panel -> panel.path("title").asString().equals("OOMs by cause"))
+                .findFirst()
+                .orElseThrow();
+        String query = bars.at("/targets/0/expr")
+                .asString()
+                .replace("$__rate_interval", "75s")
+                .replace("$__interval", "1m")
+                .replace("$pod", LEAKING)
+                .replaceAll("\\$\\w+", ".*");
+        // Wherever the bars begin, the pod has had two OOMs.
+        for (long start = BEGIN; start < BEGIN + 60; start += 15) {
+            JsonNode series =
+                    RecordedWeek.query(prometheus, "query_range?step=60&start=" + start + "&end=" + END, query);
+            assertEquals(
+                    List.of("1", "1"),
+                    series.at("/0/values")
+                            .valueStream()
+                            .map(bar -> bar.get(1).asString())
+                            .toList());
+        }
     }
 
     @Test

@@ -112,6 +112,7 @@ class PrometheusDashboardsLiveTest {
             throws IOException, InterruptedException {
         Map<String, String> variables = new LinkedHashMap<>();
         variables.put("__rate_interval", "1m");
+        variables.put("__interval", "1m");
         variables.put("__range", "1m");
         for (Variable variable : dashboard.variables()) {
             List<String> values = answer(
