@@ -26,7 +26,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,13 +45,17 @@ public final class VerdictEvents {
 
     private final NodeSampler sampler;
     private final Supplier<DiskSpace> diskSpace;
-    private final Predicate<PodEvent> events;
+    private final Sink events;
     private final Set<String> reportedLeaks = new HashSet<>();
     private @Nullable Instant startedAt;
     private long searchedAt;
 
-    /** @param events returns false if the rate limit does not allow the Event */
-    public VerdictEvents(NodeSampler sampler, Supplier<DiskSpace> diskSpace, Predicate<PodEvent> events) {
+    public interface Sink {
+        /** Returns false if the rate limit does not allow the Event. */
+        boolean offer(PodEvent event);
+    }
+
+    public VerdictEvents(NodeSampler sampler, Supplier<DiskSpace> diskSpace, Sink events) {
         this.sampler = sampler;
         this.diskSpace = diskSpace;
         this.events = events;
@@ -88,7 +91,7 @@ public final class VerdictEvents {
         }
         String container = requireNonNullElse(problem.container(), "");
         String subject = oom != null ? IncidentReporter.subject(oom) : subject(container);
-        events.test(new PodEvent(
+        events.offer(new PodEvent(
                 end.time(),
                 end.namespace(),
                 end.pod(),
@@ -154,7 +157,7 @@ public final class VerdictEvents {
         return PodReporter.problems(model, container.pod(), now).stream()
                 .filter(each ->
                         each.id().equals("memory_grows") && container.name().equals(each.container()))
-                .allMatch(problem -> events.test(new PodEvent(
+                .allMatch(problem -> events.offer(new PodEvent(
                         now,
                         container.pod().namespace(),
                         container.pod().name(),

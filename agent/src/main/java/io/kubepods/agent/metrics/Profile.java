@@ -111,7 +111,7 @@ public record Profile(String name, List<String> included) {
                     .filter(line -> line.has(point))
                     .mapToLong(Line::threshold)
                     .min()
-                    .ifPresent(threshold -> points.add(threshold < 0 ? point : point.onlyAbove(threshold)));
+                    .ifPresent(threshold -> points.add(threshold < 0 ? point : point.onlyAbove((double) threshold)));
         }
         return family.withPoints(points);
     }
