@@ -98,6 +98,11 @@ class KubectlLauncherLiveTest {
         assertTrue(usedTheArchive());
 
         try (RandomAccessFile archive = new RandomAccessFile(cached().get(0).toFile(), "rw")) {
+            archive.setLength(archive.length() / 4);
+        }
+        assertAnswers(start(ANSWER)); // writes it again
+
+        try (RandomAccessFile archive = new RandomAccessFile(cached().get(0).toFile(), "rw")) {
             archive.seek(archive.length() / 4);
             archive.write(new byte[1 << 20]);
         }
