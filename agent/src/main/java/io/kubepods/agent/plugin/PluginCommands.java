@@ -231,7 +231,7 @@ final class PluginCommands {
             })
     int advise(
             @Parameters(
-                            paramLabel = "KIND/NAME",
+                            paramLabel = "[KIND/NAME]",
                             arity = "0..2",
                             hideParamSyntax = true,
                             description = "Only this workload, such as deploy/cart, or that of this pod.")

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * <pre>
  * Container checkout: OOM-killed at its memory limit of 256Mi (3 min ago)
  *   Evidence   Its working set grew from 86Mi to 256Mi in 8 min.
- *              The kernel killed node (pid 1182), which held 246Mi.
+ *              The kernel killed the process node (pid 1182), which held 246Mi.
  *   Memory     ▃▃▄▄▅▆▇█  up to 256Mi, in the 8 min before
  *   Fix        Find out what fills the memory, or raise its limits.memory.
  * </pre>

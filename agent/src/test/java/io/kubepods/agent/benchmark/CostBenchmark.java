@@ -1,5 +1,7 @@
 package io.kubepods.agent.benchmark;
 
+import org.junit.jupiter.api.Timeout;
+import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.BufferedReader;
@@ -20,6 +22,7 @@ class CostBenchmark {
     private static final Path LAB = Path.of("src/test/lab").toAbsolutePath();
 
     @Test
+    @Timeout(value = 6, unit = TimeUnit.HOURS)
     void run() throws Exception {
         Path classes = Files.createTempFile("classes", ".aot");
         try {

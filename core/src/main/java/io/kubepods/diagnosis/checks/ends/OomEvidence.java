@@ -39,7 +39,7 @@ final class OomEvidence {
         if (victim == null) {
             return others == 0 ? "" : "At least " + (others + 1) + " processes were killed.";
         }
-        return "The kernel killed " + victim.command() + " (pid " + victim.pid() + ")"
+        return "The kernel killed the process " + victim.command() + " (pid " + victim.pid() + ")"
                 + (Value.isNumber(victim.anonRss()) ? ", which held " + bytes(victim.anonRss()) : "")
                 + (others > 0 ? ", and at least " + count(others, "other") : "") + "."
                 + (InitProcess.isOfRuntime(victim.command())

@@ -24,7 +24,7 @@ public final class OomKilled implements Check {
                 Scope.END,
                 "The kernel killed a process at the memory limit of its container, of its pod, or of a cgroup inside the container. The"
                         + " kernel's counters decide, because the pod's status can be wrong in both directions.",
-                "Raise the limit that was hit, or find out what fills the memory.",
+                "Look for a leak. If there is none, raise the limit that was hit.",
                 OomEvidence.EXPLAINS);
     }
 
