@@ -320,7 +320,7 @@ groups:
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#reclaiming
 
   - alert: KubepodsMemoryGrows
-    expr: min without (limit) (kubepods_container_memory_time_to_limit_seconds) < 24 * 3600
+    expr: min without (limit) (kubepods_container_memory_time_to_limit_seconds) < 86400
     for: 2m
     labels: {severity: warning}
     annotations:
@@ -442,15 +442,16 @@ groups:
       or round(increase(kubepods_pod_unattributed_oom_incidents_total[15m])) > 0
   - record: namespace_pod_container:kubepods_oom_timestamp_seconds:min15m
     expr: min_over_time(kubepods_container_oom_last_timestamp_seconds[15m]) or min_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds[15m])
+  - record: namespace_pod_container:kubepods_oom_timestamp_seconds:max15m
+    expr: max_over_time(kubepods_container_oom_last_timestamp_seconds[15m]) or max_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds[15m])
+  - record: namespace_pod_container:kubepods_oom_timestamp_seconds:changes15m
+    expr: changes(kubepods_container_oom_last_timestamp_seconds[15m]) or changes(kubepods_pod_unattributed_oom_last_timestamp_seconds[15m])
   # The timestamps miss all but the last OOM between two scrapes. Each change is one OOM, and so is a recent first value. The factor is for
-  # VictoriaMetrics, which counts the first sample of a series as a change.
+  # VictoriaMetrics, which counts the first sample of a series as a change. All operands are recorded, because a ruler may add a label to those.
   - record: namespace_pod_container:kubepods_oom_timestamps:count15m
     expr: |
-      (changes(kubepods_container_oom_last_timestamp_seconds[15m]) or changes(kubepods_pod_unattributed_oom_last_timestamp_seconds[15m]))
-      * (
-        (max_over_time(kubepods_container_oom_last_timestamp_seconds[15m]) or max_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds[15m]))
-        > bool namespace_pod_container:kubepods_oom_timestamp_seconds:min15m
-      )
+      namespace_pod_container:kubepods_oom_timestamp_seconds:changes15m
+      * (namespace_pod_container:kubepods_oom_timestamp_seconds:max15m > bool namespace_pod_container:kubepods_oom_timestamp_seconds:min15m)
       + (namespace_pod_container:kubepods_oom_timestamp_seconds:min15m > bool time() - 900) > 0
   - record: namespace_pod_container:kubepods_ooms:count15m
     expr: |
@@ -483,7 +484,7 @@ groups:
         {{- else }}
         {{- $step = "The agent could not tell which limit was hit. Compare the pod's memory with its limits." }}
         {{- end }}
-        {{- if printf `last_over_time(kubepods_container_memory_time_to_limit_seconds{%s}[15m]) and on (container) %s` $pod $ooms | query }}{{ $step = "Its memory grows steadily, so look for a leak. A higher limit only delays the next kill." }}{{ end }}
+        {{- if printf `min_over_time(kubepods_container_memory_time_to_limit_seconds{%s,limit!="node"}[15m]) < 1800 and on (container) %s` $pod $ooms | query }}{{ $step = "Its memory grows steadily, so look for a leak. A higher limit only delays the next kill." }}{{ end }}
         {{ $step }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed

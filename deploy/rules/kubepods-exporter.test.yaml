@@ -1115,6 +1115,21 @@ tests:
         description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit of 256Mi. Its memory grows steadily, so look for a leak. A higher limit only delays the next kill. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
+- name: "KubepodsOom: a spike during slow growth"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_x4 240x5'}
+  - {series: 'kubepods_container_oom_last_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_x4 268435456x5'}
+  - {series: 'kubepods_container_memory_time_to_limit_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", limit="container"}', values: '500000-60x3'}
+  alert_rule_test:
+  - alertname: KubepodsOom
+    eval_time: 10m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
+      exp_annotations:
+        description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit of 256Mi. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
+        summary: "Pod shop/p ran out of memory (container_limit)."
 - name: "KubepodsOom: the pod's limit"
   interval: 1m
   input_series:

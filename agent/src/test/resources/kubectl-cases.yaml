@@ -122,6 +122,7 @@ cases:
   SOCKS: {cluster: "$TRUSTED, proxy-url: 'socks5://$PROXY'", expect: through SOCKS 127.0.0.1}
   SOCKS with a password: {cluster: "$TRUSTED, proxy-url: 'socks5://me:pass@$PROXY'", proxy-login: "me:pass", expect: through SOCKS}
   SOCKS without TLS: {cluster: "server: 'http://127.0.0.1:$PORT', proxy-url: 'socks5://$PROXY'", expect: through SOCKS}
+  no token for a proxy without TLS: {cluster: "server: 'http://127.0.0.1:$PORT', proxy-url: 'socks5://$PROXY'", faults: ["401"], expect: fails}
   SOCKS 4: {cluster: "$TRUSTED, proxy-url: 'socks4://$PROXY'", expect: fails}
   HTTPS_PROXY and a server name:
     cluster: "server: 'https://api.invalid:6443', $CA, tls-server-name: localhost"
@@ -152,6 +153,7 @@ cases:
   a directory with the program's name: {user: $LOGIN, env: {PATH: "$HOME/first:$HOME/bin"}, files: {first/login/file: ""}, expect: Bearer from-program}
   v1beta1: {user: "exec: {apiVersion: $V1beta1, command: login}", files: {bin/login: "$SCRIPT $PRINT $V1beta1 beta"}, expect: Bearer beta}
   another version in the output: {user: $LOGIN, files: {bin/login: "$SCRIPT $PRINT $V1beta1 beta"}, expect: "fails, ran the"}
+  JSON that begins with a tab: {user: $LOGIN, files: {bin/login: "$SCRIPT printf '\\t'; $PRINT $V1 indented"}, expect: Bearer indented}
   YAML as output: {user: $LOGIN, files: {bin/login: "$SCRIPT printf 'apiVersion: $V1\\nkind: ExecCredential\\nstatus: {token: yaml}'"}, expect: Bearer yaml}
   a program that fails: {user: $LOGIN, files: {bin/login: "$SCRIPT exit 3"}, expect: "fails, ran the", says: exit code 3}
   a program whose first token is stale:

@@ -10,9 +10,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replays the memory of real programs. agent/BENCHMARKS.md has the method, and the scores that this test prints. */
+@Tag("stress")
 class RecordedRunsTest {
     private static final Path TRACES = Path.of("src/test/resources/traces");
     private static final LeakRule AGENT = new LeakRule.Agent();

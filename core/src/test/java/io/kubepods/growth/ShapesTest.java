@@ -9,11 +9,13 @@ import java.util.Random;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Courses of memory as formulas: seconds in, MiB out. The limit is 1000Mi. */
+@Tag("stress")
 class ShapesTest {
     private static final int DAY = 86_400;
     private static final long MEBI = 1 << 20;

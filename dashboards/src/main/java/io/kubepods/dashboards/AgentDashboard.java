@@ -90,7 +90,7 @@ final class AgentDashboard {
     private static final Stat DOWN = Stat.of(
                     "Not answering",
                     Unit.COUNT,
-                    "Agents that answered earlier in the selected time range, and that Prometheus now fails to scrape.",
+                    "Agents that Prometheus fails to scrape. Their nodes are missing from all dashboards, so look at the logs of their pods.",
                     "count(" + Problems.AGENTS_DOWN + ") or 0 * count(kubepods_agent_build_info{@})")
             .warnFrom(1);
 

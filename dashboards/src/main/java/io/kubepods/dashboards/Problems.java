@@ -48,8 +48,9 @@ final class Problems {
                             where("problem=~\"" + ends() + "\""),
                             ALL);
 
-    /** Agents that answered in the time range, and now fail. A node that was removed is no target any more. */
-    static final String AGENTS_DOWN = "up{@} == 0 and on (@node, job) last_over_time(kubepods_node_info{@}[$__range])";
+    /** Agents that fail now. They have the usual job, or answered in the time range. A node that was removed is no target any more. */
+    static final String AGENTS_DOWN = "up{@} == 0 and on (@node, job)"
+            + " (last_over_time(kubepods_node_info{@}[$__range]) or up{job=~\"(.*/)?kubepods-exporter\"})";
 
     static final String UNDIAGNOSED_NODES = "kubepods_node_info{@} unless on (@node) " + DIAGNOSING_NODES;
 

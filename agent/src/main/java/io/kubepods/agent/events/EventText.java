@@ -10,6 +10,7 @@ import io.kubepods.termination.Termination;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The message of an Event: a verdict that fits, and that everyone in the pod's namespace may read. */
@@ -28,11 +29,12 @@ final class EventText {
                 .filter(name -> !name.startsWith("/") && !name.startsWith(end.namespace() + "/"))
                 .sorted(Comparator.comparing(String::length).reversed())
                 .toList();
-        return fitting(
-                subject,
-                problem,
-                text -> foreign.stream()
-                        .reduce(text, (rest, name) -> rest.replace(name, "a pod of another namespace")));
+        return fitting(subject, problem, text -> foreign.stream().reduce(text, EventText::hide));
+    }
+
+    /** prod/api must not match the end of preprod/api. */
+    private static String hide(String text, String name) {
+        return text.replaceAll("(?<![\\w-])" + Pattern.quote(name), "a pod of another namespace");
     }
 
     /** Returns the names that a verdict may have of other pods, and of system services, which start with a slash. */

@@ -153,7 +153,8 @@ final class ExecPlugin implements Credentials {
         }
         JsonNode credential;
         try {
-            credential = Yaml.read(output);
+            // Unlike YAML, JSON may be indented with tabs.
+            credential = Yaml.read(output.strip().startsWith("{") ? output.replace('\t', ' ') : output);
         } catch (IOException e) {
             throw failed("did not print an ExecCredential: " + ErrorMessages.of(e), e);
         }

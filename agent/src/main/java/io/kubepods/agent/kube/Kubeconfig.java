@@ -170,7 +170,7 @@ public final class Kubeconfig {
 
     /** Credentials never cross the network without TLS. A server on this machine gets them after it has answered with 401. */
     private Credentials onlyIfAsked(URI address, KubeconfigUser user, Kuberc kuberc) {
-        if (!address.getHost().matches("localhost|127\\.0\\.0\\.1")) {
+        if (!address.getHost().matches("localhost|127\\.0\\.0\\.1") || cluster.has("proxy-url")) {
             return () -> Login.NONE;
         }
         Credentials credentials;

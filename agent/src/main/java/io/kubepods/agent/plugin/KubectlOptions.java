@@ -56,7 +56,8 @@ final class KubectlOptions {
             names = "--request-timeout",
             paramLabel = "DURATION",
             converter = Timeout.class,
-            description = "How long to wait for an answer; 0 for no limit. Default: 5s for each agent, and 60s for the API server")
+            description =
+                    "How long to wait for an answer; 0 for no limit. Default: 5s for each agent, and 60s for the API server")
     private @Nullable Duration timeout;
 
     // The other flags of `kubectl options` would crowd the help.

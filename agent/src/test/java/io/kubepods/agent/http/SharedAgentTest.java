@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.event.Level;
 
 /** What the tenants of a node can do with the port of a whole agent. Other addresses of 127.0.0.0/8 stand for their pods. */
+@Tag("stress")
 class SharedAgentTest {
     private static final Path NODE = Fixtures.node("worked-examples");
     private static final String PRIVATE = "--web.private-reports";

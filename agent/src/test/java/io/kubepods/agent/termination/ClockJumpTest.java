@@ -26,6 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The wall clock is set after ci/loop has crashed eight times. */
 @Tag("any-jdk")
+@Tag("stress")
 class ClockJumpTest {
     private final TenantNode node;
     private final TenantPod loop;

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The namespace ci has more abnormal ends than the agent keeps. */
 @Tag("any-jdk")
+@Tag("stress")
 class FloodTest {
     private final Path directory;
     private final TenantNode node;

@@ -61,6 +61,27 @@ class PrometheusRulesLiveTest {
         promtool("test", "rules", test.toString());
     }
 
+    /** Thanos Ruler and vmalert can add labels to what they record. */
+    @Test
+    void aFirstOomAlertsIfTheRulerAddsALabel() throws Exception {
+        Files.writeString(
+                directory.resolve("rules.yml"),
+                Files.readString(Rules.FILE)
+                        .replaceAll("(?m)^  - record: .*:kubepods_oom.*15m$", "$0\n    labels: {ruler: a}"));
+        Path test = Files.writeString(directory.resolve("test.yml"), """
+                rule_files: [rules.yml]
+                tests:
+                - input_series:
+                  - {series: 'kubepods_container_oom_last_timestamp_seconds{pod="p", container="c", cause="container_limit"}', values: '_ 60x5'}
+                  interval: 1m
+                  promql_expr_test:
+                  - expr: count by (alertname, ruler) (ALERTS)
+                    eval_time: 5m
+                    exp_samples: [{labels: '{alertname="KubepodsOom", ruler="a"}', value: 1}]
+                """);
+        promtool("test", "rules", test.toString());
+    }
+
     /** The relabeling has the effect of the job kubernetes-service-endpoints in the chart prometheus 29.27. */
     @Test
     void anAgentThatIsScrapedByAnnotationIsReportedWhenItIsDown() throws Exception {
