@@ -1,6 +1,7 @@
 package io.kubepods;
 
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 
 /** Measures the objects that are still reachable. */
 public final class LiveHeap {
@@ -13,10 +14,16 @@ public final class LiveHeap {
         long least = Long.MAX_VALUE;
         for (int i = 0; i < COLLECTIONS; i++) {
             System.gc();
-            least = Math.min(
-                    least,
-                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+            least = Math.min(least, afterLastCollection());
         }
         return least;
+    }
+
+    /** The current usage would include the buffers that threads have reserved since, which can have megabytes. */
+    private static long afterLastCollection() {
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getType() == MemoryType.HEAP)
+                .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+                .sum();
     }
 }

@@ -26,7 +26,7 @@ final class KernelLabComparison {
     private static final String STALLED = "kubepods_container_cpu_stalled_seconds_total{";
 
     /** Metrics that depend on specs and on several files: see KernelLabAuditLiveTest. */
-    private static final String OF_THE_AUDIT = "kubepods_(container|pod|slice)_(drift|finding|oom_rank)\\{.*";
+    private static final String OF_THE_AUDIT = "kubepods_(container|pod|slice)_(drift|finding|oom_rank|problem)\\{.*";
 
     /** The machine's memory changes because of the programs that read it. */
     private static final String OF_THE_MACHINE = "container_memory_.*(?<!_total)\\{.*id=\"/\",.*";
