@@ -30,9 +30,6 @@ class KernelLabLevelsLiveTest {
     /** The pods of the agents themselves. */
     private static final String OWN = ".*pod=\"11111111-2222-4333-8444-0000000005.*";
 
-    /** What is wrong with the agents themselves depends on the machine's load. */
-    private static final String OWN_PROBLEM = "(?=kubepods_container_problem)" + OWN;
-
     /** One pod has a network of its own. */
     private static final String NETWORK = "kubepods_pod_(tcp_.*|sockets)\\{.*";
 
@@ -135,9 +132,8 @@ class KernelLabLevelsLiveTest {
 
     private static Set<String> own(Level level) throws IOException {
         Set<String> names = new TreeSet<>(exposition(level).values().keySet());
-        // Contention has a series only if the container was busy while this agent watched it.
-        names.removeIf(
-                name -> !name.startsWith("kubepods_") || name.contains("cpu_contention") || name.matches(OWN_PROBLEM));
+        // Contention and problems depend on what happened while this agent watched.
+        names.removeIf(name -> !name.startsWith("kubepods_") || name.matches(".*_(cpu_contention_|problem\\{).*"));
         return names;
     }
 
