@@ -62,7 +62,7 @@ class ClusterLiveTest {
 
     @Test
     void upgradeKeepsCountsAndTimes() throws IOException {
-        assertEquals(3, oomSeries("installed", "first").size(), "kills, incidents and the time");
+        assertEquals(4, oomSeries("installed", "first").size(), "kills, incidents, the time and the limit");
         assertEquals(oomSeries("installed", "first"), oomSeries("upgraded", "first"));
         assertEquals(oomSeries("installed", "old"), oomSeries("upgraded", "old"));
         assertEquals(
