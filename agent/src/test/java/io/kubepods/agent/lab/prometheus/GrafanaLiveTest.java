@@ -181,7 +181,7 @@ class GrafanaLiveTest {
     void theClusterShowsTheWorstFirstAndWhatToDo() throws Exception {
         Seen seen = draw(json("kubepods-cluster"), view(END, "", ""));
         String first = seen.firstScreen.get(0);
-        assertTrue(first.startsWith("critical | shop | " + LEAKING + " | OOM killed | Raise the limit"), first);
+        assertTrue(first.startsWith("critical | shop | " + LEAKING + " | OOM killed | Look for a leak"), first);
         seen.assertHas("pricing", "Probe failed (suspected)");
         assertFalse(seen.has("gateway"), "a healthy pod");
         assertFalse(seen.has("…"), seen::toString);
