@@ -68,9 +68,9 @@ class ProcessNameTest {
             node.oomKills(uid(1), id(1), 1);
             Wait.until("an event", () -> server.created().size() == 1);
 
-            assertHas("killed a???z (pid 7)", server.created().get(0));
+            assertHas("killed the process a???z (pid 7)", server.created().get(0));
             Wait.until("the page", () -> get(agent, "/pod?name=shop/api").contains("pid 7"));
-            assertHas("killed a???z (pid 7)", get(agent, "/pod?name=shop/api"));
+            assertHas("killed the process a???z (pid 7)", get(agent, "/pod?name=shop/api"));
             assertHas("\"a\\u001B\\r" + (char) 0x202e + "z\"", get(agent, "/api/v1/oom"));
         }
     }

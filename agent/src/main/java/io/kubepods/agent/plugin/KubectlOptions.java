@@ -57,7 +57,7 @@ final class KubectlOptions {
             paramLabel = "DURATION",
             converter = Timeout.class,
             description =
-                    "How long to wait for an answer; 0 for no limit. Default: 5s for each agent, and 60s for the API server")
+                    "How long to wait for each agent; 0 for no limit. If set, it also replaces the 60s for the API server. Default: 5s")
     private @Nullable Duration timeout;
 
     // The other flags of `kubectl options` would crowd the help.
