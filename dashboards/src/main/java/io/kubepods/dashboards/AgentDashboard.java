@@ -40,7 +40,7 @@ final class AgentDashboard {
             new Fault(
                     "left_out",
                     "Leaves out containers",
-                    "Raise its memory limit, because they do not fit into its heap.",
+                    "Raise the chart's value heap, and the memory limit with it.",
                     "kubepods_agent_containers_left_out{@} > 0"),
             new Fault(
                     "no_api",
@@ -70,7 +70,7 @@ final class AgentDashboard {
 
     private static final Table ATTENTION = Table.of(
                     "What is wrong with the agents",
-                    "Faults that make an agent's data wrong or incomplete. An agent that has never answered in the time range"
+                    "Faults that make an agent's data wrong or incomplete. A node without an agent"
                             + " is not listed: compare the number of agents with that of nodes.",
                     Column.CLUSTER,
                     Column.NODE,
@@ -97,7 +97,7 @@ final class AgentDashboard {
     private static final Graph CPU = ofHighest(
             "CPU of an agent",
             Unit.MILLICORES,
-            "About 15m is normal for 250 pods. More scrapers or shorter intervals cost more.",
+            "It grows with the number of pods, with how fast they come and go, and with the number of scrapes.",
             "rate(process_cpu_seconds_total{@}[$__rate_interval])" + OF_AGENTS);
 
     private static final Graph MEMORY = ofHighest(
@@ -118,8 +118,8 @@ final class AgentDashboard {
     private static final Graph COLLECTION = ofHighest(
             "Garbage collection",
             Unit.SHARE,
-            "Share of time in which garbage collection paused the JVM. Above 1 % the heap is too small: raise the agent's"
-                    + " memory limit.",
+            "Share of time in which garbage collection paused the JVM. Above 1 % the heap is too small: raise the chart's"
+                    + " value heap, and the memory limit with it.",
             "sum by (@node) (rate(jvm_gc_pause_seconds_sum{@}[$__rate_interval])" + OF_AGENTS + ")");
 
     private static final Table AGENTS = Table.highest(

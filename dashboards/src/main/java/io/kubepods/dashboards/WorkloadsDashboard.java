@@ -14,7 +14,7 @@ final class WorkloadsDashboard {
                     "The highest need of all replicas in the time range. Apply a whole row, so that the QoS class stays; only a BestEffort"
                             + " pod becomes Burstable. Do not lower a value whose cell is empty: less than a day was observed, it was raised in the last day, or it is withheld."
                             + " A container that ends before it is scraped gets limits, because its current ones are unknown."
-                            + " Lower a memory limit by at most half in a day. `kubectl kubepods advise` does that, and also respects autoscalers.",
+                            + " Lower a memory limit by at most half in a day. `kubectl kubepods advise` does that, and also respects autoscalers and a pod's own resources.",
                     value("Observed", Unit.AGE, Needs.observedSeconds()),
                     value("requests.cpu", Unit.MILLICORES, Needs.CPU.requestToWrite()),
                     value("requests.memory", Unit.MEBIBYTES, Needs.MEMORY.requestToWrite()),
