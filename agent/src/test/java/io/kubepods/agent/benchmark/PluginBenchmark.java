@@ -68,8 +68,10 @@ class PluginBenchmark {
             }
             String pod = JsonMapper.shared().readTree(explanation).path("pod").asString();
             cluster.addPod("cart", pod, "node-007", "");
-            assertTrue(run(cluster, "explain", pod).contains("throttled in"));
-            assertEquals(List.of("agent-node-007"), List.copyOf(cluster.asked));
+            for (int i = 0; i < 3; i++) { // the first call writes the class archive
+                assertTrue(run(cluster, "explain", pod).contains("throttled in"));
+                assertEquals(List.of("agent-node-007"), List.copyOf(cluster.asked));
+            }
         } finally {
             agents.forEach(HttpServer::close);
         }
