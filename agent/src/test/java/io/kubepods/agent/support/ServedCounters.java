@@ -4,12 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.exposition.MetricSource;
+import io.kubepods.agent.metrics.MetricSettings;
+import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.metrics.Profile;
 import io.kubepods.agent.support.Exposition.Sample;
+import io.kubepods.sampler.NodeSampler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Checks that no counter falls as long as its subject is the same. */
@@ -74,5 +79,12 @@ public final class ServedCounters {
                 .filter(sample -> sample.label(label).equals(value))
                 .mapToDouble(Sample::value)
                 .sum();
+    }
+
+    /** Scrapes kubepods_container_problem with the smallest profile. */
+    public static List<Exposition.Sample> problems(NodeSampler sampler) throws IOException {
+        MetricSettings settings = new MetricSettings(
+                Map.of(), Profile.of("alerts", List.of()), Set.of(), MetricSettings.DEFAULT.advice());
+        return Exposition.of(read(new NodeMetrics(sampler, settings), Format.TEXT), "kubepods_container_problem");
     }
 }

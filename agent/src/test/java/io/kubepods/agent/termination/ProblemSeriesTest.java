@@ -6,19 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
-import io.kubepods.agent.exposition.Format;
-import io.kubepods.agent.metrics.MetricSettings;
-import io.kubepods.agent.metrics.NodeMetrics;
-import io.kubepods.agent.metrics.Profile;
 import io.kubepods.agent.pods.ApiPods;
-import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.reporter.ProblemTracker;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -148,12 +141,7 @@ class ProblemSeriesTest extends EndsNode {
     private List<String> scrapeAfter(int seconds) throws IOException {
         second += seconds - 1;
         ticks(1);
-        MetricSettings settings = new MetricSettings(
-                Map.of(), Profile.of("alerts", List.of()), Set.of(), MetricSettings.DEFAULT.advice());
-        return Exposition.of(
-                        ServedCounters.read(new NodeMetrics(sampler, settings), Format.TEXT),
-                        "kubepods_container_problem")
-                .stream()
+        return ServedCounters.problems(sampler).stream()
                 .map(each -> String.join(" ", new TreeMap<>(each.labels()).values()))
                 .toList();
     }

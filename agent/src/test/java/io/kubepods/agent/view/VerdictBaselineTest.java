@@ -6,10 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.kubepods.GoldenFile;
 import io.kubepods.agent.Node;
 import io.kubepods.agent.cli.Config;
-import io.kubepods.agent.exposition.Format;
-import io.kubepods.agent.metrics.MetricSettings;
-import io.kubepods.agent.metrics.NodeMetrics;
-import io.kubepods.agent.metrics.Profile;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.ServedCounters;
@@ -21,7 +17,6 @@ import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -98,12 +93,7 @@ class VerdictBaselineTest {
 
     /** Call before any report, which reads more files than this profile. */
     private static Set<List<String>> exported(NodeSampler sampler) throws IOException {
-        MetricSettings settings = new MetricSettings(
-                Map.of(), Profile.of("alerts", List.of()), Set.of(), MetricSettings.DEFAULT.advice());
-        return Exposition.of(
-                        ServedCounters.read(new NodeMetrics(sampler, settings), Format.TEXT),
-                        "kubepods_container_problem")
-                .stream()
+        return ServedCounters.problems(sampler).stream()
                 .map(Exposition.Sample::labels)
                 .map(labels -> List.of(
                         (labels.getOrDefault("namespace", "") + "/" + labels.get("pod")).replaceFirst("^/", ""),
