@@ -104,6 +104,7 @@ final class CgroupOomCounters {
     int age;
 
     boolean isRemoved;
+    private int removedAtAge;
 
     CgroupOomCounters(Cgroup cgroup, @Nullable CgroupOomCounters parent) {
         this.cgroup = cgroup;
@@ -116,6 +117,7 @@ final class CgroupOomCounters {
     void removed() {
         updateLimits(); // they may have been read after the last update
         isRemoved = true;
+        removedAtAge = age;
     }
 
     /** Returns true for a sandbox container, whose kills are the pod's. A container with a name is never a sandbox. */
@@ -340,6 +342,19 @@ final class CgroupOomCounters {
         return counters[counter] == ooms ? unexplained - localOoms.now : unexplained;
     }
 
+    /**
+     * Returns the unexplained events that must belong to removed children. Those that a pod has counted since the previous tick may belong to a
+     * container that was created after the last listing.
+     */
+    long ofRemovedChildren(int counter) {
+        long earlier = counters[counter].before - counters[counter].removed - (counter == OOMS ? localOoms.before : 0);
+        for (int i = 0; i < children.size(); i++) {
+            CgroupOomCounters child = children.get(i);
+            earlier -= child.age > 1 ? child.counters[counter].before : child.counters[counter].now;
+        }
+        return Math.max(0, pod == null ? unexplained(counter) : Math.min(earlier, unexplained(counter)));
+    }
+
     /** Returns how many group kills have caused the unrecorded kills: at least one in each container. */
     long leastGroupKills() {
         long inChildren = 0;
@@ -356,7 +371,13 @@ final class CgroupOomCounters {
      * first.
      */
     void updateComplete() {
-        isComplete = (isRemoved && parent != null) ? parent.isComplete : hasSettled();
+        if (!isRemoved || parent == null) {
+            isComplete = hasSettled();
+            return;
+        }
+        // Its last kills may be among those that its pod has counted in this tick, which wait for the next listing.
+        boolean mayGetMore = age == removedAtAge + 1 && parent.pod != null && parent.kills.isRising();
+        isComplete = parent.isComplete && !mayGetMore;
     }
 
     private boolean hasSettled() {

@@ -39,12 +39,11 @@ final class OomAttribution {
      * @param mayHaveUnseenChildren true if the only child that is known to be removed need not be the right one
      */
     void assignToRemoved(CgroupOomCounters parent, PodSource source, boolean mayHaveUnseenChildren) {
-        long ooms = Math.max(0, parent.unexplained(OOMS));
         if (parent.unexplained(KILLS) <= 0 && parent.unexplained(GROUP_KILLS) <= 0) {
-            parent.ooms.removed += parent.ooms.hasRisen() ? 0 : ooms; // nothing was killed
+            parent.ooms.removed += parent.ooms.hasRisen() ? 0 : Math.max(0, parent.unexplained(OOMS)); // nothing was killed
             return;
         }
-        long[] left = {Math.max(0, parent.unexplained(KILLS)), Math.max(0, parent.unexplained(GROUP_KILLS)), ooms};
+        long[] left = {parent.ofRemovedChildren(KILLS), parent.ofRemovedChildren(GROUP_KILLS), parent.ofRemovedChildren(OOMS)};
         if (parent.pod != null) {
             assignToLoggedContainers(parent, parent.pod, left);
         } else {

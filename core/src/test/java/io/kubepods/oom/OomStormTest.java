@@ -180,6 +180,17 @@ class OomStormTest {
         assertAllAreCountedOnce();
     }
 
+    /** Kills are recorded after ten ticks even if more arrive. The storms end there, because later kills could hide one that is counted twice. */
+    @Test
+    void untilTheLongestWait() {
+        for (int storm = 0; storm < 10; storm++) {
+            for (int i = 0; i < 11; i++) {
+                tick(90);
+            }
+            assertAllAreCountedOnce();
+        }
+    }
+
     /** The agent is killed repeatedly, and OOMs happen while it is down. */
     @Test
     void withRestarts() {
