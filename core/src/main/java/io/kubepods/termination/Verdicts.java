@@ -22,8 +22,11 @@ public final class Verdicts {
 
     private static final Duration KILL_TO_REMOVAL = Duration.ofSeconds(10);
 
-    /** After a run of this length, the kubelet restarts a container without a back-off. A short run can also end before the status shows its sandbox. */
+    /** After a run of this length, the kubelet restarts a container without a back-off. */
     private static final Duration LONG_RUN = Duration.ofMinutes(10);
+
+    /** The first restart has no back-off either. But a shorter run can end before the status shows its sandbox. */
+    private static final Duration LONG_FIRST_RUN = Duration.ofMinutes(1);
 
     private Verdicts() {}
 
@@ -94,10 +97,12 @@ public final class Verdicts {
         if (sandbox == null || exit == null || startedAt == null || pod.info().hasEnded() || lifecycle.isDeleted()) {
             return false;
         }
+        // The previous instance has the restart count of the current one.
+        boolean isFirst = container.restarts() == (container.current() ? 0 : 1);
         return sandbox.since().isAfter(time)
                 && !exit.isLost()
                 && lifecycle.container(container.name()).restartsAfter(exit)
-                && Duration.between(startedAt, time).compareTo(LONG_RUN) >= 0
+                && Duration.between(startedAt, time).compareTo(isFirst ? LONG_FIRST_RUN : LONG_RUN) >= 0
                 && (container.current() || current(pod, container.name()).allMatch(each -> each.exit() == null));
     }
 

@@ -94,11 +94,12 @@ class KillersTest extends EndsNode {
 
     @ParameterizedTest
     @CsvSource({
-        "6.18.1-talos, NOW+1, oom_handler_killed",
-        "6.18.1-talos, NOW-101, probe_failed",
-        "6.18.1, NOW+1, probe_failed"
+        "6.18.1-talos, NOW+1, killed oom_handler_killed",
+        "6.18.1-talos, NOW-101, killed probe_failed",
+        "6.18.1, NOW+1, stopped stopped"
     })
-    void withoutTheLogALostSandboxOnTalosIsAHint(String kernel, String sandboxSince, String id) throws IOException {
+    void withoutTheLogALostSandboxOnTalosIsAHint(String kernel, String sandboxSince, String verdict)
+            throws IOException {
         Files.writeString(node.procfs.resolve("sys/kernel/osrelease"), kernel);
         installAgent();
         ticks(20);
@@ -107,8 +108,8 @@ class KillersTest extends EndsNode {
                 SPEC,
                 "conditions: [{type: PodReadyToStartContainers, status: 'True', lastTransitionTime: " + sandboxSince
                         + "}], " + exit(1, 137, "Error, startedAt: NOW-100"));
-        assertEquals("killed " + id, verdict());
-        assertHas("Suspicion", line());
+        assertEquals(verdict, verdict());
+        assertHas(verdict.startsWith("killed") ? "Suspicion" : "sandbox was lost", line());
     }
 
     @ParameterizedTest

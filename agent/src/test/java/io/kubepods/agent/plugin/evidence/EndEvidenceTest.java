@@ -262,6 +262,9 @@ class EndEvidenceTest {
         "2, 50, 9000, 4, stopped",
         "0, 9000, 9000, 4, exited",
         "2, 50, 110, 4, error",
+        "2, 50, 400, 1, stopped",
+        "2, 50, 400, 2, error",
+        "2, 450, 400, 1, error",
         "2, 99, 100, 1, error",
         "2, 120, 110, 1, error"
     })
