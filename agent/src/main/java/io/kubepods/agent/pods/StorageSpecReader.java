@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
 /** Reads what a pod's spec says about disk space. The spec was parsed with {@link PodFields}. */
@@ -17,13 +18,6 @@ final class StorageSpecReader {
     private StorageSpecReader() {}
 
     static StorageSpec read(JsonNode spec) {
-        Map<String, Long> limits = new HashMap<>();
-        for (JsonNode container : spec.path("containers")) {
-            long limit = bytes(container, "limits");
-            if (limit > 0) {
-                limits.put(text(container, "name"), limit);
-            }
-        }
         List<StorageSpec.Volume> volumes = new ArrayList<>();
         for (JsonNode volume : spec.path("volumes")) {
             if (canFill(volume)) {
@@ -35,9 +29,28 @@ final class StorageSpecReader {
                         QuantityReader.bytes(emptyDir.path("sizeLimit"))));
             }
         }
-        StorageSpec read =
-                new StorageSpec(sum(spec, "requests"), sum(spec, "limits"), Map.copyOf(limits), List.copyOf(volumes));
+        StorageSpec read = new StorageSpec(
+                sum(spec, "requests"),
+                sum(spec, "limits"),
+                limits(spec.path("containers"), container -> true),
+                limits(spec.path("initContainers"), StorageSpecReader::isSidecar),
+                List.copyOf(volumes));
         return read.equals(StorageSpec.NONE) ? StorageSpec.NONE : read;
+    }
+
+    private static Map<String, Long> limits(JsonNode containers, Predicate<JsonNode> which) {
+        Map<String, Long> limits = new HashMap<>();
+        for (JsonNode container : containers) {
+            long limit = bytes(container, "limits");
+            if (limit > 0 && which.test(container)) {
+                limits.put(text(container, "name"), limit);
+            }
+        }
+        return Map.copyOf(limits);
+    }
+
+    private static boolean isSidecar(JsonNode initContainer) {
+        return text(initContainer, "restartPolicy").equals("Always");
     }
 
     static boolean canFill(JsonNode volume) {
@@ -54,7 +67,7 @@ final class StorageSpecReader {
         long starting = 0;
         for (JsonNode container : spec.path("initContainers")) {
             starting = Math.max(starting, running + bytes(container, kind));
-            running += text(container, "restartPolicy").equals("Always") ? bytes(container, kind) : 0;
+            running += isSidecar(container) ? bytes(container, kind) : 0;
         }
         for (JsonNode container : spec.path("containers")) {
             running += bytes(container, kind);

@@ -157,7 +157,7 @@ final class SummaryReader {
                 uid,
                 new PodDisk(
                         pod.namespace() + "/" + pod.name(),
-                        pod.storage(),
+                        pod.storage().enforcedBy(source.node().kubeletMinor()),
                         pod.info().spec().priority(),
                         now,
                         bytes,

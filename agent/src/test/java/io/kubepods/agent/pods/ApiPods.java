@@ -30,6 +30,11 @@ public final class ApiPods {
         store.remove(pod);
     }
 
+    public void setKubelet(String version) {
+        store.setNode(NodeStatusReader.status(
+                YAMLMapper.shared().readTree("nodeInfo: {kubeletVersion: " + version + "}"), null));
+    }
+
     public void expire() {
         store.expire();
     }

@@ -152,6 +152,23 @@ class DiskSpaceTest {
         assertEquals(mib * MIB, StorageSpecReader.read(spec).limit());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "v1.36.2, Always, ''",
+        "v1.37.0, '', ''",
+        "v1.37.0, Always, '58 uses 19Mi of container main''s ephemeral-storage limit of 20Mi. …'"
+    })
+    void onlyNewKubeletsEnforceASidecarsOwnLimit(String kubelet, String policy, String expected) throws IOException {
+        pods.setKubelet(kubelet);
+        change("container", pod -> {
+            ObjectNode main = pod.withObject("/spec/containers/0").put("restartPolicy", policy);
+            pod.withArray("/spec/containers").remove(0);
+            pod.withArray("/spec/initContainers").add(main);
+        });
+        minutes(1, (summary, minute) -> {});
+        assertVerdict(expected, "container");
+    }
+
     @Test
     void thePodThatFillsTheDiskHasTheProblem() throws IOException {
         change(

@@ -103,8 +103,8 @@ public final class StorageNearLimit implements Check {
         List<Limit> limits = new ArrayList<>();
         if (spec.limit() > 0) {
             Use parts = use(pod, part -> true, spec.limit());
-            boolean isPartial =
-                    spec.containerLimits().size() < facts.spec().containers().size();
+            boolean isPartial = facts.spec().containers().stream()
+                    .anyMatch(each -> !spec.containerLimits().containsKey(each.name()));
             limits.add(new Limit(
                     "its ephemeral-storage limit",
                     spec.limit(),
