@@ -131,7 +131,7 @@ class VerdictEventsTest extends EndsNode {
     @ParameterizedTest
     @CsvSource({"shop, shop/hog", "secret, a pod of another namespace"})
     void anEvictionNamesOnlyPodsOfItsNamespace(String namespace, String shown) {
-        evictBeside(namespace, "hog");
+        evictBeside(namespace + "/hog");
         assertEquals("EvictionCause", reasons());
         assertHas("before, " + shown + " grew by", message(0));
         assertHas("Limit or reserve the memory of " + shown + ".", message(0));
@@ -143,18 +143,26 @@ class VerdictEventsTest extends EndsNode {
     }
 
     @Test
+    void aForeignNameIsNotHiddenInsideAnOwnOne() {
+        evictBeside("shop/hog", "hop/hog");
+        assertHas("shop/hog grew by", message(0));
+        assertHas("a pod of another namespace grew by", message(0));
+    }
+
+    @Test
     void aLongVerdictKeepsItsFix() {
-        evictBeside("shop", "a".repeat(253), "b".repeat(253));
+        evictBeside("shop/" + "a".repeat(253), "shop/" + "b".repeat(253));
         assertTrue(line().length() > 940, line());
         assertTrue(message(0).length() <= 940, message(0));
         assertTrue(message(0).endsWith("covers this pod's use protects it."), message(0));
     }
 
-    private void evictBeside(String namespace, String... names) {
+    private void evictBeside(String... names) {
         for (int i = 0; i < names.length; i++) {
             run(2 + i);
+            String[] parts = names[i].split("/", -1);
             pods.put(ApiPods.read("{metadata: {namespace: %s, name: %s, uid: %s}, spec: {containers: [{name: main}]}}"
-                    .formatted(namespace, names[i], PlainNode.uid(2 + i))));
+                    .formatted(parts[0], parts[1], PlainNode.uid(2 + i))));
         }
         ticks(60);
         for (int i = 0; i < names.length; i++) {
