@@ -40,10 +40,13 @@ final class OomAttribution {
      */
     void assignToRemoved(CgroupOomCounters parent, PodSource source, boolean mayHaveUnseenChildren) {
         if (parent.unexplained(KILLS) <= 0 && parent.unexplained(GROUP_KILLS) <= 0) {
-            parent.ooms.removed += parent.ooms.hasRisen() ? 0 : Math.max(0, parent.unexplained(OOMS)); // nothing was killed
+            parent.ooms.removed +=
+                    parent.ooms.hasRisen() ? 0 : Math.max(0, parent.unexplained(OOMS)); // nothing was killed
             return;
         }
-        long[] left = {parent.ofRemovedChildren(KILLS), parent.ofRemovedChildren(GROUP_KILLS), parent.ofRemovedChildren(OOMS)};
+        long[] left = {
+            parent.ofRemovedChildren(KILLS), parent.ofRemovedChildren(GROUP_KILLS), parent.ofRemovedChildren(OOMS)
+        };
         if (parent.pod != null) {
             assignToLoggedContainers(parent, parent.pod, left);
         } else {
