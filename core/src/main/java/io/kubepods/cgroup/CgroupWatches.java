@@ -33,6 +33,7 @@ public final class CgroupWatches implements Inotify.Change {
     private final Map<Integer, Cgroup> watched = new HashMap<>();
     private @Nullable Inotify watches;
     private boolean hasMoved;
+    private boolean hasPidsEvent;
     private final List<Cgroup> written = new ArrayList<>();
 
     /** Call before the first refresh. */
@@ -51,6 +52,13 @@ public final class CgroupWatches implements Inotify.Change {
             each.accept(written.get(i));
         }
         written.clear();
+    }
+
+    /** Returns true if pids.events of any cgroup has changed since the last call. */
+    public boolean takePidsEvent() {
+        boolean had = hasPidsEvent;
+        hasPidsEvent = false;
+        return had;
     }
 
     private void addWritten(Cgroup cgroup) {
@@ -108,6 +116,7 @@ public final class CgroupWatches implements Inotify.Change {
             hasMoved = true;
         } else if (isRefusal) {
             cgroup.hasPidsEvent = true;
+            hasPidsEvent = true;
         } else if (isControl) {
             for (Cgroup child : cgroup.children) {
                 child.sample().invalidateAll();

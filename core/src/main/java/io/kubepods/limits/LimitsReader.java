@@ -75,8 +75,8 @@ public final class LimitsReader {
         refusals.remove(cgroup);
     }
 
-    public void tick(long now) {
-        refusals.read(false, now);
+    public void tick(boolean hasPidsEvent, long now) {
+        refusals.tick(hasPidsEvent, now);
         files.beginRound(false);
         int searches = SEARCHES_PER_TICK;
         for (int i = 0; i < tracks.size(); i++) {
@@ -131,7 +131,7 @@ public final class LimitsReader {
     }
 
     public void readForReport(long now) {
-        refusals.read(true, now);
+        refusals.readAll(now);
         files.beginRound(true);
         tracks.forEach(track -> search(track, now));
     }

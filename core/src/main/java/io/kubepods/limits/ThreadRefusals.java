@@ -30,6 +30,9 @@ final class ThreadRefusals {
     /** A container's cgroup is removed within this time after its last process has ended. */
     private static final long REMOVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    /** Without an event, ticks look only this often for counters that are due. Looking at each in every tick took 3 % of the agent's CPU time. */
+    private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final KernelFile eventsFile = file("pids.events");
     private final KernelFile localFile = file("pids.events.local");
     private final KernelFile maxFile = file("pids.max");
@@ -43,6 +46,7 @@ final class ThreadRefusals {
     private final SingleValue single = new SingleValue();
     private final IdentityHashMap<Cgroup, Counter> byCgroup = new IdentityHashMap<>();
     private final List<Counter> all = new ArrayList<>();
+    private final Recheck search = new Recheck(0);
     private long now;
 
     /** The refusals of a container, or those at the limit of a pod or of all pods. */
@@ -125,14 +129,23 @@ final class ThreadRefusals {
         all.remove(byCgroup.remove(cgroup));
     }
 
-    void read(boolean isForReport, long time) {
+    /** @param hasEvent true if inotify has reported a change in any cgroup */
+    void tick(boolean hasEvent, long time) {
         now = time;
+        if (!search.isDue(SEARCH_NANOS, time) && !hasEvent) {
+            return;
+        }
         for (int i = 0; i < all.size(); i++) {
             Counter each = all.get(i);
-            if (hasChanged(each) || each.recheck.isDue(Recheck.MINUTE, time) || isForReport) {
+            if (hasChanged(each) || each.recheck.isDue(Recheck.MINUTE - SEARCH_NANOS, time)) {
                 read(each);
             }
         }
+    }
+
+    void readAll(long time) {
+        now = time;
+        all.forEach(this::read);
     }
 
     private static boolean hasChanged(Counter counter) {

@@ -226,7 +226,7 @@ public final class NodeReader {
         waits.tick(now);
         host.tick(doesAnyWaitForIo, now);
         memories.tick(now);
-        limits.tick(now);
+        limits.tick(tree.watches().takePidsEvent(), now);
     }
 
     private void written(Cgroup cgroup) {

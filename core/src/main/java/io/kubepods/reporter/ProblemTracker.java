@@ -113,6 +113,7 @@ public final class ProblemTracker {
         updatedAt = now;
         subjects.sort(Comparator.comparingLong(each -> each.tracked.turn));
         List<OngoingProblem> all = new ArrayList<>();
+        boolean hasChanged = false;
         tracked.clear();
         for (Subject subject : subjects) {
             Tracked pod = subject.tracked;
@@ -123,12 +124,15 @@ public final class ProblemTracker {
                 pod.turn = ++turns;
                 pod.version = version;
                 pod.hashOfEnds = ends;
+                List<OngoingProblem> before = pod.problems;
                 pod.problems = ongoing(subject, diagnose(subject, node), now);
+                hasChanged |= !pod.problems.equals(before);
             }
             tracked.put(subject.uid, pod);
             all.addAll(pod.problems);
         }
-        return bounded(all);
+        boolean hasLostPods = all.size() != problems.size() + leftOut.size();
+        return hasChanged || hasLostPods ? bounded(all) : problems;
     }
 
     /** The record of an OOM kill gets its container some seconds later. */
