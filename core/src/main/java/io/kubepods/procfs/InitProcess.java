@@ -19,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 public final class InitProcess {
     static final KernelFile.Name OOM_SCORE_ADJ = new KernelFile.Name("oom_score_adj");
     private static final KernelFile.Name OOM_SCORE = new KernelFile.Name("oom_score");
-    private static final KernelFile.Name STAT = new KernelFile.Name("stat");
 
     private final int pid;
     final long startTime;
@@ -110,30 +109,10 @@ public final class InitProcess {
         return !directory.isKept() && startTime != startTime(reader, directory, now);
     }
 
-    /**
-     * Reads when a process started, in clock ticks since boot: field 22 of /proc/PID/stat. The fields are counted from the last closing
-     * parenthesis, because the name in parentheses may contain some.
-     *
-     * @return {@link Value#ABSENT} if there is no such process
-     */
+    /** Reads when a process started, in clock ticks since boot; {@link Value#ABSENT} if there is no such process. */
     static long startTime(ValueReader reader, KernelDirectory process, long now) {
-        int length = reader.readText(new KernelFile(process, STAT, KernelFile.Use.RARELY), 0, now);
-        byte[] text = reader.text();
-        int at = length - 1;
-        while (at >= 0 && text[at] != ')') {
-            at--;
-        }
-        if (at < 0) {
-            return Value.ABSENT;
-        }
-        at += 2; // field 3, the state
-        for (int field = 3; field < 22; field++) {
-            at = InterfaceFile.endOfWord(text, at, length) + 1;
-        }
-        int end = InterfaceFile.endOfWord(text, at, length);
-        return end < length
-                ? Value.parse(text, at, end)
-                : Value.ABSENT; // at the end of the text the number may be incomplete
+        int length = reader.readText(new KernelFile(process, ProcessStat.FILE, KernelFile.Use.RARELY), 0, now);
+        return ProcessStat.number(reader.text(), length, ProcessStat.START_TIME);
     }
 
     public void close(PosixFiles files) {
