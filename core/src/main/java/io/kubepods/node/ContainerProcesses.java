@@ -70,7 +70,7 @@ final class ContainerProcesses {
         if (known != null && processes.isAlone(known, container.processes(), now)) {
             return known;
         }
-        if (container.inner == null || container.init != null) {
+        if (container.inner() == null || container.init != null) {
             tree.refreshContainer(container.cgroup(), now);
         }
         InitProcess found = processes.find(container.processes(), now);

@@ -7,10 +7,8 @@ import io.kubepods.audit.Finding;
 import io.kubepods.cgroup.Cgroup;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupName;
-import io.kubepods.cgroup.CgroupReader;
-import io.kubepods.cgroup.CpuMax;
+import io.kubepods.cgroup.ContainerCgroups;
 import io.kubepods.cgroup.CpuStat;
-import io.kubepods.cgroup.MemoryEvents;
 import io.kubepods.cgroup.Value;
 import io.kubepods.growth.FloorHistory;
 import io.kubepods.growth.Forecast;
@@ -35,12 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One existing container: its cgroup, its first process and its name. A restarted container gets a new object.
- *
- * <p>crun creates a second cgroup inside the scope, with the same limits and all the processes. Both levels are one container
- * with one limit. Values that the kernel keeps per level (quota, throttling) come from the level with the smaller quota, or from
- * the inner one if the quotas are equal. Values that include descendants, and cpu.weight, come from the scope.
  */
-public final class ContainerState implements AuditedContainer, LimitedContainer {
+public final class ContainerState extends ContainerCgroups implements AuditedContainer, LimitedContainer {
     /** 1 % of the last minute. A container that waits less is idle, even if its pod is throttled in every period. */
     private static final long MIN_WAIT_MICROS = ThrottleWindow.LENGTH.toMillis() * 10;
 
@@ -48,11 +42,7 @@ public final class ContainerState implements AuditedContainer, LimitedContainer 
     private static final long START_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private final PodState pod;
-    private final Cgroup cgroup;
     private final String id;
-
-    @Nullable
-    Cgroup inner;
 
     @Nullable
     InitProcess init;
@@ -109,24 +99,14 @@ public final class ContainerState implements AuditedContainer, LimitedContainer 
     final SandboxDetector sandbox = new SandboxDetector(this);
 
     ContainerState(PodState pod, Cgroup cgroup) {
+        super(cgroup);
         this.pod = pod;
-        this.cgroup = cgroup;
         id = Objects.requireNonNull(cgroup.name().containerId());
     }
 
     @Override
     public PodState pod() {
         return pod;
-    }
-
-    @Override
-    public Cgroup cgroup() {
-        return cgroup;
-    }
-
-    /** The cgroup that crun creates below the container's own, with its processes in it; null for other runtimes. */
-    public @Nullable Cgroup inner() {
-        return inner;
     }
 
     /** 64 hex digits. */
@@ -190,23 +170,9 @@ public final class ContainerState implements AuditedContainer, LimitedContainer 
         return processCount;
     }
 
-    /** The cgroup that contains its processes. */
-    @Override
-    public Cgroup processes() {
-        return inner == null ? cgroup : inner;
-    }
-
     /** True if it is one of {@link NodeModel#shownContainers}. */
     public boolean isShown() {
         return isShown;
-    }
-
-    /** Reads files of both levels, except those known to be unchanged. */
-    void read(CgroupReader reader, CgroupFile[] files, long now) {
-        reader.read(cgroup, files, now);
-        if (inner != null) {
-            reader.read(inner, files, now);
-        }
     }
 
     /** Looks up the name again. Returns true if anything has changed. */
@@ -221,71 +187,9 @@ public final class ContainerState implements AuditedContainer, LimitedContainer 
         return !Objects.equals(container, before);
     }
 
-    /** True if the file could not be read at one of two levels. Then the container's value is unknown too. */
-    private boolean isPartlyUnreadable(CgroupFile file) {
-        return inner != null
-                && (inner.sample().isUnread(file) || cgroup.sample().isUnread(file));
-    }
-
-    /** The level with the smaller quota; the inner one if both are equal or there is no quota. */
-    Cgroup cpuLevel() {
-        CpuMax outer = cgroup.sample().cpuMax();
-        boolean outerHolds = outer.hasQuota() && !(processes().sample().cpuMax().cores() <= outer.cores());
-        return outerHolds ? cgroup : processes();
-    }
-
     /** The throttling counters of cpu.stat, from the level that has the quota. They continue if the quota moves to the other level. */
     public long throttling(CpuStat key) {
         return quota.get(key);
-    }
-
-    @Override
-    public CpuMax cpuMax() {
-        return isPartlyUnreadable(CgroupFile.CPU_MAX)
-                ? CpuMax.UNKNOWN
-                : cpuLevel().sample().cpuMax();
-    }
-
-    /** A limit of this container: the smaller value of the two levels. */
-    @Override
-    public long limit(CgroupFile file) {
-        if (isPartlyUnreadable(file)) {
-            return Value.ABSENT;
-        }
-        long outer = cgroup.sample().single(file);
-        long own = processes().sample().single(file);
-        return own == Value.ABSENT ? outer : outer == Value.ABSENT ? own : Math.min(own, outer);
-    }
-
-    /** memory.oom.group: 1 if it is 1 at either level, because the kernel uses the highest cgroup that has it. */
-    @Override
-    public long oomGroup() {
-        CgroupFile file = CgroupFile.MEMORY_OOM_GROUP;
-        return isPartlyUnreadable(file)
-                ? Value.ABSENT
-                : Math.max(cgroup.sample().single(file), processes().sample().single(file));
-    }
-
-    /** cpu.max.burst of the level that has the quota, in microseconds. */
-    public long cpuBurst() {
-        return isPartlyUnreadable(CgroupFile.CPU_MAX)
-                ? Value.ABSENT
-                : cpuLevel().sample().single(CgroupFile.CPU_MAX_BURST);
-    }
-
-    /** Events at this container's own limit: the sum of both levels. */
-    public long localEvents(MemoryEvents key) {
-        if (isPartlyUnreadable(CgroupFile.MEMORY_EVENTS_LOCAL)) {
-            return Value.ABSENT;
-        }
-        long outer = cgroup.sample().memoryEventsLocal(key);
-        long own = inner == null ? Value.ABSENT : inner.sample().memoryEventsLocal(key);
-        return own == Value.ABSENT ? outer : outer == Value.ABSENT ? own : own + outer;
-    }
-
-    /** The lowest CPU limit from this container up to the root, in cores; NaN if there is none. */
-    public double effectiveCpuLimit() {
-        return processes().leastCpuLimit();
     }
 
     /**
@@ -468,7 +372,7 @@ public final class ContainerState implements AuditedContainer, LimitedContainer 
         if (!isPartlyUnreadable(CgroupFile.CPU_MAX)) { // otherwise the level with the quota is unknown
             quota.read(cpuLevel());
         }
-        stalled.read(cgroup, inner, pod.cgroup(), pod.throttledMicros());
+        stalled.read(cgroup, inner(), pod.cgroup(), pod.throttledMicros());
     }
 
     @Override

@@ -305,8 +305,8 @@ public final class NodeModel {
 
     private void setInner(Cgroup changed, @Nullable Cgroup inner) {
         ContainerState container = containerOf(changed.parent());
-        if (container != null && (inner != null || container.inner == changed)) {
-            container.inner = inner;
+        if (container != null && (inner != null || container.inner() == changed)) {
+            container.setInner(inner);
         }
     }
 

@@ -319,7 +319,7 @@ public final class NodeReader {
         if (!containerProcesses.read(container, memory.totalPages(), now)) {
             return there;
         }
-        Cgroup inner = container.inner;
+        Cgroup inner = container.inner();
         if (inner != null) {
             there &= reader.read(inner, CONTAINER_FILES, now);
         }

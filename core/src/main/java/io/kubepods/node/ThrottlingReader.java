@@ -165,7 +165,7 @@ final class ThrottlingReader {
     /** Call after cpu.stat of the container and of its pod. */
     private void account(ContainerState container, boolean hasPodQuota) {
         boolean isNew = container.ticksSeen < TICKS_WITH_LIMITS;
-        Cgroup inner = container.inner;
+        Cgroup inner = container.inner();
         boolean hasOneQuota = !isNew && inner == null && !hasPodQuota;
         if (mustReadLimits(container.cgroup(), container.ticksSeen, container.hasPeriods(), container.throttle())) {
             reader.readAnew(container.cgroup(), LIMIT, now);
@@ -210,7 +210,7 @@ final class ThrottlingReader {
     }
 
     private boolean mayBeThrottled(ContainerState container) {
-        Cgroup inner = container.inner;
+        Cgroup inner = container.inner();
         return !isKnownSandbox(container)
                 && (mayBeThrottled(container.cgroup(), container.ticksSeen, container.hasPeriods())
                         || (inner != null && hasQuota(inner)));
@@ -230,7 +230,7 @@ final class ThrottlingReader {
 
     /** A number that rises whenever the container is throttled. */
     private static long throttleCount(ContainerState container) {
-        return throttleCount(container.cgroup()) + throttleCount(container.inner);
+        return throttleCount(container.cgroup()) + throttleCount(container.inner());
     }
 
     private static long throttleCount(@Nullable Cgroup cgroup) {

@@ -250,8 +250,8 @@ final class WaitsReader {
         long all = Math.max(0, sample.memoryEvents(MemoryEvents.MAX));
         if (all > 0) {
             reader.readLocalEvents(container.cgroup(), now);
-            if (container.inner != null) {
-                reader.readLocalEvents(container.inner, now);
+            if (container.inner() != null) {
+                reader.readLocalEvents(container.inner(), now);
             }
         }
         long ofItsOwn = Math.max(0, container.localEvents(MemoryEvents.MAX));
