@@ -103,7 +103,7 @@ class ExplainTest {
                              Events (kubectl kubepods explain reads them).
 
                 Burstable, because container api has a CPU request of 100m, but a limit of 200m.
-                When memory is short: evicted as number 1 of 4.
+                If the node runs short of memory, it is number 1 of 4 to be evicted.
 
                 Pod 3f755886-27c0-4060-a42d-a8f54273eea4
                   FILE              ASKED                  EXPECTED                  KERNEL SAYS   VERDICT
@@ -208,7 +208,7 @@ class ExplainTest {
                 text.contains("Container api's limits.cpu is -200m, which the API server would reject. Write it"
                         + " like 250m or 2.\n"),
                 text);
-        assertTrue(text.lines().anyMatch(line -> line.matches("  memory.max +- +- +178257920 +spec unknown")), text);
+        assertTrue(text.lines().anyMatch(line -> line.matches("  memory.max +- +- +178257920 +not compared")), text);
     }
 
     @Test

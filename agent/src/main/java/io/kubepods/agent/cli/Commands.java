@@ -77,6 +77,8 @@ public final class Commands implements Callable<Integer> {
      */
     private static final Map<String, String> FORMER_FLAGS = Map.of();
 
+    private static final List<String> NAMESPACE_FLAGS = List.of("-n", "--namespace", "-A", "--all-namespaces");
+
     /** The kubelet mounts it into every pod, unless automountServiceAccountToken is false. */
     private static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
 
@@ -177,6 +179,10 @@ public final class Commands implements Callable<Integer> {
                 String flag = argument.replaceFirst("=.*", "");
                 if (formerFlags.containsKey(flag)) {
                     return flag + " " + formerFlags.get(flag) + ".";
+                }
+                if (NAMESPACE_FLAGS.contains(flag)) {
+                    return flag
+                            + " is a flag of kubectl kubepods. This program covers all namespaces of one node. Name a pod as NAMESPACE/POD.";
                 }
             }
             CommandLine command = unknown.getCommandLine();

@@ -44,9 +44,9 @@ final class AdviceSentences {
             case EXCLUSIVE_CPUS -> "its whole cores may be exclusive";
             case NODE_SIZE -> "it needs more, but the node is too small";
             case HIGHEST_CONTAINER_LIMIT -> "no container may have more";
-            case SUM_OF_REQUESTS -> "it must cover the sum of its containers' requests";
+            case SUM_OF_REQUESTS -> "it must cover the sum of its containers' requests, rounded up";
             case RAISED_WITH_PROBLEM -> "at least, because it has a problem with this resource now";
-            case HAS_PROBLEM -> "no advice, because it has a problem with this resource now";
+            case HAS_PROBLEM -> "no advice while it has a problem with this resource";
             case NOT_OBSERVED, SHORT_RUN -> "no advice, because it was not observed long enough";
             case START_NOT_SEEN -> "no advice, because the agent did not see its start";
             case HEAP_FOLLOWS_LIMIT -> "no advice, because a lower limit may shrink its heap";

@@ -55,7 +55,7 @@ final class AuditSentences {
             case RESIZING -> "resize in progress";
             case NOT_THERE ->
                 file.file().is(EnforcedFile.OOM_SCORE_ADJ) ? "no visible process" : "not supported by this kernel";
-            case UNKNOWN -> "spec unknown";
+            case UNKNOWN -> "not compared";
         };
     }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * Burstable, because container api has a CPU request of 100m, but a limit of 200m.
- * When memory is short: evicted as number 1 of 12.
+ * If the node runs short of memory, it is number 1 of 12 to be evicted.
  *
  * Container api
  *   FILE        ASKED               EXPECTED       KERNEL SAYS    VERDICT
@@ -52,9 +52,9 @@ public final class SpecText {
         }
         line(
                 pod.evictionRank() != null
-                        ? "When memory is short: evicted as number " + pod.evictionRank() + " of " + pod.evictionRanks()
-                                + "."
-                        : "When memory is short: not evicted, or unknown.");
+                        ? "If the node runs short of memory, it is number " + pod.evictionRank() + " of "
+                                + pod.evictionRanks() + " to be evicted."
+                        : "It has no place in the order of evictions: it is critical, has ended, or its spec is unknown.");
         line("");
         line("Pod " + pod.uid());
         files(pod.files());

@@ -159,6 +159,13 @@ class CommandsTest {
                 "Unknown option: '--web.config-file=x'. Did you mean --web.config.file? See --help.",
                 Map.of(),
                 "--web.config-file=x");
+        complains(
+                "-n is a flag of kubectl kubepods. This program covers all namespaces of one node. Name a pod as NAMESPACE/POD.",
+                Map.of(),
+                "explain",
+                "cart",
+                "-n",
+                "shop");
         complains("Unmatched argument at index 0: 'serf'. Did you mean serve? See --help.", Map.of(), "serf");
         complains("Unknown option: '--xyz'. See --help.", Map.of(), "--xyz");
     }

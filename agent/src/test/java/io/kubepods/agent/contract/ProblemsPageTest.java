@@ -25,6 +25,7 @@ class ProblemsPageTest {
             - The worst problem comes first. Its `severity` is from 1 to 100, and is the `trouble` of its container in `top`.
             - A problem that another one explains is named only in that one's evidence.
             - An end has its full severity for ten minutes, and then half of it. It becomes a note after an hour if the container runs again.
+            - `top` leaves out deleted pods. `incidents` and `explain` still have their ends.
             - A note has severity 0 and is no trouble.
             - "No problem found" covers only what was checked. A check that lacks its input is listed under "Not checked".
             """;

@@ -64,7 +64,7 @@ public final class ThrottledInBursts implements Check {
         }
         if (seconds(cpu) > 0) {
             problem.evidence(
-                    "In the last hour, the agent saw most periods throttled in " + count(seconds(cpu), "second") + ".");
+                    "The last hour had " + count(seconds(cpu), "second") + " in which most periods were throttled.");
         }
         return problem;
     }

@@ -33,7 +33,8 @@ public final class MemoryHog implements Check {
                 "memory_hog",
                 Scope.POD,
                 "The pod holds at least 50 % more memory than it requests, without page cache. It is the main cause of a shortage for which other"
-                        + " pods wait now, or were evicted or OOM-killed in the last ten minutes.",
+                        + " pods wait now, or were evicted or OOM-killed in the last ten minutes. After such an end, it is reported even if it has"
+                        + " freed the memory.",
                 FIX);
     }
 
@@ -46,26 +47,51 @@ public final class MemoryHog implements Check {
         }
         long held = workingSet - requireNonNullElse(facts.podCgroup().activeFileBytes(), 0L);
         long request = Math.max(0, PodResources.of(facts.spec()).requests().memoryBytes());
-        long excess = held - request;
-        if (excess < Math.max(MIN_EXCESS_BYTES, request / 2) || excess < MIN_SHARE * memoryOfPods(facts.node())) {
-            return Result.FINE;
-        }
-        List<String> waiting = waiting(facts, excess);
-        List<String> ended = facts.node().shortages().stream()
+        List<Termination> caused = facts.node().shortages().stream()
                 .filter(end -> end.time().isAfter(facts.time().minus(Ends.JUST_NOW)))
                 .filter(end -> !end.podUid().equals(pod.uid()) && isCausedBy(end, pod))
+                .toList();
+        String requests = " and requests " + (request == 0 ? "none" : limit(request)) + ".";
+        if (isFarAbove(held, request, facts.node())) {
+            List<String> waiting = waiting(facts, held - request);
+            return waiting.isEmpty() && caused.isEmpty()
+                    ? Result.FINE
+                    : Result.of(Problem.titled("holds far more memory than it requests, and other pods lack it")
+                            .severity(caused.isEmpty() ? 20 : 30)
+                            .evidence("It holds " + bytes(held) + requests)
+                            .evidence(waiting.isEmpty() ? "" : "Short of memory: " + Victims.listed(waiting) + ".")
+                            .evidence(victims(caused))
+                            .fix(FIX));
+        }
+        long peak = caused.stream()
+                .mapToLong(end -> mainSuspect(end).workingSetBytes())
+                .max()
+                .orElse(0);
+        // If its working set is still as high, most of that is page cache.
+        if (workingSet > peak / 2 || !isFarAbove(peak, request, facts.node())) {
+            return Result.FINE;
+        }
+        return Result.of(
+                Problem.titled("took far more memory than it requests, and other pods lacked it")
+                        .severity(30)
+                        .evidence("Its working set reached " + bytes(peak) + ". Now it has " + bytes(workingSet)
+                                + requests)
+                        .evidence(victims(caused))
+                        .fix(
+                                "Raise its requests.memory to that peak, so that the scheduler leaves room for it, or limit its memory."));
+    }
+
+    private static boolean isFarAbove(long bytes, long request, Facts.Node node) {
+        long excess = bytes - request;
+        return excess >= Math.max(MIN_EXCESS_BYTES, request / 2) && excess >= MIN_SHARE * memoryOfPods(node);
+    }
+
+    private static String victims(List<Termination> ends) {
+        List<String> names = ends.stream()
                 .map(end -> end.namespace() + "/" + end.pod())
                 .distinct()
                 .toList();
-        if (waiting.isEmpty() && ended.isEmpty()) {
-            return Result.FINE;
-        }
-        return Result.of(Problem.titled("holds far more memory than it requests, and other pods lack it")
-                .severity(ended.isEmpty() ? 20 : 30)
-                .evidence("It holds " + bytes(held) + " and requests " + (request == 0 ? "none" : limit(request)) + ".")
-                .evidence(waiting.isEmpty() ? "" : "Short of memory: " + Victims.listed(waiting) + ".")
-                .evidence(ended.isEmpty() ? "" : "Evicted or OOM-killed: " + Victims.listed(ended) + ".")
-                .fix(FIX));
+        return names.isEmpty() ? "" : "Evicted or OOM-killed: " + Victims.listed(names) + ".";
     }
 
     private static long memoryOfPods(Facts.Node node) {
@@ -94,6 +120,10 @@ public final class MemoryHog implements Check {
         Shortage shortage = Objects.requireNonNull(end.shortage());
         return !shortage.suspects().isEmpty()
                 && shortage.hasClearSuspect()
-                && shortage.suspects().get(0).name().equals(pod.namespace() + "/" + pod.name());
+                && mainSuspect(end).name().equals(pod.namespace() + "/" + pod.name());
+    }
+
+    private static Shortage.Use mainSuspect(Termination end) {
+        return Objects.requireNonNull(end.shortage()).suspects().get(0);
     }
 }

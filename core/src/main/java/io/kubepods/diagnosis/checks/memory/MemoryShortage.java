@@ -176,13 +176,14 @@ record MemoryShortage(Measurements measured, Reclaim reclaim, double waiting) {
         return String.join(" ", sentences);
     }
 
-    /** "It uses 47.9Mi, of which 46.1Mi is page cache."; "" if unknown. */
+    /** "Including 46.1Mi of page cache, it uses 47.9Mi."; "" if unknown. */
     String use() {
         Reclaim.Amounts amounts = reclaim.amounts();
         if (amounts.usage() == null || amounts.cache() == null) {
             return "";
         }
-        String cache = amounts.cache() == 0 ? "none" : bytes(amounts.cache());
-        return "It uses " + bytes(amounts.usage()) + ", of which " + cache + " is page cache.";
+        return amounts.cache() == 0
+                ? "It uses " + bytes(amounts.usage()) + ", and has no page cache."
+                : "Including " + bytes(amounts.cache()) + " of page cache, it uses " + bytes(amounts.usage()) + ".";
     }
 }

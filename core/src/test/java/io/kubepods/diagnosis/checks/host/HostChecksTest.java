@@ -117,6 +117,9 @@ class HostChecksTest {
             app mem=100Mi | EVICTED | 30 …Evicted or OOM-killed: shop/db…
             app mem=100Mi | ''      | fine
             app mem=500Mi | WAITS   | fine
+            app mem=500Mi | EVICTED, node.shortages.0.shortage.suspects.0.workingSetBytes=2000Mi | 30 took…reached 1.95Gi. Now it has 600Mi…shop/db…
+            app mem=1900Mi | EVICTED, node.shortages.0.shortage.suspects.0.workingSetBytes=2000Mi | fine
+            app mem=100Mi | EVICTED, node.shortages.0.shortage.suspects.0.workingSetBytes=620Mi, podCgroup.activeFileBytes=480Mi | fine
             app mem=100Mi | WAITS, podCgroup.activeFileBytes=480Mi | fine
             app mem=100Mi | WAITS, neighbours.1.workingSetBytes=1200Mi, neighbours.1.requestBytes=0 | fine
             app mem=100Mi | WAITS, node.services.0.workingSetBytes=900Mi | fine

@@ -21,7 +21,7 @@ class ReclaimingTest {
             own=900 reclaimed=40Mi refaulted=30Mi ioWait=0.6        | 35 rereads its files…
             own=900 reclaimed=40Mi refaulted=30Mi ioWait=0.01       | fine
             own=900 reclaimed=10Mi refaulted=900Mi ioWait=0.6       | fine
-            own=900 cache=2Mi waiting=0.3                           | 46 waits 30 % of the time for memory at its memory limit of 48Mi. It uses 47Mi, of which 2Mi is page cache…
+            own=900 cache=2Mi waiting=0.3                           | 46 waits 30 % of the time for memory at its memory limit of 48Mi. Including 2Mi of page cache, it uses 47Mi…
             own=900 cache=2Mi waiting=0.04                          | fine
             cache=2Mi waiting=0.3                                   | fine
             own=2 usage=9Mi cache=0 waiting=0.3                     | fine
@@ -55,8 +55,8 @@ class ReclaimingTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             cpu.cores=0.1 cpu.own.share=0.9 | 71 …adds to the throttling…
-            cpu.cores=2 cpu.own.share=0.9   | 35 …page cache. Raise its limits.memory.
-            cpu.cores=0.1 cpu.own.share=0   | 35 …page cache. Raise its limits.memory.
+            cpu.cores=2 cpu.own.share=0.9   | 35 …it uses 47Mi. Raise its limits.memory.
+            cpu.cores=0.1 cpu.own.share=0   | 35 …it uses 47Mi. Raise its limits.memory.
             """)
     void comesBeforeThrottlingIfItTakesMuchOfTheCpuTime(String cpu, String expected) {
         assertVerdict(expected, verdict(new Reclaiming(), "app mem=/48Mi", facts(REREADS + "own=9000 " + cpu)));
