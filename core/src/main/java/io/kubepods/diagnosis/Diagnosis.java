@@ -24,7 +24,12 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
 
     /** With a suspicion, these problems are themselves in doubt. For all others, only the cause is. */
     private static final Set<String> UNPROVEN = Set.of(
-            "probe_failed", "stopped_for_cgroup_drivers", "oom_handler_killed", "heap_too_large", "shared_memory_full");
+            "probe_failed",
+            "stopped_for_cgroup_drivers",
+            "oom_handler_killed",
+            "heap_too_large",
+            "shared_memory_full",
+            "volume_full");
 
     public static boolean isSuspected(Problem problem) {
         return problem.suspicion() != null && UNPROVEN.contains(problem.id());

@@ -45,10 +45,11 @@ public record Facts(
             @Nullable Long reclaimableSlabBytes,
             @Nullable Long limitBytes,
             @Nullable Long leftoverBytes,
+            @Nullable Long shmemBytes,
             @Nullable Long threads,
             @Nullable Long threadLimit,
             @Nullable SharedMemory sharedMemory) {
-        public static final PodCgroup UNKNOWN = new PodCgroup(null, null, null, null, null, null, null, null);
+        public static final PodCgroup UNKNOWN = new PodCgroup(null, null, null, null, null, null, null, null, null);
     }
 
     /**

@@ -59,10 +59,11 @@ public record Lifecycle(
             int version,
             boolean restartsOnResize,
             boolean canRestartAll,
+            boolean hasPostStartHook,
             @Nullable Boolean started,
             boolean hasFailedHook,
             boolean wasReset) {
-        static final Container UNKNOWN = new Container(RestartPolicy.NEVER, 0, false, false, null, false, false);
+        static final Container UNKNOWN = new Container(RestartPolicy.NEVER, 0, false, false, false, null, false, false);
 
         public boolean restartsAfter(ContainerExit exit) {
             return exit.ruleAction() != null

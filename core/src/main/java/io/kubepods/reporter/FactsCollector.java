@@ -144,6 +144,7 @@ final class FactsCollector {
                 Known.amount(sample.memoryStat(MemoryStat.SLAB_RECLAIMABLE)),
                 Known.amount(sample.single(CgroupFile.MEMORY_MAX)),
                 Known.amount(UnattributedMemory.of(pod)),
+                Known.amount(sample.memoryStat(MemoryStat.SHMEM)),
                 Known.amount(sample.single(CgroupFile.PIDS_CURRENT)),
                 Known.amount(sample.single(CgroupFile.PIDS_MAX)),
                 sharedMemory);

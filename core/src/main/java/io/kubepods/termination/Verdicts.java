@@ -99,11 +99,25 @@ public final class Verdicts {
         }
         // The previous instance has the restart count of the current one.
         boolean isFirst = container.restarts() == (container.current() ? 0 : 1);
+        Duration shortestRun = isFirst && !mayHaveLateStatus(pod, container.name()) ? LONG_FIRST_RUN : LONG_RUN;
         return sandbox.since().isAfter(time)
                 && !exit.isLost()
                 && lifecycle.container(container.name()).restartsAfter(exit)
-                && Duration.between(startedAt, time).compareTo(isFirst ? LONG_FIRST_RUN : LONG_RUN) >= 0
+                && Duration.between(startedAt, time).compareTo(shortestRun) >= 0
                 && (container.current() || current(pod, container.name()).allMatch(each -> each.exit() == null));
+    }
+
+    /**
+     * True if the status can show the first sandbox long after this container has started. The kubelet writes it only after it has started all
+     * containers that are due, which includes their image pulls and postStart hooks (seen with 1.34).
+     */
+    private static boolean mayHaveLateStatus(Pod pod, String name) {
+        PodSpec spec = pod.info().spec();
+        if (spec.initContainers().isEmpty()) {
+            return spec.containers().size() > 1
+                    || pod.lifecycle().container(name).hasPostStartHook();
+        }
+        return spec.containers().stream().noneMatch(each -> each.name().equals(name));
     }
 
     /**

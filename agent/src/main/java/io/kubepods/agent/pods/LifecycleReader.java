@@ -78,6 +78,7 @@ final class LifecycleReader {
                 Objects.hash(text(container, "image"), restarting),
                 !restarting.isEmpty(),
                 RestartRules.canRestartAll(container),
+                container.path("lifecycle").has("postStart"),
                 isStartedKnown ? status.path("started").asBoolean() : null,
                 text(state.path("waiting"), "reason").equals("PostStartHookError"),
                 text(status.path("lastState").path("terminated"), "reason").equals(ContainerExit.RESET));

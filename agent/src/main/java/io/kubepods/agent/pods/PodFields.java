@@ -54,6 +54,7 @@ final class PodFields {
             .with(RestartRules.FIELDS, "restartPolicyRules")
             .with(IMAGE, "image")
             .with(RESOURCES, "resources")
+            .with(object().with(object(), "postStart"), "lifecycle")
             .with(PROBE, "livenessProbe", "startupProbe", "readinessProbe")
             .with(list(object().with(WORD, "resourceName", "restartPolicy"), FEW), "resizePolicy")
             .with(RuntimeSettingsReader.ENV, "env")

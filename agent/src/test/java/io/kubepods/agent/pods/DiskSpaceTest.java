@@ -53,6 +53,7 @@ class DiskSpaceTest {
     private final ApiPods pods = new ApiPods(() -> 0);
     private final Map<String, ObjectNode> objects = new HashMap<>();
     private final SummaryReader reader = new SummaryReader(pods.source());
+    private final PlainNode node;
     private final NodeSampler sampler;
     private JsonNode status = file("node.json").path("status");
     private JsonNode config = MissingNode.getInstance();
@@ -60,7 +61,7 @@ class DiskSpaceTest {
     private Instant now = Instant.parse("2026-12-26T08:00:00Z");
 
     DiskSpaceTest(@TempDir Path directory) throws IOException {
-        PlainNode node = PlainNode.withKubepods(directory);
+        node = PlainNode.withKubepods(directory);
         for (String line : Files.readAllLines(RECORDED.resolve("pods.jsonl"))) {
             ObjectNode pod = yaml(line);
             String id = PlainNode.id(objects.size());
@@ -167,6 +168,16 @@ class DiskSpaceTest {
         });
         minutes(1, (summary, minute) -> {});
         assertVerdict(expected, "container");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"16, '40 memory volume data is probably full. …Suspicion…'", "14, ''", "20, ''"})
+    void withoutASummaryAFullMemoryVolumeIsSuspected(long shmemMib, String expected) {
+        String uid = Objects.requireNonNull(objects.get("memory"))
+                .at("/metadata/uid")
+                .asString();
+        node.write(PlainNode.podPath(uid), "memory.stat", "shmem " + shmemMib * MIB + "\n");
+        assertVerdict(expected, "memory");
     }
 
     @Test

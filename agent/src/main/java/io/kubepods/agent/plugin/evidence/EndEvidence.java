@@ -79,11 +79,10 @@ final class EndEvidence {
                 problem.fix((problem.build().fix() + logCommand(same, instance)).strip());
             }
         }
-        return problem.evidence(
-                        pod != null && same == null && !uid.isEmpty()
-                                ? "This was an earlier pod of the same name."
-                                : "")
-                .build();
+        if (pod != null && same == null && !uid.isEmpty()) {
+            problem.title(problem.build().title() + ", in an earlier pod of this name");
+        }
+        return problem.build();
     }
 
     private Problem.Builder ofPod(End end, Events events) {

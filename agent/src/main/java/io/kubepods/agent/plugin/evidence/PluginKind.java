@@ -11,7 +11,7 @@ public enum PluginKind {
             "The verdict quotes the scheduler. Change what the pod asks for, or add a node that fits."),
     NOT_STARTED(
             "A container cannot start because of its image, its configuration, a volume or the pod's sandbox. Also reported if the setup"
-                    + " takes two minutes, or an init container runs for one minute.",
+                    + " takes two minutes, or an init container or the start of a sidecar takes one minute.",
             "The verdict quotes the kubelet, which keeps trying."),
     HOOK_FAILED(
             "The kubelet killed the container, because its `postStart` hook failed.",
@@ -36,7 +36,7 @@ public enum PluginKind {
             "A Job or pod was stopped at its `activeDeadlineSeconds`.",
             "Raise the deadline, or find out why the work took longer."),
     WORKLOAD_FAILED(
-            "A Job has failed, a rollout has passed its progress deadline, or a CronJob cannot start its Jobs.",
+            "A Job has failed, a rollout has passed its progress deadline or waits without pods, or a CronJob cannot start its Jobs.",
             "Fix the problems of its pods, or what the controller's message names."),
     PODS_NOT_CREATED(
             "A controller cannot create pods, for example because of a quota, an admission rule or a missing service account.",

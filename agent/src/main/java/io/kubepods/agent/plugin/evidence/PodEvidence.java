@@ -92,6 +92,9 @@ public record PodEvidence(
         }
         EndEvidence evidence = new EndEvidence(api, events, now, notChecked);
         found.addAll(merged(ends.stream().map(evidence::join).toList()));
+        if (report != null) {
+            found.replaceAll(each -> LaterRaise.addTo(each, report, api, owners));
+        }
         if (api != null) {
             addKilledCompletions(api, found);
             addStatus(api, found);

@@ -68,6 +68,14 @@ final class Readiness {
                 && failure.count() >= probe.threshold()
                 && pod.isOlder(failure.first(), FIRST_PROBES);
         if (!unready.isOverdue(pod.now()) && !failsAfterStartup) {
+            Instant startedAt = Api.time(status.at("/state/running"), "startedAt", pod.now());
+            if (!hasStarted && blocksOthers(pod, name) && pod.isOlder(startedAt, Startup.LONG_INIT)) {
+                return Optional.of(PluginKind.NOT_STARTED
+                        .problem(Startup.SLOW, "this sidecar has been starting for " + pod.since(startedAt))
+                        .evidence("The pod's other containers start only when its startup probe has succeeded.")
+                        .evidence(probe.failures().sentence(pod.now()))
+                        .fix("If that is longer than usual, see what it waits for: kubectl logs -c " + name + "."));
+            }
             return Optional.of(PluginKind.STARTING
                     .note("starting for " + pod.since(unready.since()) + ", not ready yet")
                     .evidence(probe.failures().sentence(pod.now())));
@@ -92,6 +100,11 @@ final class Readiness {
         }
         return Optional.of(problem.fix(
                 "Read its log to see why it fails the probe, and check the probe's port, path or command."));
+    }
+
+    private static boolean blocksOthers(ApiPod pod, String container) {
+        return pod.parsed().info().spec().container(container).sidecar()
+                && text(pod.status(), "phase").equals("Pending");
     }
 
     private static Problem gates(ApiPod pod, Unready unready) {

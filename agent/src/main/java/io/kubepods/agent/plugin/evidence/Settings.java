@@ -141,7 +141,7 @@ final class Settings {
         return found;
     }
 
-    private static long amount(JsonNode container, String kind, String resource) {
+    static long amount(JsonNode container, String kind, String resource) {
         Quantities amounts =
                 QuantityReader.quantities(container.path("resources").path(kind));
         long amount = resource.equals(Problem.CPU) ? amounts.cpuMillis() : amounts.memoryBytes();

@@ -19,10 +19,10 @@ final class Startup {
     /** A first failed attempt to mount a volume or to create the sandbox is common. */
     private static final Duration FIRST_RETRIES = Duration.ofSeconds(15);
 
-    private static final Duration LONG_INIT = Duration.ofMinutes(1);
+    static final Duration LONG_INIT = Duration.ofMinutes(1);
     private static final Duration LONG_ADMISSION = Duration.ofMinutes(1);
     private static final int FAILED = 70;
-    private static final int SLOW = 40;
+    static final int SLOW = 40;
     /** runc says this with the driver systemd, if the kubelet uses cgroupfs (libcontainer/specconv/spec_linux.go). */
     private static final String NOT_A_SLICE = "expected cgroupsPath to be of format";
 

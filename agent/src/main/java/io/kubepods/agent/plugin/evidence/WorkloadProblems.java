@@ -15,6 +15,8 @@ import tools.jackson.databind.JsonNode;
 /** Reads the problems of a workload from its conditions and Events. */
 public final class WorkloadProblems {
     private static final int FAILED = 80;
+    private static final int WAITS = 40;
+    private static final Duration LONG_RECREATE = Duration.ofMinutes(1);
     /** A controller retries at least this often. */
     private static final Duration LONGEST_BACKOFF = Duration.ofMinutes(17);
 
@@ -63,12 +65,29 @@ public final class WorkloadProblems {
                     .evidence("It has " + ready + " Pods with the new template: "
                             + status.path("updatedReplicas").asInt(0) + ".")
                     .fix("Fix the problems of its new pods, or go back: kubectl rollout undo."));
+        } else if (wanted > 0 && waitsForOldPods()) {
+            add(PluginKind.WORKLOAD_FAILED
+                    .problem(WAITS, workload + " starts no new pod while an old one is left")
+                    .evidence("Its strategy is Recreate. It has " + ready)
+                    .fix("Let the old pods end sooner: see their preStop hooks, grace period and node."));
         }
         if (wanted == 0) {
             idle("is scaled to 0");
         } else if (spec.path("paused").asBoolean(false)) {
             idle("is paused, so changes of its template are not rolled out");
         }
+    }
+
+    /** The status does not count terminating pods, and the new ReplicaSet is created only after they are gone. */
+    private boolean waitsForOldPods() {
+        return text(spec.path("strategy"), "type").equals("Recreate")
+                && !spec.path("paused").asBoolean(false)
+                && status.path("replicas").asInt(0) == 0
+                && events.withReason("ScalingReplicaSet")
+                        .newest()
+                        .filter(event -> event.message().startsWith("Scaled down"))
+                        .filter(event -> event.last().plus(LONG_RECREATE).isBefore(now))
+                        .isPresent();
     }
 
     private void daemonSet() {
@@ -120,9 +139,20 @@ public final class WorkloadProblems {
         return PluginKind.WORKLOAD_FAILED
                 .problem(FAILED, workload + " failed with " + text(failed, "reason"))
                 .evidence(says)
-                .evidence("Failed pods: " + status.path("failed").asInt(0) + ". Its backoffLimit is "
-                        + spec.path("backoffLimit").asInt(6) + ".")
+                .evidence("Failed pods: " + status.path("failed").asInt(0) + ".")
+                .evidence(exceededLimit(text(failed, "reason")))
                 .fix("Fix what ended its pods, and create the Job again.");
+    }
+
+    private String exceededLimit(String reason) {
+        return switch (reason) {
+            case "BackoffLimitExceeded" ->
+                "Its backoffLimit is " + spec.path("backoffLimit").asInt(6) + ".";
+            case "FailedIndexes", "MaxFailedIndexesExceeded" ->
+                "Failed indexes: " + text(status, "failedIndexes") + ". Its backoffLimitPerIndex is "
+                        + text(spec, "backoffLimitPerIndex") + ".";
+            default -> "";
+        };
     }
 
     private void cronJob() {

@@ -281,6 +281,63 @@ class EndEvidenceTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            containers: [{name: app}, {name: proxy}]                               | error
+            containers: [{name: app, lifecycle: {postStart: {exec: {}}}}]          | error
+            containers: [{name: app}, {name: proxy}], initContainers: [{name: db}] | stopped
+            """)
+    void aLateFirstStatusIsNoNewSandbox(String spec, String id) {
+        new Scene()
+                .set("/spec", spec)
+                .set(
+                        "/status",
+                        "conditions: [{type: PodReadyToStartContainers, status: 'True', lastTransitionTime: @50}]")
+                .status("""
+                        restartCount: 1, state: {running: {startedAt: @50}},
+                        lastState: {terminated: {containerID: 'containerd://old', exitCode: 1, startedAt: @200, finishedAt: @100}}""")
+                .expect(id);
+    }
+
+    /** The kill was at a limit of 24Mi. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            u     | 24Mi | 24Mi | !is 24Mi now
+            u     | 96Mi | 96Mi | Fix Its limits.memory is 96Mi now. If the kill repeats: Raise it.
+            u     | 96Mi | 24Mi | !Mi now
+            other | 96Mi | 96Mi | OOM-killed, in an earlier pod of this name
+            other | 96Mi | 96Mi | is 96Mi now
+            """)
+    void aRaiseAfterAKillIsNotAdvisedAgain(String uid, String inSpec, String applied, String part) {
+        killedAt24Mi(uid)
+                .spec("resources: {limits: {memory: " + inSpec + "}}")
+                .status("ready: true, state: {running: {startedAt: @50}}, resources: {limits: {memory: " + applied
+                        + "}}")
+                .expect("oom_killed", part);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"96Mi, The template of ReplicaSet web has a limits.memory of 96Mi now", "24Mi, !template"})
+    void aRolloutMayHaveRaisedTheLimitOfADeletedPod(String limit, String part) {
+        Scene scene = killedAt24Mi("u");
+        scene.pod.removeAll();
+        scene.owners.add(new Controller(
+                "ReplicaSet",
+                Scene.yaml(
+                        "{metadata: {name: web}, spec: {template: {spec: {containers: [{name: app, resources: {limits: {memory: "
+                                + limit + "}}}]}}}}")));
+        scene.expect("oom_killed", part);
+    }
+
+    private static Scene killedAt24Mi(String uid) {
+        String problem =
+                "{id: oom_killed, container: app, containerId: old, time: @60, severity: 100, title: OOM-killed, fix: Raise it.}";
+        return new Scene().agent("""
+                time: @0, problems: [%s],
+                history: [{container: app, containerId: old, end: @60, limitBytes: 25165824}],
+                terminations: [{time: @60, podUid: %s, cause: oom, oomCause: container_limit, sentence: x, problems: [%1$s]}]""".formatted(problem, uid));
+    }
+
+    @ParameterizedTest
     @CsvSource({"20, oom_killed", "4000, ''"})
     void anOomKillOfADebugContainerPasses(int age, String id) {
         new Scene()

@@ -273,4 +273,23 @@ class PodEvidenceTest {
                         .replace("resource: cpu", "resource: memory"))
                 .expect("node_memory_short resize_deferred", "!raise of its");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Pending, 240, not_started, other containers start only",
+        "Pending, 30, '', starting for",
+        "Running, 240, '', starting for"
+    })
+    void aSidecarThatStartsSlowlyBlocksThePod(String phase, int age, String ids, String part) {
+        new Scene()
+                .set(
+                        "/spec",
+                        "initContainers: [{name: proxy, restartPolicy: Always, startupProbe: {failureThreshold: 600}}]")
+                .set(
+                        "/status",
+                        "phase: %s, initContainerStatuses: [{name: proxy, containerID: 'c://p', ready: false, started: false, state: {running: {startedAt: @%d}}}]"
+                                .formatted(phase, age))
+                .notReadySince(age)
+                .expect(ids, part);
+    }
 }

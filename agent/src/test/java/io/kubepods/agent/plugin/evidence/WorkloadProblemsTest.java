@@ -24,6 +24,8 @@ class WorkloadProblemsTest {
             Job         | activeDeadlineSeconds: 9 | conditions: [{type: FailureTarget, status: 'True', reason: DeadlineExceeded}] |             | deadline_exceeded | deadline of 9 s
             Job         | backoffLimit: 2          | conditions: [{type: Failed, status: 'True', reason: BackoffLimitExceeded}]    |             | workload_failed   | backoffLimit is 2
             Job         | a: b                     | conditions: [{type: Complete, status: 'True'}] | FailedCreate@30            | ""                | completed
+            Job         | backoffLimitPerIndex: 0  | failedIndexes: '1', conditions: [{type: Failed, status: 'True', reason: FailedIndexes}] | | workload_failed | indexes: 1. Its backoffLimitPerIndex is 0
+            Job         | backoffLimit: 2          | conditions: [{type: Failed, status: 'True', reason: PodFailurePolicy}]        |             | workload_failed   | !backoffLimit
             Job         | suspend: true            | a: b                                 |                                      | ""                | is suspended
             Job         | completions: 1           | a: b                                 | FailedCreate@30                      | pods_not_created  | refused
             Job         | completions: 1           | active: 1                            | FailedCreate@30                      | ""                | !refused
@@ -41,5 +43,26 @@ class WorkloadProblemsTest {
                 kind, Scene.yaml("{metadata: {name: web, uid: w}, spec: {" + spec + "}, status: {" + status + "}}"));
         Scene.expect(
                 Diagnosis.ordered(WorkloadProblems.of(workload, Events.of(events), Scene.NOW), List.of()), ids, part);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Recreate, 0, down, 70, workload_failed",
+        "Recreate, 0, down, 30, ''",
+        "Recreate, 0, up, 70, ''",
+        "Recreate, 1, down, 70, ''",
+        "RollingUpdate, 0, down, 70, ''"
+    })
+    void recreateWaitsForOldPods(String strategy, int replicas, String direction, int age, String ids) {
+        Event scaled = Event.of(Scene.yaml(
+                "{involvedObject: {uid: w}, reason: ScalingReplicaSet, message: Scaled %s replica set web-1, lastTimestamp: @%d}"
+                        .formatted(direction, age)));
+        Controller workload = new Controller(
+                "Deployment",
+                Scene.yaml("{metadata: {name: web, uid: w}, spec: {strategy: {type: %s}}, status: {replicas: %d}}"
+                        .formatted(strategy, replicas)));
+        Scene.expect(
+                Diagnosis.ordered(WorkloadProblems.of(workload, Events.of(List.of(scaled)), Scene.NOW), List.of()),
+                ids);
     }
 }

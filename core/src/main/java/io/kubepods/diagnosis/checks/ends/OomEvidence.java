@@ -6,8 +6,10 @@ import static io.kubepods.diagnosis.HumanUnits.count;
 import io.kubepods.cgroup.Value;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.kubelet.ContainerExit;
+import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.log.OomKill;
+import io.kubepods.oom.log.OomMemory;
 import io.kubepods.procfs.InitProcess;
 import io.kubepods.termination.Termination;
 import java.util.Set;
@@ -25,7 +27,9 @@ final class OomEvidence {
         end.containers().forEach(each -> problem.evidence(GrowthEvidence.sentence(end, each, false)));
         OomIncident oom = end.oom();
         if (oom != null) {
-            problem.evidence(killed(oom)).evidence(OomParts.sentence(oom.victim()));
+            problem.evidence(killed(oom))
+                    .evidence(OomParts.sentence(oom.victim()))
+                    .evidence(heldByOthers(oom));
             end.containers().forEach(each -> problem.evidence(status(each.exit())));
             OomParts.explain(problem, end, oom);
         }
@@ -45,6 +49,22 @@ final class OomEvidence {
                 + (InitProcess.isOfRuntime(victim.command())
                         ? " The container could not start within its memory limit."
                         : "");
+    }
+
+    /** The kernel also weighs oom_score_adj, so its victim need not be the largest process. */
+    private static String heldByOthers(OomIncident oom) {
+        OomKill victim = oom.victim();
+        OomMemory memory = victim == null ? null : victim.memory();
+        if (victim == null
+                || memory == null
+                || oom.cause() != OomCause.CONTAINER_LIMIT
+                || !Value.isNumber(victim.anonRss())) {
+            return "";
+        }
+        boolean isMostlyAnonymous = memory.usage() > 0 && memory.anon() >= memory.usage() / 2;
+        return isMostlyAnonymous && victim.anonRss() < memory.anon() / 10
+                ? "Other processes of the container held the memory: workers, exec probes, hooks or kubectl exec."
+                : "";
     }
 
     private static String status(@Nullable ContainerExit exit) {

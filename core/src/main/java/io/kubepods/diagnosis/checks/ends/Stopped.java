@@ -38,10 +38,18 @@ public final class Stopped implements Check {
     }
 
     private static Problem.Builder rejected(Lifecycle.Disruption disruption) {
+        String fix = switch (disruption.reason()) {
+            case "SysctlForbidden" ->
+                "Remove the sysctl from its securityContext, or add it to the kubelet's allowedUnsafeSysctls.";
+            case "AppArmor" -> "Remove its AppArmor profile, or run it on a node that has AppArmor.";
+            case "UnexpectedAdmissionError" -> "Look at the node's device plugins, and at the kubelet's log.";
+            case "TopologyAffinityError", "SMTAlignmentError" ->
+                "Compare its requests with the kubelet's policies for topology and CPUs.";
+            default -> "Compare its requests and node selector with the node's resources, labels and conditions.";
+        };
         return byOperator(
                 "rejected by the kubelet: " + disruption.reason(),
-                "This pod will never run; a controller makes a new one. If that repeats, compare the pod's requests and node selector with"
-                        + " the node's resources, labels and conditions.");
+                "This pod will never run, and must be replaced. " + fix);
     }
 
     private static Problem.Builder ofPod(Lifecycle.Disruption disruption) {

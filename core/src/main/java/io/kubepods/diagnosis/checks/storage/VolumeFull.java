@@ -1,19 +1,31 @@
 package io.kubepods.diagnosis.checks.storage;
 
+import static io.kubepods.diagnosis.HumanUnits.bytes;
+import static io.kubepods.diagnosis.HumanUnits.limit;
+
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.kubelet.StorageSpec;
+import io.kubepods.limits.SharedMemory;
 import io.kubepods.storage.PodDisk;
 import io.kubepods.storage.Use;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 public final class VolumeFull implements Check {
     private static final double NEARLY_FULL = 0.95;
     private static final double FULL = 0.995;
+
+    /** Tokens and secrets are in tmpfs too, and could be taken for the files of a smaller volume. */
+    private static final long MIN_SUSPECTED_BYTES = 4 << 20;
+
+    private static final String EFFECT = "Writes to a full volume fail with \"No space left on device\".";
+    private static final String MEMORY_FIX =
+            "Delete files, or raise the volume's sizeLimit. Its files also count against the memory limit.";
 
     @Override
     public Kind kind() {
@@ -21,22 +33,22 @@ public final class VolumeFull implements Check {
                 "volume_full",
                 Scope.POD,
                 "A PersistentVolumeClaim, or a memory volume with a `sizeLimit`, has used 95 % of its space or inodes, or its use grows"
-                        + " steadily and will soon fill it. Then writes fail. This check needs `--kubelet.stats`.",
+                        + " steadily and will soon fill it. Then writes fail. This check needs `--kubelet.stats`. Without it, the agent can only"
+                        + " suspect that a pod's only memory volume is full.",
                 "Delete files, or enlarge the claim or the `sizeLimit`.");
     }
 
     @Override
     public Result run(Facts facts) {
-        List<String> names = (facts.pod() == null
-                        ? StorageSpec.NONE
-                        : facts.pod().storage())
-                .volumes().stream()
-                        .filter(StorageSpec.Volume::hasFixedSize)
-                        .map(StorageSpec.Volume::name)
-                        .toList();
+        List<StorageSpec.Volume> volumes =
+                (facts.pod() == null ? StorageSpec.NONE : facts.pod().storage()).volumes();
+        List<String> names = volumes.stream()
+                .filter(StorageSpec.Volume::hasFixedSize)
+                .map(StorageSpec.Volume::name)
+                .toList();
         PodDisk pod = DiskWords.measured(facts);
         if (names.isEmpty() || pod == null) {
-            return names.isEmpty() ? Result.FINE : DiskWords.notMeasured(facts);
+            return names.isEmpty() ? Result.FINE : withoutMeasurement(facts, volumes);
         }
         List<Problem> found = pod.fixedVolumes().stream()
                 .flatMap(volume -> Stream.concat(
@@ -57,6 +69,35 @@ public final class VolumeFull implements Check {
                 .orElse(Result.FINE);
     }
 
+    /** The kernel counts the files of all tmpfs mounts together with shared memory. A volume at /dev/shm has a check of its own. */
+    private static Result withoutMeasurement(Facts facts, List<StorageSpec.Volume> volumes) {
+        List<StorageSpec.Volume> inMemory = volumes.stream()
+                .filter(each -> each.medium() == StorageSpec.Medium.MEMORY)
+                .toList();
+        Long shmem = facts.podCgroup().shmemBytes();
+        if (inMemory.size() != 1
+                || shmem == null
+                || isInDevShm(facts.podCgroup().sharedMemory())) {
+            return DiskWords.notMeasured(facts);
+        }
+        StorageSpec.Volume volume = inMemory.get(0);
+        if (volume.sizeLimit() < MIN_SUSPECTED_BYTES || !SharedMemory.looksFull(shmem, volume.sizeLimit())) {
+            return DiskWords.notMeasured(facts);
+        }
+        return Result.of(Problem.titled("memory volume " + volume.name() + " is probably full")
+                .severity(40)
+                .evidence("The pod has " + bytes(shmem)
+                        + " of tmpfs files and shared memory, and the volume's sizeLimit is "
+                        + limit(volume.sizeLimit()) + ".")
+                .evidence(EFFECT)
+                .suspicion("That memory is in the volume. To prove it, run df in the container.")
+                .fix(MEMORY_FIX));
+    }
+
+    private static boolean isInDevShm(@Nullable SharedMemory shm) {
+        return shm != null && (shm.isVolume() || shm.usedShare() > 0.5);
+    }
+
     private static Stream<Problem> problem(PodDisk.FixedVolume volume, Use use, long size, boolean isInodes) {
         Duration left = use.timeUntil(size);
         if (size <= 0 || (use.amount() < NEARLY_FULL * size && left == null)) {
@@ -71,11 +112,11 @@ public final class VolumeFull implements Check {
                 .evidence("It holds " + DiskWords.amount(use.amount(), isInodes) + " of "
                         + DiskWords.amount(size, isInodes) + ".")
                 .evidence(DiskWords.growth(use, isInodes))
-                .evidence("Writes to a full volume fail with \"No space left on device\".")
+                .evidence(EFFECT)
                 .fix(
                         isClaim
                                 ? "Delete files, or raise the claim's requests.storage if its storage class allows expansion."
-                                : "Delete files, or raise the volume's sizeLimit. Its files also count against the memory limit.")
+                                : MEMORY_FIX)
                 .build());
     }
 }

@@ -21,6 +21,8 @@ class StoppedTest {
                 STOPPED + "DeletionByTaintManager | stopped operator …NoExecute taint…",
                 STOPPED
                         + "OutOfcpu, disruption.message=Pod was rejected: no room | stopped operator …rejected by the kubelet: OutOfcpu…no room…",
+                STOPPED
+                        + "SysctlForbidden, disruption.message=Pod was rejected: x | stopped operator …allowedUnsafeSysctls.",
                 STOPPED + "Later | stopped operator …stopped by Kubernetes: Later…",
                 "cause=STOPPED, exit.code=143, containers.0.stoppedFor=sandbox | stopped operator …sandbox was lost…",
                 "cause=KILLED, exit.code=143, containers.0.stoppedFor=post_start_hook | stopped owner …postStart hook failed…",
