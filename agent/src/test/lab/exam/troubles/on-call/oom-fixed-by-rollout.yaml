@@ -1,0 +1,11 @@
+# The limit was too low, and has been raised. The new pod is healthy.
+steps:
+- until: restartCount:[1-9]
+- run: kubectl set resources deploy/main --limits=memory=96Mi
+until: (?s)\A(?=.* deleted).*ready:true
+problem: oom_killed
+facts: [24Mi, 96Mi now]
+---
+kind: Deployment
+spec:
+  template: {spec: {containers: [{args: [sleep 8, hold 30], resources: {requests: {memory: 16Mi}, limits: {memory: 24Mi}}}]}}
