@@ -29,7 +29,7 @@
       @endfor
     </dl>
     @if(!page.lastEnds().isEmpty())
-      <h2>Last terminations of each namespace</h2>
+      <h2>Some recent terminations</h2>
       <ul>
         @for(var end : page.lastEnds())
           <li><a href="${Html.link(end)}">${end.podPath()}</a> ${ProblemText.heading(ReportedProblems.of(end), page.node().time())}</li>
