@@ -4,7 +4,7 @@ steps:
 - run: kubectl set resources deploy/main --limits=memory=96Mi
 until: (?s)\A(?=.* deleted).*ready:true
 problem: oom_killed
-facts: [24Mi, 96Mi now]
+facts: [24Mi, template .* 96Mi]
 ---
 kind: Deployment
 spec:

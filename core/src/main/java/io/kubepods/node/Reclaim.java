@@ -78,7 +78,7 @@ public record Reclaim(Amounts amounts, Hits hits, @Nullable Rates rates) {
                 waits.sum(Counter.SLICE_LIMIT),
                 waits.sum(Counter.INNER_LIMIT),
                 waits.sum(Counter.HIGH));
-        if (hits.own + hits.pod + hits.inner() + hits.high + waits.sum(Counter.MEMORY_WAIT) == 0) {
+        if (hits.own + hits.pod + hits.inner + hits.high + waits.sum(Counter.MEMORY_WAIT) == 0) {
             return null;
         }
         return new Reclaim(
@@ -102,7 +102,7 @@ public record Reclaim(Amounts amounts, Hits hits, @Nullable Rates rates) {
                 Math.max(own, sample.memoryEvents(MemoryEvents.MAX)) - own,
                 Math.max(0, sample.memoryEvents(MemoryEvents.HIGH)) + WaitsReader.localEvents(pod, MemoryEvents.HIGH));
         double waiting = sample.pressure(CgroupFile.MEMORY_PRESSURE).fullLastMinute();
-        if (hits.own + hits.pod + hits.inner() + hits.high == 0 && waiting == 0) {
+        if (hits.own + hits.pod + hits.inner + hits.high == 0 && waiting == 0) {
             return null;
         }
         Amounts amounts = amounts(

@@ -40,8 +40,8 @@ final class OomAttribution {
      */
     void assignToRemoved(CgroupOomCounters parent, PodSource source, boolean mayHaveUnseenChildren) {
         if (parent.unexplained(KILLS) <= 0 && parent.unexplained(GROUP_KILLS) <= 0) {
-            parent.ooms.removed +=
-                    parent.ooms.hasRisen() ? 0 : Math.max(0, parent.unexplained(OOMS)); // nothing was killed
+            long withoutKill = Math.max(0, parent.unexplained(OOMS));
+            parent.ooms.removed += parent.ooms.hasRisen() ? 0 : withoutKill;
             return;
         }
         long[] left = {

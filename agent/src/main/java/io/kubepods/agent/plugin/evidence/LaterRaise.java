@@ -49,15 +49,15 @@ final class LaterRaise {
     }
 
     private static Optional<String> raiseInTemplate(List<Controller> owners, String container, long hit) {
-        return owners.stream()
-                .flatMap(owner -> limitAbove(
-                        ApiPod.named(
-                                elements(owner.json().at("/spec/template/spec"), "initContainers", "containers"),
-                                container),
-                        hit)
-                        .map(limit -> "The template of " + owner + " has a limits.memory of " + limit + " now.")
-                        .stream())
-                .findFirst();
+        for (Controller owner : owners) {
+            List<JsonNode> containers =
+                    elements(owner.json().at("/spec/template/spec"), "initContainers", "containers");
+            Optional<String> limit = limitAbove(ApiPod.named(containers, container), hit);
+            if (limit.isPresent()) {
+                return Optional.of("The template of " + owner + " has a higher limits.memory: " + limit.get() + ".");
+            }
+        }
+        return Optional.empty();
     }
 
     /** The kernel rounds a limit down to whole pages, of up to 64Ki. */

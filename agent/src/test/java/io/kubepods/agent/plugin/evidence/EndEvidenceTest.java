@@ -316,7 +316,7 @@ class EndEvidenceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"96Mi, The template of ReplicaSet web has a limits.memory of 96Mi now", "24Mi, !template"})
+    @CsvSource({"96Mi, The template of ReplicaSet web has a higher limits.memory: 96Mi", "24Mi, !template"})
     void aRolloutMayHaveRaisedTheLimitOfADeletedPod(String limit, String part) {
         Scene scene = killedAt24Mi("u");
         scene.pod.removeAll();

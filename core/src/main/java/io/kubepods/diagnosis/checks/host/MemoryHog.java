@@ -27,6 +27,9 @@ public final class MemoryHog implements Check {
             "Raise its requests.memory to what it uses, so that the scheduler leaves room for it,"
                     + " or find out what fills its memory.";
 
+    private static final String FIX_FOR_PEAK =
+            "Raise its requests.memory to that peak, so that the scheduler leaves room for it, or limit its memory.";
+
     @Override
     public Kind kind() {
         return new Kind(
@@ -51,18 +54,25 @@ public final class MemoryHog implements Check {
                 .filter(end -> end.time().isAfter(facts.time().minus(Ends.JUST_NOW)))
                 .filter(end -> !end.podUid().equals(pod.uid()) && isCausedBy(end, pod))
                 .toList();
-        String requests = " and requests " + (request == 0 ? "none" : limit(request)) + ".";
-        if (isFarAbove(held, request, facts.node())) {
-            List<String> waiting = waiting(facts, held - request);
-            return waiting.isEmpty() && caused.isEmpty()
-                    ? Result.FINE
-                    : Result.of(Problem.titled("holds far more memory than it requests, and other pods lack it")
-                            .severity(caused.isEmpty() ? 20 : 30)
-                            .evidence("It holds " + bytes(held) + requests)
-                            .evidence(waiting.isEmpty() ? "" : "Short of memory: " + Victims.listed(waiting) + ".")
-                            .evidence(victims(caused))
-                            .fix(FIX));
+        return isFarAbove(held, request, facts.node())
+                ? holds(facts, held, request, caused)
+                : hasFreed(facts, workingSet, request, caused);
+    }
+
+    private static Result holds(Facts facts, long held, long request, List<Termination> caused) {
+        List<String> waiting = waiting(facts, held - request);
+        if (waiting.isEmpty() && caused.isEmpty()) {
+            return Result.FINE;
         }
+        return Result.of(Problem.titled("holds far more memory than it requests, and other pods lack it")
+                .severity(caused.isEmpty() ? 20 : 30)
+                .evidence("It holds " + withRequest(held, request))
+                .evidence(waiting.isEmpty() ? "" : "Short of memory: " + Victims.listed(waiting) + ".")
+                .evidence(victims(caused))
+                .fix(FIX));
+    }
+
+    private static Result hasFreed(Facts facts, long workingSet, long request, List<Termination> caused) {
         long peak = caused.stream()
                 .mapToLong(end -> mainSuspect(end).workingSetBytes())
                 .max()
@@ -71,14 +81,15 @@ public final class MemoryHog implements Check {
         if (workingSet > peak / 2 || !isFarAbove(peak, request, facts.node())) {
             return Result.FINE;
         }
-        return Result.of(
-                Problem.titled("took far more memory than it requests, and other pods lacked it")
-                        .severity(30)
-                        .evidence("Its working set reached " + bytes(peak) + ". Now it has " + bytes(workingSet)
-                                + requests)
-                        .evidence(victims(caused))
-                        .fix(
-                                "Raise its requests.memory to that peak, so that the scheduler leaves room for it, or limit its memory."));
+        return Result.of(Problem.titled("took far more memory than it requests, and other pods lacked it")
+                .severity(30)
+                .evidence("Its working set reached " + bytes(peak) + ". Now it has " + withRequest(workingSet, request))
+                .evidence(victims(caused))
+                .fix(FIX_FOR_PEAK));
+    }
+
+    private static String withRequest(long bytes, long request) {
+        return bytes(bytes) + " and requests " + (request == 0 ? "none" : limit(request)) + ".";
     }
 
     private static boolean isFarAbove(long bytes, long request, Facts.Node node) {
