@@ -17,6 +17,9 @@ record Killers(NodeModel model, Evidence evidence, WallClock clock) {
     /** The status has whole seconds. */
     private static final Duration INEXACT = Duration.ofSeconds(2);
 
+    /** An end that the status never shows has the time of the last tick that saw the cgroup. */
+    private static final Duration LONGEST_TICK = Duration.ofSeconds(10);
+
     /** Returns null if nothing points to one. */
     @Nullable
     Killer find(Examiner.Exit exit, TerminationCause cause, Instant time, OomHistory ooms) {
@@ -25,15 +28,16 @@ record Killers(NodeModel model, Evidence evidence, WallClock clock) {
         Instant startedAt = exit.container().startedAt();
         Instant earliest = time.minus(KILL_TO_EXIT);
         Instant from = startedAt != null && startedAt.isAfter(earliest) ? startedAt : earliest;
-        if (exit.status().code() == ContainerExit.SIGKILL) {
-            if (ooms.hasTalosKilled(uid, from, time.plus(INEXACT))) {
+        boolean isLost = exit.status().isLost();
+        if (exit.status().code() == ContainerExit.SIGKILL || isLost) {
+            if (ooms.hasTalosKilled(uid, from, time.plus(isLost ? LONGEST_TICK : INEXACT))) {
                 return new Killer(Killer.TALOS, true);
             }
             evidence.cgroupsOf(uid, exit.id()).forEach(handlers::readMark);
             if (handlers.hasOomdKilled(exit.id())) {
                 return new Killer(Killer.SYSTEMD_OOMD, true);
             }
-            if (isTalos() && !ooms.hasLog() && clock.wasRunning(time) && hasLostSandbox(exit, time)) {
+            if (!isLost && isTalos() && !ooms.hasLog() && clock.wasRunning(time) && hasLostSandbox(exit, time)) {
                 return new Killer(Killer.TALOS, false);
             }
         }

@@ -79,6 +79,17 @@ class KillersTest extends EndsNode {
         assertEquals(List.of(), lastContainer().probes());
     }
 
+    /** A busy kubelet may remove the killed container with its sandbox before it has written a status. */
+    @ParameterizedTest
+    @CsvSource({"1, killed oom_handler_killed", "2, unknown ended"})
+    void aKillByTalosNeedsNoExitCode(int killedPod, String verdict) {
+        watchLog();
+        show("", SPEC, mains(running("main", 1)));
+        print(12, TALOS.formatted(uid(killedPod)));
+        end("", SPEC, mains(running("main", 2)));
+        assertEquals(verdict, verdict());
+    }
+
     /** Talos may kill the agent too. */
     @Test
     void aLaterAgentFindsTheLine() {

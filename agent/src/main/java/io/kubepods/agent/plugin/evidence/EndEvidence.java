@@ -29,6 +29,9 @@ final class EndEvidence {
     private static final String HOOK_FAILED = "killed because its postStart hook failed";
     private static final Pattern PLANNED = Pattern.compile("definition changed|resize requires restart");
 
+    /** If the status never shows an end, the kubelet has noticed it late. Its Events can be this late too. */
+    private static final Duration LATE_NOTICE = Duration.ofSeconds(30);
+
     private static final Pattern NO_SPACE = Pattern.compile("No space left on device|[Bb]us error");
     private static final Pattern SHARED_MEMORY = Pattern.compile("/dev/shm|shared memory");
 
@@ -149,7 +152,9 @@ final class EndEvidence {
                             .evidence(hooks.sentence(now))
                             .fix("Fix the hook. Kubernetes keeps its output out of Events; the kubelet's log has it."));
         }
-        Events during = events.where(event -> event.occurred(startedAt.plusSeconds(1), endedAt.plusSeconds(1)));
+        boolean isLost = instance.exit() == null || instance.exit().isLost();
+        Instant noticedBy = endedAt.plus(isLost ? LATE_NOTICE : Duration.ofSeconds(1));
+        Events during = events.where(event -> event.occurred(startedAt.plusSeconds(1), noticedBy));
         Events planned = during.ofContainer(instance.container())
                 .withReason("Killing")
                 .where(event -> PLANNED.matcher(event.message()).find());

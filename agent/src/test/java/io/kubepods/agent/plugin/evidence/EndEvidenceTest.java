@@ -298,6 +298,21 @@ class EndEvidenceTest {
                 .expect(id);
     }
 
+    @ParameterizedTest
+    @CsvSource({"52, stopped", "20, ended"})
+    void lateEventsExplainAnEndThatTheStatusNeverShows(int age, String id) {
+        String problem =
+                "{id: ended, container: app, containerId: old, time: @60, severity: 30, title: ended, fix: ''}";
+        new Scene()
+                .status("ready: true, restartCount: 1, state: {running: {startedAt: @10}}")
+                .agent("""
+                        time: @0, problems: [%s], terminations: [{time: @60, podUid: u, cause: unknown, sentence: x, problems: [%1$s],
+                        containers: [{container: app, containerId: old, startedAt: @100, ended: true, watched: true}]}]""".formatted(problem))
+                .event("SandboxChanged", "Pod sandbox changed", age, age, 1)
+                .event("Killing", "Stopping container app", age, age, 1)
+                .expect(id);
+    }
+
     /** The kill was at a limit of 24Mi. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
