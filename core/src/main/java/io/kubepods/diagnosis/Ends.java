@@ -1,6 +1,7 @@
 package io.kubepods.diagnosis;
 
 import io.kubepods.kubelet.ContainerExit;
+import io.kubepods.kubelet.Lifecycle.RestartPolicy;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.node.Known;
 import io.kubepods.oom.OomIncident;
@@ -67,8 +68,18 @@ public final class Ends {
             return pod.hasCompleted();
         }
         String name = end.containers().get(0).container();
+        if (isServer(pod, name)) {
+            return false;
+        }
         return (end.cause() != TerminationCause.EXITED && pod.hasSucceeded(name))
                 || (pod.hasCompleted() && pod.info().spec().container(name).sidecar() && !end.isSlowDeletion());
+    }
+
+    /** Such a container has no work to complete. If it answers the SIGTERM of a deletion with 0, the pod's phase is Succeeded all the same. */
+    private static boolean isServer(Pod pod, String name) {
+        return pod.lifecycle().container(name).policy() == RestartPolicy.ALWAYS
+                && pod.info().spec().containers().stream()
+                        .anyMatch(each -> each.name().equals(name));
     }
 
     /** If the container is down now, that is for a later end. */

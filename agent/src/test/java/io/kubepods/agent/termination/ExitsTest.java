@@ -159,4 +159,14 @@ class ExitsTest extends EndsNode {
         assertEquals("error", causes());
         assertFalse(top().contains("proxy"), top());
     }
+
+    @ParameterizedTest
+    @CsvSource({"Always, DOWN", "OnFailure, SUCCEEDED"})
+    void onlyWorkThatCanCompleteMakesUpForAnEarlierEnd(String policy, Ends.Since since) {
+        String spec = "restartPolicy: " + policy;
+        end("", spec, exit(1, 1, "Error"));
+        assertEquals(
+                since,
+                Ends.since(last(), pod(1, DELETED, spec, "phase: Succeeded, " + exit(2, 0, "Completed")), false));
+    }
 }
