@@ -78,8 +78,7 @@ public final class Ends {
     /** Such a container has no work to complete. If it answers the SIGTERM of a deletion with 0, the pod's phase is Succeeded all the same. */
     private static boolean isServer(Pod pod, String name) {
         return pod.lifecycle().container(name).policy() == RestartPolicy.ALWAYS
-                && pod.info().spec().containers().stream()
-                        .anyMatch(each -> each.name().equals(name));
+                && pod.info().spec().isMain(name);
     }
 
     /** If the container is down now, that is for a later end. */

@@ -122,4 +122,9 @@ public record PodSpec(
     public Stream<ContainerSpec> allContainers() {
         return Stream.concat(initContainers.stream(), containers.stream());
     }
+
+    /** False for init containers, sidecars and unknown names. */
+    public boolean isMain(String container) {
+        return containers.stream().anyMatch(each -> each.name().equals(container));
+    }
 }

@@ -286,8 +286,7 @@ public final class PodReporter {
         Set<String> running = containers.stream().map(ContainerState::name).collect(Collectors.toSet());
         spec.allContainers().map(ContainerSpec::name).filter(isAsked).forEach(name -> {
             int count = pod.restarts(name);
-            boolean isDown = !running.contains(name)
-                    && spec.containers().stream().anyMatch(each -> each.name().equals(name));
+            boolean isDown = !running.contains(name) && spec.isMain(name);
             if (count > 0 || isDown) {
                 restarts.add(new PodReport.Restarts(name, count, isDown ? false : null));
             }

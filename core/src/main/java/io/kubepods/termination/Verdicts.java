@@ -117,7 +117,7 @@ public final class Verdicts {
             return spec.containers().size() > 1
                     || pod.lifecycle().container(name).hasPostStartHook();
         }
-        return spec.containers().stream().noneMatch(each -> each.name().equals(name));
+        return !spec.isMain(name);
     }
 
     /**

@@ -34,8 +34,7 @@ public final class NotRunning implements Check {
         }
         Pod pod = facts.pod();
         String name = Objects.requireNonNull(facts.container());
-        boolean isMain =
-                facts.spec().containers().stream().anyMatch(each -> each.name().equals(name));
+        boolean isMain = facts.spec().isMain(name);
         if (pod == null || !isMain || facts.isRunning() || pod.hasSucceeded(name)) {
             return Result.FINE;
         }
