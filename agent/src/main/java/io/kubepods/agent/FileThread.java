@@ -46,6 +46,11 @@ final class FileThread implements Executor {
                 0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), new DefaultThreadFactory(file, true));
     }
 
+    /** For simulated time, in which the caller waits for the file however long it takes. */
+    static FileThread withoutTimeout(String file) {
+        return new FileThread(file, Long.MAX_VALUE);
+    }
+
     @Override
     public void execute(Runnable task) {
         if (running.isDone()) {

@@ -8,25 +8,16 @@ import io.kubepods.agent.pods.KubeletStats;
 import io.kubepods.agent.pods.PodEvents;
 import io.kubepods.agent.pods.PodWatcher;
 import io.kubepods.agent.pods.PodsFile;
-import io.kubepods.kernel.Errno;
-import io.kubepods.kernel.Inotify;
-import io.kubepods.kernel.KernelLogDevice;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.PodSource;
-import io.kubepods.oom.OomIncident;
-import io.kubepods.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.storage.DiskSpace;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
-import io.kubepods.termination.Terminations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -37,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Everything that the agent reads: the cgroup files of this machine or the simulated node, pod names and the kernel
- * log.
+ * Connects a {@link NodeMonitor} to what the agent reads: this machine or the demo, and the pods of the API server or a
+ * file.
  */
 public final class Node implements LocalNode {
     private static final Logger log = LoggerFactory.getLogger(Node.class);
@@ -50,13 +41,10 @@ public final class Node implements LocalNode {
     final @Nullable PodsFile pods;
     final @Nullable PodWatcher watcher;
     final @Nullable PodEvents events;
-    private final @Nullable VerdictEvents verdicts;
     private final @Nullable KubeletStats stats;
-    final KernelLogDevice kernelLog;
     final @Nullable StateFile state;
-    private final @Nullable StateSaver saver;
+    final NodeMonitor monitor;
     private final Executor podsThread;
-    private final Inotify.Opened watches;
     private final @Nullable Simulation demo;
 
     private final LongSupplier clock;
@@ -70,7 +58,7 @@ public final class Node implements LocalNode {
 
     /** For simulated time, in which a tick waits for its files however long they take. */
     public Node(Config config, LongSupplier clock) throws IOException {
-        this(config, clock, file -> new FileThread(file, Long.MAX_VALUE));
+        this(config, clock, FileThread::withoutTimeout);
     }
 
     private Node(Config config, LongSupplier clock, Function<String, FileThread> threads) throws IOException {
@@ -105,17 +93,9 @@ public final class Node implements LocalNode {
         sampler = new NodeSampler(files, files, cgroupfs, procfs, names, demo == null ? clock : demo::nanos);
         sampler.advisor().configure(config.metrics().advice(), !hasMultiGenLru(cgroupfs));
         Supplier<DiskSpace> diskSpace = stats == null ? () -> DiskSpace.OFF : stats::diskSpace;
-        verdicts = events == null ? null : new VerdictEvents(sampler, diskSpace, events::offer);
-        saver = state == null ? null : new StateSaver(state, sampler, threads.apply("state file"));
+        VerdictEvents.Sink sink = events == null ? null : events::offer;
+        monitor = new NodeMonitor(sampler, kmsg, state, sink, diskSpace, clock, threads);
         podsThread = demo == null ? threads.apply("pods file") : Runnable::run; // the demo writes it in each tick
-        watches = Inotify.open();
-        watch();
-        if (state != null) {
-            state.read().ifPresent(this::restore);
-            state.readFloors().ifPresent(sampler::restore);
-        }
-        kernelLog = new KernelLogDevice(kmsg);
-        openKernelLog(kmsg);
         if (demo != null && pods != null) {
             demo.replayHistory(sampler, pods);
         }
@@ -123,7 +103,6 @@ public final class Node implements LocalNode {
             watcher.start();
         }
         if (stats != null) {
-            sampler.useDiskSpace(diskSpace);
             stats.start();
         }
     }
@@ -136,38 +115,6 @@ public final class Node implements LocalNode {
                     && Files.getFileStore(cgroupfs).type().equals("cgroup2");
         } catch (IOException | NumberFormatException e) {
             return false; // the kernel was built without it
-        }
-    }
-
-    private void watch() {
-        if (watches.watches() == null) {
-            log.info(
-                    "inotify is not available ({}, see fs.inotify.max_user_instances). All cgroups are read every"
-                            + " second, which takes more CPU. Restart the agent to try again.",
-                    Errno.name(watches.errno()));
-        } else {
-            sampler.watch(watches.watches());
-        }
-    }
-
-    private void restore(StateFile.State saved) {
-        sampler.restore(saved.ooms());
-        sampler.terminations(Terminations::log)
-                .restore(saved.terminations(), clock.getAsLong()); // no other thread runs yet
-    }
-
-    private void openKernelLog(Path kmsg) {
-        // Accepts the kernel log, or a regular file with records. Rejects other devices: kind links /dev/kmsg to
-        // /dev/console if it is missing.
-        Optional<String> problem = Files.isRegularFile(kmsg) ? Optional.empty() : KernelLogDevice.problem(kmsg);
-        if (problem.isEmpty()) {
-            int result = kernelLog.open();
-            problem = result == 0 ? problem : Optional.of(KernelLogDevice.reason(kmsg, -result));
-        }
-        if (problem.isEmpty()) {
-            sampler.watch(kernelLog);
-        } else {
-            log.info("Kernel log not available, so OOM incidents will not name the killed process: {}", problem.get());
         }
     }
 
@@ -224,41 +171,12 @@ public final class Node implements LocalNode {
         if (stats != null) {
             stats.enforceDeadline();
         }
-        sampler.tick();
-        if (saver != null) {
-            saver.saveChanges(clock.getAsLong());
-        }
-        sampler.takeNewOoms().forEach(Node::log);
-        List<Termination> ends = sampler.terminations(Terminations::drainNews);
-        ends.forEach(Node::log);
-        if (verdicts != null) {
-            verdicts.tick(ends, clock.getAsLong());
-        }
-    }
-
-    /** An OOM incident has a line of its own. It gets a second one only to name those that filled the node. */
-    private static void log(Termination end) {
-        boolean predatesAgent = end.containers().stream().anyMatch(each -> each.earlierOomKills() != null);
-        if (end.cause() != TerminationCause.OOM || end.oom() == null || end.shortage() != null || predatesAgent) {
-            log.info("{}", IncidentReporter.line(end));
-        }
-    }
-
-    private static void log(OomIncident incident) {
-        log.info("{}", IncidentReporter.line(incident));
+        monitor.tick();
     }
 
     @Override
     public void close() {
-        if (saver != null) {
-            saver.saveLast(clock.getAsLong());
-        }
-        for (OomIncident unnamed : sampler.takeLastOoms()) {
-            log(unnamed);
-            if (verdicts != null) {
-                verdicts.report(Termination.of(unnamed));
-            }
-        }
+        monitor.close();
         if (watcher != null) {
             watcher.close();
         }
@@ -267,10 +185,6 @@ public final class Node implements LocalNode {
         }
         if (events != null) {
             events.close();
-        }
-        kernelLog.close();
-        if (watches.watches() != null) {
-            watches.watches().close();
         }
         if (demo != null) {
             demo.node.close();

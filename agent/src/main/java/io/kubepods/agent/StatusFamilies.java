@@ -64,7 +64,7 @@ final class StatusFamilies {
         if (watcher != null) {
             all.with("ended_pods", status -> watcher.dropped());
         }
-        all.add("kmsg_up", status -> node.kernelLog.isOpen() ? 1 : 0)
+        all.add("kmsg_up", status -> node.monitor.readsKernelLog() ? 1 : 0)
                 .help("1 while the kernel log is readable. It names the victims of OOM kills and the limit that was"
                         + " hit.");
         all.amount("kmsg_records_lost_total", status -> node.sampler.lostLogRecords())

@@ -1,0 +1,164 @@
+package io.kubepods.agent;
+
+import io.kubepods.agent.events.VerdictEvents;
+import io.kubepods.kernel.Errno;
+import io.kubepods.kernel.Inotify;
+import io.kubepods.kernel.KernelLogDevice;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.reporter.IncidentReporter;
+import io.kubepods.sampler.NodeSampler;
+import io.kubepods.storage.DiskSpace;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
+import io.kubepods.termination.Terminations;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a sampler, wherever its pods come from: restores and saves its state, gives it inotify and the kernel log, and
+ * reports OOMs and terminations in the log and as Events. The caller closes the sampler.
+ *
+ * <p>Used by the tick thread, and after its end by the thread that stops the agent.
+ */
+public final class NodeMonitor implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(NodeMonitor.class);
+
+    private final NodeSampler sampler;
+    private final LongSupplier clock;
+    private final @Nullable VerdictEvents verdicts;
+    private final @Nullable StateSaver saver;
+    private final Inotify.Opened watches;
+    private final KernelLogDevice kernelLog;
+
+    /**
+     * For simulated time, in which a tick waits for its files however long they take.
+     *
+     * @param sampler has not ticked yet
+     * @param diskSpace the kubelet's latest summary; must not block
+     */
+    public NodeMonitor(
+            NodeSampler sampler,
+            Path kmsg,
+            @Nullable StateFile state,
+            VerdictEvents.@Nullable Sink events,
+            Supplier<DiskSpace> diskSpace,
+            LongSupplier clock) {
+        this(sampler, kmsg, state, events, diskSpace, clock, FileThread::withoutTimeout);
+    }
+
+    NodeMonitor(
+            NodeSampler sampler,
+            Path kmsg,
+            @Nullable StateFile state,
+            VerdictEvents.@Nullable Sink events,
+            Supplier<DiskSpace> diskSpace,
+            LongSupplier clock,
+            Function<String, FileThread> threads) {
+        this.sampler = sampler;
+        this.clock = clock;
+        sampler.useDiskSpace(diskSpace);
+        verdicts = events == null ? null : new VerdictEvents(sampler, diskSpace, events);
+        saver = state == null ? null : new StateSaver(state, sampler, threads.apply("state file"));
+        watches = Inotify.open();
+        watch();
+        if (state != null) {
+            state.read().ifPresent(this::restore);
+            state.readFloors().ifPresent(sampler::restore);
+        }
+        kernelLog = new KernelLogDevice(kmsg);
+        openKernelLog(kmsg);
+    }
+
+    private void watch() {
+        if (watches.watches() == null) {
+            log.info(
+                    "inotify is not available ({}, see fs.inotify.max_user_instances). All cgroups are read every"
+                            + " second, which takes more CPU. Restart the agent to try again.",
+                    Errno.name(watches.errno()));
+        } else {
+            sampler.watch(watches.watches());
+        }
+    }
+
+    private void restore(StateFile.State saved) {
+        sampler.restore(saved.ooms());
+        sampler.terminations(Terminations::log)
+                .restore(saved.terminations(), clock.getAsLong()); // no other thread runs yet
+    }
+
+    private void openKernelLog(Path kmsg) {
+        // Accepts the kernel log, or a regular file with records. Rejects other devices: kind links /dev/kmsg to
+        // /dev/console if it is missing.
+        Optional<String> problem = Files.isRegularFile(kmsg) ? Optional.empty() : KernelLogDevice.problem(kmsg);
+        if (problem.isEmpty()) {
+            int result = kernelLog.open();
+            problem = result == 0 ? problem : Optional.of(KernelLogDevice.reason(kmsg, -result));
+        }
+        if (problem.isEmpty()) {
+            sampler.watch(kernelLog);
+        } else {
+            log.info("Kernel log not available, so OOM incidents will not name the killed process: {}", problem.get());
+        }
+    }
+
+    boolean readsKernelLog() {
+        return kernelLog.isOpen();
+    }
+
+    /** Reads the node, saves the state if it has changed, and reports what has ended. */
+    public void tick() {
+        sampler.tick();
+        if (saver != null) {
+            saver.saveChanges(clock.getAsLong());
+        }
+        sampler.takeNewOoms().forEach(NodeMonitor::log);
+        List<Termination> ends = sampler.terminations(Terminations::drainNews);
+        ends.forEach(NodeMonitor::log);
+        if (verdicts != null) {
+            verdicts.tick(ends, clock.getAsLong());
+        }
+    }
+
+    /** An OOM incident has a line of its own. It gets a second one only to name those that filled the node. */
+    private static void log(Termination end) {
+        boolean predatesAgent = end.containers().stream().anyMatch(each -> each.earlierOomKills() != null);
+        if (end.cause() != TerminationCause.OOM || end.oom() == null || end.shortage() != null || predatesAgent) {
+            log.info("{}", IncidentReporter.line(end));
+        }
+    }
+
+    private static void log(OomIncident incident) {
+        log.info("{}", IncidentReporter.line(incident));
+    }
+
+    /** Saves the state, and reports the OOMs that still wait for a name. */
+    @Override
+    public void close() {
+        if (saver != null) {
+            saver.saveLast(clock.getAsLong());
+        }
+        for (OomIncident unnamed : sampler.takeLastOoms()) {
+            log(unnamed);
+            if (verdicts != null) {
+                verdicts.report(Termination.of(unnamed));
+            }
+        }
+        closeWithoutSaving();
+    }
+
+    /** Closes the kernel log and inotify, as the kernel does for a process that is killed. */
+    public void closeWithoutSaving() {
+        kernelLog.close();
+        if (watches.watches() != null) {
+            watches.watches().close();
+        }
+    }
+}
