@@ -58,6 +58,11 @@
           <execution>
             <id>default-testCompile</id>
             <configuration>
+              <!-- SimulatedNode needs core, so core/testing cannot compile it. A test jar would not be found by a build that skips a phase. -->
+              <compileSourceRoots>
+                <root>${project.build.testSourceDirectory}</root>
+                <root>${project.basedir}/testing/src/shared/java</root>
+              </compileSourceRoots>
               <annotationProcessorPaths combine.children="append">
                 <path>
                   <groupId>org.openjdk.jmh</groupId>

@@ -105,7 +105,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     }
 
     /** For tests, which replace the listing of directories and the heap's capacity. */
-    NodeSampler(
+    public NodeSampler(
             PosixFiles posix,
             KernelFiles files,
             KernelDirectories directories,

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * Builds a simulated node from plain files, laid out like a fixture node: cgroups, processes, memory events and the pods file. Cgroups are
  * named by their path below {@link #cgroupfs}.
  */
-public final class PlainNode {
+public class PlainNode {
     public static final String KUBEPODS = "kubepods.slice";
     public static final String BURSTABLE = KUBEPODS + "/kubepods-burstable.slice";
     private static final String USED_A_MICROSECOND = "usage_usec 1\nuser_usec 1\nsystem_usec 0\n";
@@ -43,7 +43,8 @@ public final class PlainNode {
 
     public final Path cgroupfs;
     public final Path procfs;
-    private final Path root;
+    public final Path kmsg;
+    public final Path root;
     private final Map<String, EventCounts> events = new HashMap<>();
 
     /** A node without cgroups and processes. */
@@ -51,6 +52,7 @@ public final class PlainNode {
         this.root = root;
         cgroupfs = root.resolve("sys/fs/cgroup");
         procfs = root.resolve("proc");
+        kmsg = root.resolve("kmsg");
         make(cgroupfs);
         make(procfs);
     }
@@ -58,10 +60,21 @@ public final class PlainNode {
     /** A node with controllers, a first process and the kubelet's slices, but without pods. */
     public static PlainNode withKubepods(Path root) {
         PlainNode node = new PlainNode(root);
-        make(node.procfs.resolve("1"));
-        node.write("", "cgroup.controllers", "cpuset cpu io memory hugetlb pids rdma misc\n");
-        node.cgroup(BURSTABLE, USED_A_SECOND);
+        node.addKubepods();
         return node;
+    }
+
+    final void addKubepods() {
+        make(procfs.resolve("1"));
+        write("", "cgroup.controllers", "cpuset cpu io memory hugetlb pids rdma misc\n");
+        cgroup(BURSTABLE, USED_A_SECOND);
+    }
+
+    /** Writes the id of the current boot, which a state file needs. */
+    public void bootId(String id) {
+        Path random = procfs.resolve("sys/kernel/random");
+        make(random);
+        write(random.resolve("boot_id"), id + "\n");
     }
 
     /** Flags for an agent that serves this node. */
@@ -69,7 +82,7 @@ public final class PlainNode {
         return new String[] {
             "--path.cgroupfs=" + cgroupfs,
             "--path.procfs=" + procfs,
-            "--path.kmsg=" + root.resolve("kmsg"),
+            "--path.kmsg=" + kmsg,
             "--pods.file=" + root.resolve("pods.json")
         };
     }

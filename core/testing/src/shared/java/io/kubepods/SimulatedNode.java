@@ -1,0 +1,83 @@
+package io.kubepods;
+
+import io.kubepods.cgroup.HeapCapacity;
+import io.kubepods.kernel.KernelDirectories;
+import io.kubepods.kernel.KernelFiles;
+import io.kubepods.kernel.PosixFiles;
+import io.kubepods.kubelet.PodSource;
+import io.kubepods.sampler.NodeSampler;
+import java.nio.file.Path;
+import java.util.function.UnaryOperator;
+
+/**
+ * A node for tests: files, a clock, and real samplers that read both. Several samplers may run at once. The test closes them.
+ *
+ * <p>This class needs {@code core}, whose tests need it. So {@code core} and {@code agent} each compile it with their tests.
+ */
+public final class SimulatedNode extends PlainNode {
+    public final SimulatedClock clock = new SimulatedClock();
+
+    /** Keeps the files that are already below {@code root}, such as those of a fixture node. */
+    public SimulatedNode(Path root) {
+        super(root);
+    }
+
+    /** A node with controllers, a first process and the kubelet's slices, but without pods. */
+    public static SimulatedNode withKubepods(Path root) {
+        SimulatedNode node = new SimulatedNode(root);
+        node.addKubepods();
+        return node;
+    }
+
+    /** Returns a new sampler that has not ticked yet. */
+    public NodeSampler sampler(PodSource pods) {
+        return samplerBuilder().build(pods);
+    }
+
+    public SamplerBuilder samplerBuilder() {
+        return new SamplerBuilder();
+    }
+
+    /** Runs ticks, each one second after the last. */
+    public void ticks(NodeSampler sampler, int count) {
+        for (int i = 0; i < count; i++) {
+            clock.advanceSeconds(1);
+            sampler.tick();
+        }
+    }
+
+    /** Builds one sampler whose reads the test counts, changes or fails. */
+    public final class SamplerBuilder {
+        /** Reads the real files, and keeps their descriptors. */
+        public final PosixFiles posix = new PosixFiles();
+
+        private KernelFiles files = posix;
+        private KernelDirectories directories = posix;
+        private HeapCapacity room = HeapCapacity.ofTheHeap();
+
+        private SamplerBuilder() {}
+
+        public SamplerBuilder files(UnaryOperator<KernelFiles> wrap) {
+            files = wrap.apply(files);
+            return this;
+        }
+
+        public SamplerBuilder directories(UnaryOperator<KernelDirectories> wrap) {
+            directories = wrap.apply(directories);
+            return this;
+        }
+
+        public SamplerBuilder room(HeapCapacity capacity) {
+            room = capacity;
+            return this;
+        }
+
+        public NodeSampler build(PodSource pods) {
+            NodeSampler sampler =
+                    new NodeSampler(posix, files, directories, cgroupfs, procfs, pods, clock::nanos, room);
+            sampler.useWallClock(clock::millis);
+            sampler.readCommandLinesOn(Runnable::run);
+            return sampler;
+        }
+    }
+}
