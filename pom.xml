@@ -22,6 +22,7 @@
     <module>core</module>
     <module>dashboards</module>
     <module>agent</module>
+    <module>agent/lab</module>
   </modules>
 
   <properties>
@@ -302,12 +303,40 @@
           </configuration>
         </plugin>
         <plugin>
+          <!-- Tests that run the packaged jar, hence after package. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
             <argLine>${test.jvm.args}</argLine>
+            <includes>
+              <include>${packaged.tests}</include>
+            </includes>
+            <!-- The class that -Dit.test names is in only one of the modules. -->
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <properties>
+              <configurationParameters>
+                junit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer$OrderAnnotation
+                junit.jupiter.execution.parallel.enabled=${packaged.tests.parallel}
+                junit.jupiter.execution.parallel.mode.default=concurrent
+                junit.jupiter.execution.parallel.config.strategy=fixed
+                junit.jupiter.execution.parallel.config.fixed.parallelism=${packaged.tests.at.once}
+                junit.jupiter.execution.parallel.config.fixed.max-pool-size=${packaged.tests.at.once}
+              </configurationParameters>
+            </properties>
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <systemPropertyVariables>
+              <kubepods.jar>${packaged.jar}</kubepods.jar>
+            </systemPropertyVariables>
           </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>integration-test</goal>
+                <goal>verify</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -13,6 +13,10 @@
   <name>kubepods-agent</name>
   <description>The process: API server's view of the node's pods, metrics, HTTP.</description>
 
+  <properties>
+    <packaged.jar>${project.build.directory}/kubepods-exporter.jar</packaged.jar>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kubepods</groupId>
@@ -107,7 +111,6 @@
   </dependencies>
 
   <build>
-    <finalName>kubepods-exporter</finalName>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -146,10 +149,18 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <!-- Else a second package without clean would shade the jar that is shaded already. -->
-          <forceCreation>true</forceCreation>
-        </configuration>
+        <executions>
+          <execution>
+            <!-- The lab uses the support classes of these tests. -->
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- Maven resolves the lab's dependencies even with maven.test.skip. -->
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -161,6 +172,8 @@
               <goal>shade</goal>
             </goals>
             <configuration>
+              <!-- The module's own jar stays unshaded, so that the lab does not get each library twice. -->
+              <outputFile>${packaged.jar}</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <filters>
                 <filter>
@@ -252,38 +265,8 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Tests that run the packaged jar, hence after package. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <includes>
-            <include>${packaged.tests}</include>
-          </includes>
-          <failIfNoTests>${packaged.tests.required}</failIfNoTests>
-          <properties>
-            <configurationParameters>
-              junit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer$OrderAnnotation
-              junit.jupiter.execution.parallel.enabled=${packaged.tests.parallel}
-              junit.jupiter.execution.parallel.mode.default=concurrent
-              junit.jupiter.execution.parallel.config.strategy=fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism=${packaged.tests.at.once}
-              junit.jupiter.execution.parallel.config.fixed.max-pool-size=${packaged.tests.at.once}
-            </configurationParameters>
-          </properties>
-          <!-- The test's own class path has the dependencies already; the shaded jar would bring them twice. -->
-          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-          <systemPropertyVariables>
-            <kubepods.jar>${project.build.directory}/${project.build.finalName}.jar</kubepods.jar>
-          </systemPropertyVariables>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

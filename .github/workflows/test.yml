@@ -48,7 +48,7 @@ jobs:
       - uses: actions/cache@v5
         with:
           path: /var/cache/kubepods-lab/kernel-*
-          key: kernel-${{ hashFiles('agent/src/test/lab/build-kernel') }}
+          key: kernel-${{ hashFiles('agent/lab/build-kernel') }}
       - run: |
           git config --global --add safe.directory "$PWD"
           mkdir -p /usr/lib/jvm && cp -a "$JAVA_HOME_25_X64/." /usr/lib/jvm/temurin-25

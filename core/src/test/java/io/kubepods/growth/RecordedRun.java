@@ -9,7 +9,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * The memory of a real program, as agent/src/test/lab/traces/record writes it.
+ * The memory of a real program, as agent/lab/traces/record writes it.
  *
  * @param killedAt the second of its OOM kill, or -1
  */

@@ -31,8 +31,7 @@ class CpuAdviceBenchmark {
     private static final List<String> WORKLOADS =
             List.of(System.getProperty("benchmark.workloads", "steady,bursts,threads,peak,web,start,tmpfs,exporter,jvm")
                     .split(",", -1));
-    private static final Path SCRIPT =
-            Path.of("../agent/src/test/lab/guest/advice.pl").toAbsolutePath();
+    private static final Path SCRIPT = Path.of("../agent/lab/guest/advice.pl").toAbsolutePath();
 
     private static final int WARM_SECONDS = Integer.getInteger("benchmark.warm", 30);
     private static final int ROUNDS = 5;

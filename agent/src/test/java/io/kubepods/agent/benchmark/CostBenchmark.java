@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Compares what monitoring agents cost on the same pods: this one, a C program that only reads files (src/test/c/rhythm.c), and cAdvisor if the
- * program {@code cadvisor} is on the PATH. They run on a real kernel in QEMU, whose clock counts instructions (src/test/lab/run-counted). Prints a
+ * Compares what monitoring agents cost on the same pods: this one, a C program that only reads files (lab/guest/rhythm.c), and cAdvisor if the
+ * program {@code cadvisor} is on the PATH. They run on a real kernel in QEMU, whose clock counts instructions (lab/run-counted). Prints a
  * Markdown table. Run it as root: {@code ./mvnw -Pbenchmark verify -Dunit.tests.skip=true -Dit.test=CostBenchmark}. {@code
  * -Dbenchmark.pods=110,250} selects the numbers of pods.
  */
 class CostBenchmark {
-    private static final Path LAB = Path.of("src/test/lab").toAbsolutePath();
+    private static final Path LAB = Path.of("lab").toAbsolutePath();
 
     @Test
     @Timeout(value = 6, unit = TimeUnit.HOURS)

@@ -130,7 +130,7 @@ class ManualTest {
                         unknownFlags(code),
                         missing("^(kubepods_\\w+[a-z])(?![\\w*…])", code, METRICS::contains),
                         missing(
-                                "^((?:agent|core|dashboards|deploy|\\.ci)/(?!target)[\\w./-]+)",
+                                "^((?:agent|core|dashboards|deploy|\\.ci)/(?!(?:lab/)?target)[\\w./-]+)",
                                 code,
                                 ManualTest::exists),
                         missing(" -P([\\w-]+)", code, profile -> POMS.contains("<id>" + profile + "</id>")),

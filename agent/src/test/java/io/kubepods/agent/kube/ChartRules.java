@@ -2,6 +2,7 @@ package io.kubepods.agent.kube;
 
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.kubepods.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 
 /** The permissions in the chart's ClusterRole, such as {@code authentication.k8s.io/tokenreviews create}. */
 public final class ChartRules {
-    private static final Path DEPLOY = Path.of("../deploy");
+    private static final Path DEPLOY = Repository.path("deploy");
     private static final Pattern PATH =
             Pattern.compile("/(?:api|apis/(?<group>[^/]+))/v1/(?:namespaces/[^/]+/)?(?<resource>[a-z]+).*");
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests with the credentials and the settings of a kubeconfig file reach the API server as those of kubectl do. */
 class CredentialsTest {
-    private static final Path TLS = PrivateKeysTest.TLS.toAbsolutePath();
+    private static final Path TLS = PrivateKeysTest.TLS;
 
     @TempDir
     private Path directory;

@@ -38,7 +38,7 @@ import javax.net.ssl.X509TrustManager;
  * client has listed a namespace's pods. It is also an OpenID provider.
  */
 public final class FaultyApiServer implements AutoCloseable {
-    public static final Path TLS = PrivateKeysTest.TLS.toAbsolutePath();
+    public static final Path TLS = PrivateKeysTest.TLS;
 
     /** A JWT that ends in 2100. */
     private static final String FRESH_TOKEN = "e30.eyJleHAiOjQxMDI0NDQ4MDB9.fresh";

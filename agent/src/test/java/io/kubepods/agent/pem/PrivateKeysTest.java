@@ -3,6 +3,7 @@ package io.kubepods.agent.pem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.kubepods.Repository;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reads keys in the formats that openssl writes. */
 public class PrivateKeysTest {
-    public static final Path TLS = Path.of("src/test/resources/tls");
+    public static final Path TLS = Repository.path("agent/src/test/resources/tls");
 
     @ParameterizedTest
     @CsvSource({

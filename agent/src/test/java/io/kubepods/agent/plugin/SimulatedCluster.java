@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Repository;
 import io.kubepods.agent.http.HttpServer;
 import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.http.Response;
@@ -76,7 +77,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 /** The part of an API server that the plugin uses, with TLS: paged lists, tokens, and port forwarding to loopback. */
 @SuppressWarnings("FutureReturnValueIgnored") // the plugin notices a failed write
 public final class SimulatedCluster implements AutoCloseable {
-    public static final Path TLS = Path.of("src/test/resources/tls").toAbsolutePath();
+    public static final Path TLS = Repository.path("agent/src/test/resources/tls");
     static final String USER_TOKEN = "of-the-user";
     private static final Pattern PATH = Pattern.compile(
             "/(?:api|apis/[\\w.]+)/v\\w+/(?:namespaces/(?<namespace>[^/]+)/)?(?<resource>\\w+)(?:/(?<name>[^/]+)/(?<part>\\w+))?");
@@ -115,7 +116,7 @@ public final class SimulatedCluster implements AutoCloseable {
 
     /** The user has the chart's role, so a test fails if the plugin needs more. */
     private final List<String> listable = Pattern.compile("resources: \\[(.*)], verbs: \\[list]")
-            .matcher(Files.readString(Path.of("../deploy/chart/templates/plugin.yaml")))
+            .matcher(Files.readString(Repository.path("deploy/chart/templates/plugin.yaml")))
             .results()
             .flatMap(rule -> Stream.of(rule.group(1).split(", ", -1)))
             .toList();

@@ -3,6 +3,7 @@ package io.kubepods.agent.support;
 import io.kubepods.InMemory;
 import io.kubepods.NodeArchive;
 import io.kubepods.PlainNode;
+import io.kubepods.Repository;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.metrics.MetricSettings;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 
 /** The fixture nodes. Each is a {@link NodeArchive} that is unpacked once for all tests of a JVM, so tests must not change its files. */
 public final class Fixtures {
-    private static final Path ARCHIVES = Path.of("src/test/nodes");
+    private static final Path ARCHIVES = Repository.path("agent/src/test/nodes");
     private static final Map<String, Path> UNPACKED = new ConcurrentHashMap<>();
 
     private Fixtures() {}

@@ -1,5 +1,6 @@
 package io.kubepods.agent.support;
 
+import io.kubepods.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The recording rules and alerts for Prometheus. */
 public final class Rules {
-    public static final Path FILE = Path.of("../deploy/rules/kubepods-exporter.rules.yaml");
+    public static final Path FILE = Repository.path("deploy/rules/kubepods-exporter.rules.yaml");
 
     private Rules() {}
 

@@ -1,0 +1,292 @@
+package io.kubepods.agent;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import io.kubepods.PlainNode;
+import io.kubepods.agent.kube.Wait;
+import io.kubepods.agent.plugin.SimulatedCluster;
+import io.kubepods.agent.plugin.SimulatedCluster.Result;
+import io.kubepods.agent.support.Fixtures;
+import io.kubepods.agent.support.RunningJar;
+import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.lang.reflect.Method;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** This version with the jars of the released commits. {@code agent/lab/build-releases} builds them. */
+class ReleasesLiveTest {
+    private static final String PLUGIN = "io.kubepods.agent.plugin.Plugin";
+    private static final String WITH_PLUGIN = "493012cb";
+    private static final List<String> FORMATS = List.of("text", "wide", "json", "yaml");
+
+    @TempDir
+    private Path directory;
+
+    private static Path jar(String commit) {
+        Path jar = Path.of(System.getProperty("kubepods.releases", "target/releases"), commit + ".jar");
+        assertTrue(Files.exists(jar), "Run agent/lab/build-releases " + jar.getParent());
+        return jar;
+    }
+
+    private static List<String> command(String commit, String... arguments) {
+        List<String> command = RunningJar.command(arguments);
+        command.set(2, jar(commit).toString());
+        command.add(1, "-XX:TieredStopAtLevel=1");
+        return command;
+    }
+
+    private static JsonNode get(RunningJar agent, String report) throws IOException {
+        return JsonMapper.shared().readTree(agent.get("/api/v1/" + report));
+    }
+
+    /** Adds the agent and its running pods, and returns their names. */
+    private static List<String> add(RunningJar agent, SimulatedCluster cluster) throws IOException {
+        cluster.addAgent("oak", agent.port(), "HTTP");
+        List<String> pods = get(agent, "node")
+                .path("containers")
+                .valueStream()
+                .map(each -> each.path("namespace").asString() + "/"
+                        + each.path("pod").asString())
+                .filter(pod -> !pod.startsWith("/"))
+                .distinct()
+                .toList();
+        for (String pod : pods) {
+            String[] name = pod.split("/", -1);
+            cluster.addPod(name[1].replaceFirst("-.*", ""), name[1], "oak", "")
+                    .withObject("/metadata")
+                    .put("namespace", name[0]);
+        }
+        assertTrue(pods.size() > 5, pods::toString);
+        return pods;
+    }
+
+    @Test
+    void theReleasedPluginReadsThisAgent() throws Exception {
+
+        try (RunningJar agent = RunningJar.startWith("-XX:TieredStopAtLevel=1", "--demo");
+                SimulatedCluster cluster = new SimulatedCluster(directory);
+                URLClassLoader released = releasedPlugin()) {
+            List<String> commands = new ArrayList<>(List.of("top -A", "incidents -A", "advise -A"));
+            add(agent, cluster).forEach(pod -> commands.add("explain " + pod));
+
+            for (String command : commands) {
+                for (String format : FORMATS) {
+                    run(released, cluster, command + " -o " + format).exits(0);
+                }
+            }
+
+            run(released, cluster, "top -A").has("shop/cart-.*throttled");
+            run(released, cluster, "incidents -A").has("oom:container_limit .*shop/checkout-");
+            run(released, cluster, "explain deploy/cart").has("throttled.*200m");
+            run(released, cluster, "explain deploy/checkout").has("OOM");
+            assertTrue(pageOfReleasedPlugin(cluster, "deploy/cart").contains("shop/cart-"));
+        }
+    }
+
+    /** In this JVM, because a process for each command would take minutes. */
+    private static URLClassLoader releasedPlugin() throws IOException {
+        return new URLClassLoader(new URL[] {jar(WITH_PLUGIN).toUri().toURL()}, ClassLoader.getPlatformClassLoader());
+    }
+
+    private static Result run(ClassLoader plugin, SimulatedCluster cluster, String commandLine)
+            throws ReflectiveOperationException {
+        Method run = plugin.loadClass(PLUGIN)
+                .getMethod("run", List.class, Map.class, PrintStream.class, PrintStream.class, boolean.class);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(bytes, true, UTF_8);
+        List<String> arguments = List.of((commandLine + " --request-timeout=10m").split(" ", -1));
+        ClassLoader own = Thread.currentThread().getContextClassLoader();
+        Thread.currentThread().setContextClassLoader(plugin);
+        try {
+            int code = (int) run.invoke(null, arguments, cluster.environment, out, out, false);
+            return new Result(code, bytes.toString(UTF_8), "");
+        } finally {
+            Thread.currentThread().setContextClassLoader(own);
+        }
+    }
+
+    private static String pageOfReleasedPlugin(SimulatedCluster cluster, String pod) throws IOException {
+        String java = RunningJar.command().get(0);
+        ProcessBuilder builder = new ProcessBuilder(
+                java, "-cp", jar(WITH_PLUGIN).toString(), PLUGIN, "open", pod, "--request-timeout=10m");
+        builder.environment().putAll(cluster.environment);
+        Process open = builder.redirectErrorStream(true).start();
+        try (BufferedReader said = open.inputReader(UTF_8);
+                InputStream page =
+                        URI.create(said.readLine().split(" ", -1)[1]).toURL().openStream()) {
+            return new String(page.readAllBytes(), UTF_8);
+        } finally {
+            open.destroyForcibly();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"7c3463d", "64de99bd", "493012cb"})
+    void thisPluginReadsAReleasedAgent(String commit) throws Exception {
+        try (RunningJar agent = RunningJar.of(command(commit, "--demo"));
+                SimulatedCluster cluster = new SimulatedCluster(directory)) {
+            Wait.until("an OOM kill", () -> !get(agent, "oom").path("incidents").isEmpty());
+            Wait.until("throttling", () -> agent.get("/api/v1/node").matches("(?s).*\"cart\",[^}]*throttled in.*"));
+            List<String> commands = new ArrayList<>(List.of("top -A", "incidents -A"));
+            add(agent, cluster).forEach(pod -> commands.add("explain " + pod));
+            for (String command : commands) {
+                FORMATS.forEach(format -> cluster.run(command + " -o " + format).exits(0));
+            }
+
+            cluster.run("top -A").has("shop/cart-.*throttled");
+            cluster.run("incidents -A").has("OOM");
+            cluster.run("explain deploy/cart")
+                    .has("Not checked")
+                    .has(commit.equals("7c3463d") ? "older\\s+agent" : "throttled");
+
+            Result advice = cluster.run("advise -A");
+            if (commit.equals("7c3463d")) {
+                advice.has("oak: .*upgrade it");
+            } else {
+                advice.exits(0);
+            }
+        }
+    }
+
+    private PlainNode nodeWithOnePod() throws IOException {
+        PlainNode node = PlainNode.withKubepods(directory.resolve("node"));
+        Files.writeString(
+                Files.createDirectories(node.procfs.resolve("sys/kernel/random"))
+                        .resolve("boot_id"),
+                "the-boot");
+        Files.writeString(node.procfs.resolve("meminfo"), "MemTotal: 8000000 kB\nMemAvailable: 6000000 kB\n");
+        node.add(PlainNode.uid(1), PlainNode.id(1));
+        node.oomKills(PlainNode.uid(1), PlainNode.id(1), 0);
+        node.writePods(Stream.of("""
+                {"kind": "Pod", "metadata": {"namespace": "shop", "name": "web-0", "uid": "%s"}, "spec": {"containers": [{"name": "c", "resources": {"requests": {"memory": "1Gi"}}}]},
+                 "status": {"containerStatuses": [{"name": "c", "containerID": "containerd://%s"}]}}
+                """.formatted(PlainNode.uid(1), PlainNode.id(1))), Instant.EPOCH);
+        return node;
+    }
+
+    /** The store says that 100M were enough for a week. */
+    @ParameterizedTest
+    @CsvSource({"100, 1Gi → 100M", "1020, 1Gi +no advice.*problem"})
+    void neitherPluginLowersWhatHasAProblem(long usedMib, String expected) throws Exception {
+        PlainNode node = nodeWithOnePod();
+        String container = PlainNode.containerPath(PlainNode.uid(1), PlainNode.id(1));
+        node.write(container, "memory.max", (1L << 30) + "\n");
+        node.write(container, "memory.current", (usedMib << 20) + "\n");
+        node.write(container, "memory.stat", "anon " + (usedMib << 20) + "\nfile 0\ninactive_file 0\nactive_file 0\n");
+        byte[] week = """
+                {"status": "success", "data": {"result": [{"value": [0, "1e8"],
+                  "metric": {"namespace": "shop", "workload_kind": "Deployment", "workload": "web", "container": "c"}}]}}""".getBytes(UTF_8);
+        HttpServer store = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        store.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(200, week.length);
+            exchange.getResponseBody().write(week);
+            exchange.close();
+        });
+        store.start();
+        try (RunningJar agent = RunningJar.startWith("-XX:TieredStopAtLevel=1", node.flags());
+                SimulatedCluster cluster = new SimulatedCluster(directory);
+                URLClassLoader released = releasedPlugin()) {
+            Wait.until("the pod's name", () -> agent.get("/metrics").contains("pod=\"web-0\""));
+            cluster.addAgent("oak", agent.port(), "HTTP");
+            cluster.addPod("web", "web-0", "oak", "containers: [{name: c, resources: {requests: {memory: 1Gi}}}]");
+            String advise = "advise -o wide --prometheus http://127.0.0.1:"
+                    + store.getAddress().getPort();
+
+            run(released, cluster, advise).has("requests.memory +" + expected);
+            cluster.run(advise).has("requests.memory +" + expected);
+        } finally {
+            store.stop(0);
+        }
+    }
+
+    @Test
+    void aRollbackKeepsTheStateFile() throws Exception {
+        PlainNode node = nodeWithOnePod();
+        Path state = directory.resolve("state.json");
+        writeStateOfDemo(StateFile.open(state, node.procfs));
+        String[] flags = Stream.concat(Stream.of(node.flags()), Stream.of("--state.file=" + state))
+                .toArray(String[]::new);
+
+        List<String> ooms;
+        List<String> ends;
+        List<String> oomCounts;
+        List<String> endCounts;
+        try (RunningJar agent = RunningJar.startWith("-XX:TieredStopAtLevel=1", flags)) {
+            Wait.until("the pod's name", () -> agent.get("/metrics").contains("pod=\"web-0\""));
+            node.oomKills(PlainNode.uid(1), PlainNode.id(1), 1);
+            Wait.until("the kill", () -> agent.get("/api/v1/terminations").contains("web-0"));
+            ooms = records(get(agent, "oom").path("incidents"));
+            ends = records(get(agent, "terminations").path("terminations"));
+            oomCounts = counts(agent, "container_oom_kills");
+            endCounts = counts(agent, "(container_terminations|pod_evictions)");
+            agent.stop();
+        }
+        assertTrue(ooms.size() > 1 && ends.size() > 5 && oomCounts.size() > 1 && endCounts.size() > 5);
+
+        byte[] written = Files.readAllBytes(state);
+        for (String commit : List.of("7c3463d", "64de99bd", "493012cb")) {
+            Files.write(state, written);
+            try (RunningJar agent = RunningJar.of(command(commit, flags))) {
+                assertEquals(oomCounts, counts(agent, "container_oom_kills"), commit);
+                assertEquals(ooms, records(get(agent, "oom").path("incidents")), commit);
+                if (commit.equals(WITH_PLUGIN)) {
+                    assertEquals(ends, records(get(agent, "terminations").path("terminations")));
+                    assertEquals(endCounts, counts(agent, "(container_terminations|pod_evictions)"));
+                }
+            }
+        }
+    }
+
+    /** The demo has ends of every kind, but keeps no state itself. */
+    private static void writeStateOfDemo(StateFile file) throws IOException {
+        try (Node demo = new Node(Fixtures.demoConfig())) {
+            demo.sampler.markStateUnsaved();
+            assertTrue(file.write(
+                    new StateFile.State(
+                            Objects.requireNonNull(demo.sampler.takeState(file.bootId())),
+                            demo.sampler.terminations(all -> all.log().save())),
+                    0));
+        }
+    }
+
+    private static List<String> records(JsonNode all) {
+        return all.valueStream()
+                .map(each -> each.path("time") + " " + each.path("pod") + " " + each.path("cause"))
+                .sorted()
+                .toList();
+    }
+
+    private static List<String> counts(RunningJar agent, String name) throws IOException {
+        return agent.get("/metrics")
+                .lines()
+                .filter(line -> line.matches("kubepods_" + name + "_total\\{.* [1-9].*"))
+                .map(line -> line.replaceFirst("\\.0$", ""))
+                .sorted()
+                .toList();
+    }
+}

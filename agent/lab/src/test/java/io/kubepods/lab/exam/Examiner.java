@@ -1,0 +1,212 @@
+package io.kubepods.lab.exam;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
+import io.kubepods.agent.logging.Logging;
+import io.kubepods.agent.plugin.Plugin;
+import io.kubepods.lab.exam.Expectation.Answer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import org.slf4j.event.Level;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Runs the exam in the lab's guest, from the root of the repository. The plugin runs in this JVM, because each start of one takes long there.
+ *
+ * <p>Arguments: the directory for results, a regular expression for WAVE/NAME of the troubles, the user's kubeconfig, and a command that
+ * installs the agent.
+ */
+public final class Examiner {
+    /** A problem that lasts is reported after a minute of samples, and a pod may take two to get ready. */
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    private static final Duration RETRY = Duration.ofSeconds(15);
+
+    private final ExamApi api = new ExamApi();
+    private final Stage stage = new Stage(api);
+    /** With more troubles at once, their crash loops and probes leave no CPU for the questions. */
+    private final ExecutorService threads = Executors.newFixedThreadPool(10);
+
+    private final Lock plugin = new ReentrantLock(true);
+    private final Map<Trouble, Grade> grades = new ConcurrentHashMap<>();
+    private final Path out;
+    private final String kubeconfig;
+
+    private Examiner(Path out, String kubeconfig) throws IOException, GeneralSecurityException {
+        this.out = out;
+        this.kubeconfig = kubeconfig;
+    }
+
+    public static void main(String[] arguments) throws Exception {
+        Logging.configure(Level.ERROR, Logging.Format.LOGFMT);
+        Map<String, List<Trouble>> waves = Trouble.readAll(Path.of("agent/lab/exam/troubles")).stream()
+                .filter(trouble -> (trouble.wave() + "/" + trouble.name()).matches(arguments[1]))
+                .collect(Collectors.groupingBy(Trouble::wave, LinkedHashMap::new, Collectors.toList()));
+        if (waves.isEmpty()) {
+            throw new IllegalArgumentException("No trouble matches " + arguments[1]);
+        }
+        Examiner examiner = new Examiner(Path.of(arguments[0]), arguments[2]);
+        try {
+            examiner.inParallel(waves.getOrDefault(Trouble.BEFORE_AGENT, List.of()), examiner::cause);
+            Stage.run(List.of(arguments).subList(3, arguments.length));
+            for (List<Trouble> wave : waves.values()) {
+                examiner.inParallel(wave, examiner::examine);
+                examiner.stage.awaitRemoval(
+                        wave.stream().flatMap(Trouble::withTwin).toList());
+            }
+            examiner.append("score", Grade.score(examiner.grades));
+        } finally {
+            examiner.threads.shutdownNow();
+        }
+    }
+
+    private interface Task {
+        void run(Trouble trouble) throws IOException, InterruptedException;
+    }
+
+    private void inParallel(List<Trouble> troubles, Task task) throws InterruptedException, ExecutionException {
+        List<Future<?>> tasks = new ArrayList<>();
+        for (Trouble trouble : troubles) {
+            tasks.add(threads.submit(() -> {
+                task.run(trouble);
+                return null;
+            }));
+        }
+        for (Future<?> each : tasks) {
+            each.get();
+        }
+    }
+
+    /** The twin starts first and is asked last, so that it has had the time to get the same problem. */
+    private void cause(Trouble trouble) throws IOException, InterruptedException {
+        Trouble twin = trouble.twin();
+        if (twin != null) {
+            cause(twin);
+        }
+        try {
+            stage.cause(trouble);
+            log(trouble, "has happened");
+        } catch (IOException e) {
+            grades.put(trouble, Grade.unstaged(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private void examine(Trouble trouble) throws IOException, InterruptedException {
+        if (!trouble.wave().equals(Trouble.BEFORE_AGENT)) {
+            cause(trouble);
+        }
+        for (Trouble each : trouble.withTwin().toList()) {
+            Grade unstaged = grades.get(each);
+            Grade grade = unstaged != null ? unstaged : grade(each);
+            grades.put(each, grade);
+            log(each, grade.mark().label());
+            append("results", grade.line(each.wave() + "/" + each.name()));
+            stage.remove(each);
+        }
+    }
+
+    /** Asks again while the plugin is silent, or says to do so. Any other wrong answer counts at once. */
+    private Grade grade(Trouble trouble) throws IOException, InterruptedException {
+        Path directory = Files.createDirectories(out.resolve("troubles").resolve(trouble.name()));
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        Grade grade;
+        while (true) {
+            Answer answer = ask(trouble, directory);
+            grade = trouble.expected().grade(answer);
+            boolean isEarly =
+                    grade.mark() == Grade.Mark.WRONG && answer.json().toString().contains("Ask again");
+            if (!(grade.mark() == Grade.Mark.SILENT || isEarly) || System.nanoTime() - deadline >= 0) {
+                break;
+            }
+            Thread.sleep(RETRY.toMillis());
+        }
+        if (grade.mark() != Grade.Mark.RIGHT) {
+            saveObjects(trouble, directory);
+        }
+        if (trouble.expected().describe().isEmpty()) {
+            return grade;
+        }
+        String described = Stage.run(List.of("kubectl", "describe", "--namespace", trouble.name(), trouble.target()));
+        Files.writeString(directory.resolve("describe.txt"), described);
+        List<String> absent = trouble.expected().notDescribed(described);
+        return absent.isEmpty() ? grade : Grade.unstaged("kubectl describe does not say " + absent);
+    }
+
+    private Answer ask(Trouble trouble, Path directory) throws IOException {
+        plugin.lock();
+        try {
+            String json = explain(trouble, "-o", "json");
+            String text = json;
+            Files.writeString(directory.resolve("explain.json"), json);
+            if (trouble.expected().isAboutText()) {
+                text = explain(trouble);
+                Files.writeString(directory.resolve("explain.txt"), text);
+            }
+            return new Answer(json.startsWith("{") ? ExamApi.JSON.readTree(json) : ExamApi.JSON.missingNode(), text);
+        } finally {
+            plugin.unlock();
+        }
+    }
+
+    /** Returns the errors instead of the output if the plugin fails. */
+    private String explain(Trouble trouble, String... flags) {
+        List<String> arguments =
+                new ArrayList<>(List.of("explain", trouble.target(), "-n", trouble.name(), "--request-timeout=2m"));
+        arguments.addAll(List.of(flags));
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        int status = Plugin.run(
+                arguments,
+                Map.of("KUBECONFIG", kubeconfig),
+                new PrintStream(output, true, UTF_8),
+                new PrintStream(errors, true, UTF_8),
+                false);
+        return status == 0
+                ? output.toString(UTF_8)
+                : "exit " + status + ": " + errors.toString(UTF_8) + output.toString(UTF_8);
+    }
+
+    /** Keeps the plugin's input, from which a unit test can be written. */
+    private void saveObjects(Trouble trouble, Path directory) throws IOException, InterruptedException {
+        Map<String, JsonNode> files = new LinkedHashMap<>();
+        for (String resource : List.of("pods", "events")) {
+            files.put(resource, api.get("/api/v1/namespaces/" + trouble.name() + "/" + resource));
+        }
+        if (!trouble.target().startsWith("pod/")) {
+            files.put("workloads", api.list(trouble.name(), trouble.object(trouble.target())));
+        }
+        for (Map.Entry<String, JsonNode> file : files.entrySet()) {
+            Files.writeString(
+                    directory.resolve(file.getKey() + ".json"), file.getValue().toPrettyString());
+        }
+    }
+
+    private void log(Trouble trouble, String event) throws IOException {
+        append("steps", LocalTime.now(ZoneOffset.UTC).withNano(0) + " " + trouble.name() + " " + event);
+    }
+
+    private synchronized void append(String file, String line) throws IOException {
+        Files.writeString(out.resolve(file), line + "\n", CREATE, APPEND);
+    }
+}

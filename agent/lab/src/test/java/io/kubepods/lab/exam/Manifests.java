@@ -1,0 +1,64 @@
+package io.kubepods.lab.exam;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Adds the fields that the manifests of the troubles leave out. */
+final class Manifests {
+    private static final String NAME = "main";
+    private static final Map<String, String> API_VERSIONS = Map.of(
+            "Deployment",
+            "apps/v1",
+            "StatefulSet",
+            "apps/v1",
+            "DaemonSet",
+            "apps/v1",
+            "Job",
+            "batch/v1",
+            "CronJob",
+            "batch/v1");
+
+    private Manifests() {}
+
+    /** Returns a name for kubectl, such as pod/main. */
+    static String reference(JsonNode object) {
+        return object.path("kind").asString().toLowerCase(Locale.ROOT) + "/"
+                + object.at("/metadata/name").asString();
+    }
+
+    static ObjectNode completed(ObjectNode object) {
+        String kind = object.required("kind").asString();
+        setDefault(object, "apiVersion", API_VERSIONS.getOrDefault(kind, "v1"));
+        setDefault(object.withObject("/metadata"), "name", NAME);
+        if (object.path("apiVersion").asString().equals("apps/v1")) {
+            String name = object.at("/metadata/name").asString();
+            object.withObject("/spec/selector/matchLabels").put("app", name);
+            object.withObject("/spec/template/metadata/labels").put("app", name);
+        }
+        object.findParents("containers").forEach(spec -> completePod((ObjectNode) spec));
+        return object;
+    }
+
+    /** A pod starts much faster without a network and a token of its own. */
+    private static void completePod(ObjectNode spec) {
+        setDefault(spec, "hostNetwork", true);
+        setDefault(spec, "automountServiceAccountToken", false);
+        for (String list : List.of("initContainers", "containers")) {
+            for (JsonNode container : spec.path(list)) {
+                setDefault((ObjectNode) container, "name", NAME);
+                setDefault((ObjectNode) container, "image", "lab/trouble:1");
+            }
+        }
+    }
+
+    private static void setDefault(ObjectNode object, String field, String value) {
+        object.putIfAbsent(field, object.stringNode(value));
+    }
+
+    private static void setDefault(ObjectNode object, String field, boolean value) {
+        object.putIfAbsent(field, object.booleanNode(value));
+    }
+}

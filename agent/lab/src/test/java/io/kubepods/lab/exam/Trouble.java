@@ -1,0 +1,136 @@
+package io.kubepods.lab.exam;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+
+/**
+ * One file of {@code agent/lab/exam/troubles}, or its healthy twin. The README there describes the fields.
+ *
+ * @param name also its namespace
+ * @param steps the last one waits until the trouble has happened
+ */
+record Trouble(
+        String wave,
+        String name,
+        List<ObjectNode> objects,
+        List<Step> steps,
+        String target,
+        Expectation expected,
+        @Nullable Trouble twin) {
+    static final String BEFORE_AGENT = "before-agent";
+
+    private static final YAMLMapper YAML = new YAMLMapper();
+    private static final Set<String> FIELDS = Set.of(
+            "steps", "until", "ask", "problem", "container", "facts", "also", "says", "never", "describe", "twin");
+
+    enum Action {
+        UNTIL,
+        CREATE,
+        RUN
+    }
+
+    record Step(Action action, String argument) {}
+
+    /** Returns the troubles in the order of their waves. */
+    static List<Trouble> readAll(Path directory) throws IOException {
+        List<Trouble> all = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.filter(each -> each.toString().endsWith(".yaml"))
+                    .sorted()
+                    .toList()) {
+                String wave = directory.relativize(file).getName(0).toString();
+                all.add(parse(wave, file.getFileName().toString().replace(".yaml", ""), Files.readString(file)));
+            }
+        }
+        all.sort(Comparator.comparing(trouble -> !trouble.wave.equals(BEFORE_AGENT)));
+        return all;
+    }
+
+    static Trouble parse(String wave, String name, String text) {
+        String[] parts = text.split("(?m)^---\n", 2);
+        JsonNode card = YAML.readTree(parts[0]);
+        if (!FIELDS.containsAll(card.propertyNames())) {
+            throw new IllegalArgumentException(name + " has an unknown field: " + card.propertyNames());
+        }
+        List<ObjectNode> objects = objects(parts[1]);
+        String target = card.path("ask").asString(Manifests.reference(objects.get(objects.size() - 1)));
+        Trouble twin = null;
+        if (card.has("twin")) {
+            twin = new Trouble(
+                    wave,
+                    name + "-twin",
+                    objects(changed(parts[1], card.path("twin").required("change"))),
+                    steps(card, card.path("twin").path("until").asString("type:Ready,[^}]*status:True")),
+                    target,
+                    Expectation.HEALTHY,
+                    null);
+        }
+        return new Trouble(
+                wave,
+                name,
+                objects,
+                steps(card, card.required("until").asString()),
+                target,
+                Expectation.of(card),
+                twin);
+    }
+
+    private static String changed(String manifest, JsonNode changes) {
+        String result = manifest;
+        for (Map.Entry<String, JsonNode> change : changes.properties()) {
+            if (!result.contains(change.getKey())) {
+                throw new IllegalArgumentException(
+                        "The twin changes \"" + change.getKey() + "\", which is not in:\n" + manifest);
+            }
+            result = result.replace(change.getKey(), change.getValue().asString());
+        }
+        return result;
+    }
+
+    private static List<ObjectNode> objects(String manifest) {
+        return Stream.of(manifest.split("(?m)^---\n", -1))
+                .map(document -> Manifests.completed((ObjectNode) YAML.readTree(document)))
+                .toList();
+    }
+
+    private static List<Step> steps(JsonNode card, String until) {
+        Stream<Step> written = card.path("steps")
+                .valueStream()
+                .flatMap(JsonNode::propertyStream)
+                .map(step -> new Step(
+                        Action.valueOf(step.getKey().toUpperCase(Locale.ROOT)),
+                        step.getValue().asString()));
+        return Stream.concat(written, Stream.of(new Step(Action.UNTIL, until))).toList();
+    }
+
+    /** Returns the objects that no step creates. */
+    List<ObjectNode> firstObjects() {
+        return objects.stream()
+                .filter(object -> !steps.contains(new Step(Action.CREATE, Manifests.reference(object))))
+                .toList();
+    }
+
+    ObjectNode object(String reference) {
+        return objects.stream()
+                .filter(object -> Manifests.reference(object).equals(reference))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(name + " has no " + reference));
+    }
+
+    Stream<Trouble> withTwin() {
+        return Stream.of(this, twin).filter(Objects::nonNull);
+    }
+}

@@ -1,0 +1,88 @@
+package io.kubepods.lab.kernel;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.lab.Lab;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/** The verdicts on real JVMs and Go programs: {@code ./mvnw -Pkernel-lab verify}, as root on Debian 12. */
+class KernelLabRuntimesLiveTest {
+    private static final String BUILD = """
+            . packages.sh
+            command -v go || install_packages golang-go
+            GOCACHE=$1/cache go build -o "$1/spin" guest/spin.go
+            "$2/bin/javac" -d "$1" guest/HeapUser.java""";
+
+    private static KernelLab lab;
+
+    @BeforeAll
+    static void boot() throws Exception {
+        Path programs = Path.of("target/runtime-programs").toAbsolutePath();
+        Lab.clear(programs);
+        Lab.run(
+                new ProcessBuilder("bash", "-ec", BUILD, "build", programs.toString(), System.getProperty("java.home"))
+                        .directory(Lab.DIRECTORY.toFile()),
+                programs.resolve("build.log"));
+        lab = KernelLab.boot(KernelLab.KERNEL, "runtimes.sh");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            above-limit    | oom_killed     | grow to 2Gi, which exceeds the limit.*with -Xmx50m, or raise limits.memory to 2736Mi
+            direct-buffers | oom_killed     | At least 6[\\d.]+Mi of it were outside the heap
+            nine-tenths    | heap_too_large | grow to 460Mi.*with -XX:MaxRAMPercentage=75
+            three-quarters |                |
+            small-heap     |                |
+            full-heap      | heap_full      | its heap is full
+            roomy-heap     |                |
+            go-64          | throttled      | GOMAXPROCS lets Go run 64 threads.*Set GOMAXPROCS=1
+            go-2           | throttled      | Raise its limits.cpu
+            """)
+    void eachGetsItsVerdict(String pod, String id, String words) throws IOException {
+        // The guest has one CPU, so the busy ones do wait for each other.
+        List<JsonNode> problems = report(pod)
+                .required("problems")
+                .valueStream()
+                .filter(each -> !each.required("id").asString().matches("cpu_contention|cpu_hog"))
+                .toList();
+        assertEquals(
+                id == null ? List.of() : List.of(id),
+                problems.stream().map(each -> each.required("id").asString()).toList(),
+                problems::toString);
+        assertTrue(
+                id == null
+                        || Pattern.compile(words).matcher(problems.toString()).find(),
+                problems::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"small-heap, 256Mi", "three-quarters, ''"})
+    void onlyAFixedHeapGetsAMemoryLimit(String pod, String need) throws IOException {
+        JsonNode limit = report(pod).findParents("reasonCode").stream()
+                .filter(each -> each.toString().contains("limits.memory"))
+                .findFirst()
+                .orElseThrow();
+        assertEquals(need, limit.path("need").asString(""), limit::toString);
+    }
+
+    @Test
+    void noTextOfTheOptionsIsShownOrStored() throws IOException {
+        assertTrue(lab.text("all.txt").contains("-Xmx"));
+        assertFalse(lab.text("all.txt").contains("hunter2"));
+    }
+
+    private static JsonNode report(String pod) throws IOException {
+        return new ObjectMapper().readTree(lab.body(pod + ".http"));
+    }
+}

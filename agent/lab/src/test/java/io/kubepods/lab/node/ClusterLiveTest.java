@@ -1,0 +1,119 @@
+package io.kubepods.lab.node;
+
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/**
+ * The image and the chart on a real cluster with Prometheus. {@code agent/lab/cluster/guest.sh} has the steps. {@code -Dkubepods.image=FILE}
+ * takes a ready archive of the image.
+ */
+class ClusterLiveTest {
+    private static final Pattern HELM_COMMAND = Pattern.compile("(?m)^helm (.*\\\\\n)*.*\n");
+
+    private static NodeLab lab;
+    private static List<String> paths;
+
+    @BeforeAll
+    static void run() throws IOException, InterruptedException {
+        lab = new NodeLab("cluster");
+        paths = lab.sharePaths();
+        String readme = Files.readString(Repository.path("README.md"));
+        Files.writeString(
+                lab.share.resolve("readme.sh"),
+                HELM_COMMAND.matcher(readme).results().map(MatchResult::group).collect(joining()));
+        lab.runCluster();
+    }
+
+    @Test
+    void theCommandInAnAlertNamesTheCause() throws IOException {
+        assertTrue(lab.text("cause").matches("(?s)Pod lab/first on node .*OOM.* 32Mi.*"), lab.text("cause"));
+    }
+
+    @Test
+    void helmTestSucceeds() throws IOException {
+        assertTrue(lab.text("helm").matches("(?s).*Phase: +Succeeded.*"), lab.text("helm"));
+    }
+
+    @Test
+    void firstOomOfAPodAlertsButNoneFromBeforeTheInstallation() throws IOException {
+        assertEquals(Set.of("lab/first"), alerts("installed", "KubepodsOom"));
+        assertTrue(oomSeries("installed", "old").stream().anyMatch(line -> line.contains("oom_kills_total")));
+    }
+
+    @Test
+    void throttlingAlerts() throws IOException {
+        assertEquals(Set.of("lab/spinner"), alerts("installed", "KubepodsThrottled"));
+    }
+
+    @Test
+    void upgradeKeepsCountsAndTimes() throws IOException {
+        assertEquals(4, oomSeries("installed", "first").size(), "kills, incidents, the time and the limit");
+        assertEquals(oomSeries("installed", "first"), oomSeries("upgraded", "first"));
+        assertEquals(oomSeries("installed", "old"), oomSeries("upgraded", "old"));
+        assertEquals(
+                json("installed/oom").requiredAt("/incidents/0"),
+                json("upgraded/oom").at("/incidents/1"));
+    }
+
+    @Test
+    void oomDuringAnUpgradeAlertsWithItsOwnTime() throws IOException {
+        assertEquals(Set.of("lab/first", "lab/meanwhile"), alerts("upgraded", "KubepodsOom"));
+        JsonNode incident = json("upgraded/oom").at("/incidents/0");
+        assertEquals("meanwhile", incident.path("pod").asString());
+        long time = Instant.parse(incident.path("time").asString()).getEpochSecond();
+        List<Long> ran = lab.text("meanwhile").lines().map(Long::valueOf).toList();
+        assertTrue(ran.get(0) <= time && time <= ran.get(1), time + " is not in " + ran);
+    }
+
+    @Test
+    void onlyTheProbesAreOpen() throws IOException {
+        assertTrue(paths.contains("/api/v1/oom"), paths.toString());
+        Set<String> probes = Set.of("/healthz", "/readyz");
+        assertEquals(
+                paths.stream()
+                        .map(path -> path + (probes.contains(path) ? " 200 200 200" : " 401 403 200"))
+                        .toList(),
+                lab.text("access").lines().toList());
+    }
+
+    @Test
+    void metricsAtAPublicPathOfTheApiServerAreNotOpen() throws IOException {
+        assertEquals("/version 401 403 200\n", lab.text("moved"));
+    }
+
+    private static JsonNode json(String file) throws IOException {
+        return new ObjectMapper().readTree(lab.text(file));
+    }
+
+    /** The pods for which the alert has fired so far. */
+    private static Set<String> alerts(String step, String alert) throws IOException {
+        return json(step + "/alerts").findValues("metric").stream()
+                .filter(labels -> labels.path("alertname").asString().equals(alert))
+                .map(labels -> labels.path("namespace").asString("") + "/"
+                        + labels.path("pod").asString())
+                .collect(toSet());
+    }
+
+    /** The pod's OOM series that are not 0. */
+    private static List<String> oomSeries(String step, String pod) throws IOException {
+        return lab.text(step + "/metrics")
+                .lines()
+                .filter(line -> line.matches("\\w+_oom_(kills|incidents|last)_.*pod=\"" + pod + "\"} [1-9].*"))
+                .toList();
+    }
+}

@@ -1,0 +1,77 @@
+package io.kubepods.lab.node;
+
+import io.kubepods.Repository;
+import io.kubepods.agent.Agent;
+import io.kubepods.agent.support.Fixtures;
+import io.kubepods.lab.Lab;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** One run of {@code agent/lab/NAME/guest.sh} on a real Kubernetes node. Its results are kept in {@code target/NAME-lab/out}. */
+final class NodeLab {
+    /** Below JUnit's timeout, so that a test that hangs shows its last step. */
+    private static final String TIMEOUT_SECONDS = "1700";
+
+    /** The script's input. */
+    final Path share;
+
+    final Path out;
+
+    NodeLab(String name) throws IOException {
+        share = Path.of("target", name + "-lab").toAbsolutePath();
+        Lab.clear(share);
+        out = Files.createDirectory(share.resolve("out"));
+        try (Stream<Path> files = Files.list(Lab.DIRECTORY.resolve(name))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, share.resolve(file.getFileName()));
+            }
+        }
+    }
+
+    /** {@code agent/lab/run} describes modes and settings. */
+    void run(String mode, Map<String, String> settings) throws IOException, InterruptedException {
+        String there = "/host" + share;
+        ProcessBuilder command = new ProcessBuilder(
+                Lab.RUN, mode, "bash", there + "/guest.sh", there, "/host" + System.getProperty("java.home"));
+        command.environment().putIfAbsent("TIMEOUT", TIMEOUT_SECONDS);
+        command.environment().putAll(settings);
+        Lab.run(command, out.resolve("console"), out.resolve("steps"), out.resolve("agent.log"));
+    }
+
+    /** Runs on a cluster with the image, and with the archive of the kubectl plugin in {@link #share}. */
+    void runCluster() throws IOException, InterruptedException {
+        run("cluster", Map.of("IMAGES", packageProduct()));
+    }
+
+    /** Writes the archive of the kubectl plugin to {@link #share}, and returns the path of the image's. */
+    String packageProduct() throws IOException, InterruptedException {
+        String image = System.getProperty("kubepods.image");
+        if (image == null) {
+            image = share.resolve("image.tar").toString();
+            Lab.run(
+                    new ProcessBuilder(Repository.path("deploy/check-image").toString(), "--archive", image),
+                    share.resolve("image.log"));
+        }
+        Lab.run(
+                new ProcessBuilder(Repository.path("deploy/package-plugin").toString(), share.toString()),
+                share.resolve("plugin.log"));
+        return image;
+    }
+
+    /** Returns the agent's HTTP paths, and writes them to the file paths in {@link #share}. */
+    List<String> sharePaths() throws IOException {
+        try (Agent agent = Agent.start(Fixtures.config(Fixtures.nodes().get(0)))) {
+            List<String> paths = agent.paths().stream().sorted().toList();
+            Files.write(share.resolve("paths"), paths);
+            return paths;
+        }
+    }
+
+    String text(String file) throws IOException {
+        return Files.readString(out.resolve(file));
+    }
+}

@@ -1,0 +1,114 @@
+package io.kubepods.lab.prometheus;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.GoldenFile;
+import io.kubepods.Repository;
+import io.kubepods.agent.support.RunningJar;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The node's page in a real browser. {@code -Dgolden.update} retakes the pictures of the documentation. */
+class BrowserLiveTest {
+    private static final Path SCREENSHOTS = Repository.path("dashboards/screenshots");
+    private static final String NAMES = "[...document.querySelectorAll('tbody th b')].map(b => b.textContent).join()";
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void thePageIsAliveAndUsable() throws Exception {
+        try (RunningJar demo = RunningJar.start("--demo");
+                Browser browser = new Browser(directory.resolve("profile"))) {
+            browser.show(1_200, 760, false);
+            browser.open("http://127.0.0.1:" + demo.port() + "/");
+            assertEquals("25", browser.evaluate("document.querySelectorAll('tbody tr').length"));
+
+            // The page refreshes itself until the user stops it.
+            String readAt = "document.querySelector('#summary div:last-child dd').textContent";
+            String first = browser.evaluate(readAt);
+            browser.until(readAt + " != '" + first + "'");
+            browser.evaluate("document.querySelector('#state button').click()");
+            assertEquals("Go on", browser.evaluate("document.querySelector('#state button').textContent"));
+            browser.evaluate("document.querySelector('#state button').click()");
+
+            // The container that is always throttled moves to the top after enough periods.
+            browser.until(
+                    "[...document.querySelectorAll('tbody tr')].slice(0, 12).some(r => r.innerText.includes('cart'))");
+            browser.until("document.querySelectorAll('svg.spark').length > 0");
+
+            // Sorting and filtering work without a page load, and the back button undoes them.
+            browser.evaluate("window.stayed = true");
+            browser.evaluate(
+                    "[...document.querySelectorAll('thead a')].find(a => a.textContent == 'Container').click()");
+            browser.until("location.search.includes('sort=name') && " + NAMES
+                    + ".startsWith('render,sign,report-viewer,thumbnails')");
+            browser.evaluate("(() => { const s = document.querySelector('select'); s.value = 'data';"
+                    + " s.dispatchEvent(new Event('change', {bubbles: true})); })()");
+            browser.until(NAMES + " == 'catalog-db,exporter'");
+            assertTrue(browser.evaluate("location.search").contains("namespace=data"));
+            assertTrue(browser.evaluate("location.search").contains("sort=name"));
+            browser.evaluate("history.back()");
+            browser.until(NAMES + ".split(',').length == 25");
+            assertEquals("true", browser.evaluate("window.stayed"));
+
+            // A refresh keeps the focus on a link.
+            browser.evaluate("document.querySelector('thead a').focus()");
+            String now = browser.evaluate(readAt);
+            browser.until(readAt + " != '" + now + "'");
+            assertEquals("A", browser.evaluate("document.activeElement.tagName"));
+
+            browser.open("http://127.0.0.1:" + demo.port() + "/");
+            browser.evaluate("document.querySelector('tbody a[href*=cart]').click()");
+            browser.until("location.pathname == '/pod' && document.querySelector('#files pre') != null"
+                    + " && document.querySelector('#files pre').textContent.includes('cpu.max')");
+
+            // The files are folded away, and a refresh does not fold them again.
+            assertEquals("false", browser.evaluate("document.querySelector('#files').open"));
+            browser.evaluate("(window.files = document.querySelector('#files')).firstElementChild.click()");
+            browser.until("!window.files.isConnected");
+            assertEquals("true", browser.evaluate("document.querySelector('#files').open"));
+
+            pictures(demo, browser);
+            for (String pod : List.of("checkout", "pricing", "sessions")) {
+                browser.show(1_200, pod.equals("pricing") ? 515 : pod.equals("sessions") ? 460 : 590, false);
+                browser.open("http://127.0.0.1:" + demo.port() + "/pod?name=" + pod);
+                browser.until("document.querySelector('.verdict ~ .charts .line')?.getBBox().width > 200");
+                browser.screenshot(picture(pod + ".png"));
+            }
+            assertEquals(List.of(), browser.complaints());
+        }
+    }
+
+    /** Both pages, on a desktop and a phone, light and dark. */
+    private void pictures(RunningJar demo, Browser browser) throws Exception {
+        for (String page : List.of("node", "pod")) {
+            browser.show(1_200, 760, false);
+            browser.open("http://127.0.0.1:" + demo.port() + (page.equals("node") ? "/" : "/pod?name=checkout"));
+            browser.until(
+                    page.equals("node")
+                            ? "document.body.innerText.includes('OOM-killed at')"
+                            : "document.querySelector('.verdict ~ .charts .mark') != null");
+            browser.screenshot(picture(page + "-light.png"));
+            browser.show(1_200, 760, true);
+            browser.screenshot(picture(page + "-dark.png"));
+            browser.show(390, 800, true);
+            browser.screenshot(picture(page + "-phone-dark.png"));
+            browser.show(390, 800, false);
+            browser.screenshot(picture(page + "-phone.png"));
+            assertEquals(
+                    "true",
+                    browser.evaluate("document.documentElement.scrollWidth <= innerWidth"),
+                    page + ": no scrolling aside");
+        }
+    }
+
+    private Path picture(String name) {
+        Path documented = SCREENSHOTS.resolve(name);
+        return GoldenFile.UPDATE && Files.exists(documented) ? documented : directory.resolve(name);
+    }
+}

@@ -1,0 +1,319 @@
+package io.kubepods.lab.prometheus;
+
+import static io.kubepods.lab.prometheus.RecordedDemo.BEGIN;
+import static io.kubepods.lab.prometheus.RecordedDemo.END;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.GoldenFile;
+import io.kubepods.Repository;
+import io.kubepods.agent.support.Exposition.Sample;
+import io.kubepods.dashboards.Dashboard;
+import java.awt.image.BufferedImage;
+import java.awt.image.DataBuffer;
+import java.awt.image.IndexColorModel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Draws the dashboards for the demo with Grafana's own packages, and measures them in a browser. The pictures go to target/dashboards.
+ * {@code -Dgolden.update} also retakes those of the documentation.
+ */
+@ResourceLock("the browser's page")
+class GrafanaLiveTest {
+    private static final Path DASHBOARDS = Repository.path("dashboards");
+    private static final Path PAGE = DASHBOARDS.resolve("src/test/grafana/pictures");
+    private static final Path PICTURES = Path.of("target/dashboards");
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int WIDTH = 1_600;
+
+    private static final String PROBLEM = "kubepods_container_problem";
+    private static final String DIAGNOSING = "kubepods_node_problems";
+    private static final String LEAKING = "checkout-59d7c8f6b4-r6wpl";
+
+    private static RunningPrometheus prometheus;
+    private static Browser browser;
+    private static List<Sample> lastScrape;
+
+    /** @param firstScreen the rows of tables, and the texts of other panels */
+    private record Seen(List<String> faults, List<String> firstScreen, int height) {
+        boolean has(String... texts) {
+            return firstScreen.stream()
+                    .map(line -> line.toLowerCase(Locale.ROOT))
+                    .anyMatch(line -> Stream.of(texts).allMatch(text -> line.contains(text.toLowerCase(Locale.ROOT))));
+        }
+
+        void assertHas(String... texts) {
+            assertTrue(has(texts), () -> List.of(texts) + " is not in\n" + String.join("\n", firstScreen));
+        }
+    }
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
+        Path site = directory.resolve("site");
+        run("npm", "install", "--no-save", "--prefer-offline");
+        run("node", "build.js", site.toString());
+        prometheus = new RunningPrometheus(directory, "{}", RemoteWrite.FLAG, "--web.user-assets=" + site);
+        prometheus.await("1", "vector(1)");
+        lastScrape = RecordedDemo.write(directory.resolve("demo"), prometheus);
+        browser = new Browser(directory.resolve("profile"));
+        browser.show(WIDTH, 900, true);
+        browser.open(prometheus.url() + "/user/page.html");
+    }
+
+    private static void run(String... command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command)
+                .directory(PAGE.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertEquals(0, process.waitFor(), output);
+    }
+
+    @AfterAll
+    static void stop() {
+        if (browser != null) {
+            browser.close();
+        }
+        if (prometheus != null) {
+            prometheus.close();
+        }
+    }
+
+    @Test
+    void drawsEveryDashboard() throws Exception {
+        Files.createDirectories(PICTURES);
+        List<String> faults = new ArrayList<>();
+        for (Dashboard dashboard : Dashboard.all()) {
+            String uid = dashboard.uid();
+            picture(draw(json(uid), view(END, "shop", LEAKING)), uid);
+            Seen whole = draw(json(uid), view(END, "shop", LEAKING).put("unfolded", true));
+            picture(whole, uid + "-unfolded");
+            faults.addAll(whole.faults);
+        }
+        assertEquals(List.of(), faults);
+        assertEquals(
+                List.of(),
+                browser.complaints().stream()
+                        .filter(each -> each.contains("exceptionThrown"))
+                        .toList());
+    }
+
+    @Test
+    void tablesHaveRoomForLongNamesAndACluster() throws Exception {
+        List<String> faults = new ArrayList<>();
+        for (Dashboard dashboard : Dashboard.all()) {
+            faults.addAll(draw(json(dashboard.uid()), crowded()).faults);
+        }
+        assertEquals(List.of(), faults);
+    }
+
+    @Test
+    void findsFaults() throws Exception {
+        assertEquals(List.of("Table: cuts the column Pod"), faultsAfter("\"value\":390", "\"value\":300"));
+        assertEquals(List.of("Table: hides columns"), faultsAfter("\"value\":390", "\"value\":1200"));
+        for (String part : List.of("topk", "organize", "custom.width")) {
+            List<String> faults = faultsAfter(part, "no_" + part);
+            assertTrue(faults.toString().startsWith("[Table: cannot be drawn"), part + ": " + faults);
+        }
+    }
+
+    private static List<String> faultsAfter(String text, String replacement) throws Exception {
+        ObjectNode dashboard = json("kubepods-cluster");
+        ObjectNode table = ((ObjectNode) dashboard.at("/panels/0")).put("title", "Table");
+        dashboard.putArray("panels").add(JSON.readTree(table.toString().replace(text, replacement)));
+        return draw(dashboard, crowded()).faults;
+    }
+
+    /** Looks at each problem of the demo in the last scrape that has it. */
+    @Test
+    void theFirstScreensNameEachPodAndItsProblems() throws Exception {
+        String lastSeen = "max by (namespace, pod, container, problem) (max_over_time(timestamp(%s)[%ds:15s]))"
+                .formatted(PROBLEM, END - BEGIN);
+        Map<Long, Seen> cluster = new HashMap<>();
+        Set<String> kinds = new TreeSet<>();
+        for (JsonNode series : RecordedWeek.query(prometheus, "query?time=" + END, lastSeen)) {
+            long time = Long.parseLong(series.at("/value/1").asString());
+            String pod = series.at("/metric/pod").asString();
+            String kind = series.at("/metric/problem").asString();
+            kinds.add(kind);
+            if (!cluster.containsKey(time)) {
+                cluster.put(time, draw(firstPanel("kubepods-cluster"), view(time, "", "")));
+            }
+            Objects.requireNonNull(cluster.get(time)).assertHas(pod);
+
+            Seen seen = draw(
+                    firstPanel("kubepods-pod"),
+                    view(time, series.at("/metric/namespace").asString(), pod));
+            seen.assertHas(series.at("/metric/container").asString(""), "| " + kind.replace('_', ' '));
+            assertFalse(seen.has("…"), seen::toString);
+        }
+        List<String> some = List.of("oom_killed", "memory_grows", "evicted", "throttled_in_bursts", "cpu_contention");
+        assertTrue(kinds.containsAll(some), kinds::toString);
+    }
+
+    @Test
+    void theClusterShowsTheWorstFirstAndWhatToDo() throws Exception {
+        Seen seen = draw(json("kubepods-cluster"), view(END, "", ""));
+        String first = seen.firstScreen.get(0);
+        assertTrue(first.startsWith("critical | shop | " + LEAKING + " | OOM killed | Look for a leak"), first);
+        seen.assertHas("pricing", "Probe failed (suspected)");
+        assertFalse(seen.has("gateway"), "a healthy pod");
+        assertFalse(seen.has("…"), seen::toString);
+    }
+
+    @Test
+    void anOomIsInOneBar() throws Exception {
+        JsonNode bars = json("kubepods-pod").findParents("targets").stream()
+                .filter(panel -> panel.path("title").asString().equals("OOMs by cause"))
+                .findFirst()
+                .orElseThrow();
+        String query = bars.at("/targets/0/expr")
+                .asString()
+                .replace("$__rate_interval", "75s")
+                .replace("$__interval", "1m")
+                .replace("$pod", LEAKING)
+                .replaceAll("\\$\\w+", ".*");
+        // Wherever the bars begin, the pod has had two OOMs.
+        for (long start = BEGIN; start < BEGIN + 60; start += 15) {
+            JsonNode series =
+                    RecordedWeek.query(prometheus, "query_range?step=60&start=" + start + "&end=" + END, query);
+            assertEquals(
+                    List.of("1", "1"),
+                    series.at("/0/values")
+                            .valueStream()
+                            .map(bar -> bar.get(1).asString())
+                            .toList());
+        }
+    }
+
+    @Test
+    void recommendationsReadAsInAManifest() throws Exception {
+        Seen seen = draw(json("kubepods-workloads"), view(END, "", ""));
+        List<String> rows =
+                seen.firstScreen.stream().filter(line -> line.contains(" | ")).toList();
+        assertFalse(rows.isEmpty());
+        rows.forEach(row ->
+                assertTrue(row.matches(".*(minutes|–)( \\| (\\d+m|\\d+Mi|–))+") && row.matches(".*\\d(m|Mi).*"), row));
+        seen.assertHas("Memory to free: None yet");
+    }
+
+    @Test
+    void onlyADiagnosisWithoutProblemsLooksFine() throws Exception {
+        long healthy = END + 600;
+        long released = healthy + 600;
+        long down = released + 60;
+        long gone = down + 1_200;
+        RecordedDemo.writeScrape(without(name -> name.equals(PROBLEM)), healthy, prometheus);
+        RecordedDemo.writeScrape(without(Set.of(PROBLEM, DIAGNOSING)::contains), released, prometheus);
+        RecordedDemo.writeScrape(List.of(new Sample("up", Map.of(), 0)), down, prometheus);
+
+        for (String uid : List.of("kubepods-cluster", "kubepods-node", "kubepods-pod")) {
+            assertFirstPanel(uid, healthy, "No problem found");
+            assertFirstPanel(uid, released, "Not diagnosed");
+            assertFirstPanel(uid, down, uid.endsWith("pod") ? "No data" : "Agent down");
+            assertFirstPanel(uid, gone, "No data");
+        }
+        assertFirstPanel("kubepods-agent", released, "Exports no problems");
+        assertFirstPanel("kubepods-agent", down, "Does not answer");
+        draw(firstPanel("kubepods-pod"), view(healthy, "shop", LEAKING)).assertHas("over", "OOM killed");
+    }
+
+    private static void assertFirstPanel(String uid, long time, String text) throws Exception {
+        draw(firstPanel(uid), view(time, "payments", "gateway-78f5c6d8b4-9mzkc"))
+                .assertHas(text);
+    }
+
+    private static List<Sample> without(Predicate<String> name) {
+        return lastScrape.stream().filter(sample -> !name.test(sample.name())).toList();
+    }
+
+    private static ObjectNode json(String uid) {
+        return (ObjectNode) JSON.readTree(DASHBOARDS.resolve(uid + ".json"));
+    }
+
+    /** In its usual place. The other panels would only take time. */
+    private static ObjectNode firstPanel(String uid) {
+        ObjectNode dashboard = json(uid);
+        JsonNode first = dashboard.at("/panels/0");
+        dashboard.putArray("panels").add(first);
+        return dashboard;
+    }
+
+    /** The namespace and the pod count only where a dashboard has no choice "All". */
+    private static ObjectNode view(long end, String namespace, String pod) {
+        ObjectNode view =
+                JSON.createObjectNode().put("from", end - (END - BEGIN)).put("to", end);
+        view.putObject("variables")
+                .put("node", "node-1")
+                .put("namespace", namespace)
+                .put("pod", pod);
+        return view;
+    }
+
+    private static ObjectNode crowded() {
+        return view(END, "shop", LEAKING).put("unfolded", true).put("crowded", true);
+    }
+
+    private static Seen draw(ObjectNode dashboard, ObjectNode view) throws Exception {
+        for (JsonNode variable : dashboard.at("/templating/list")) {
+            if (variable.has("allValue")) {
+                view.withObject("variables").set(variable.path("name").asString(), variable.get("allValue"));
+            }
+        }
+        browser.evaluate("draw(" + dashboard + ", " + view + ")");
+        browser.until("window.seen != null");
+        return JSON.readValue(browser.evaluate("JSON.stringify(window.seen)"), Seen.class);
+    }
+
+    private static void picture(Seen seen, String name) throws Exception {
+        Path picture = PICTURES.resolve(name + ".png");
+        browser.show(WIDTH, seen.height, true);
+        browser.screenshot(picture);
+        Path documented = DASHBOARDS.resolve("screenshots").resolve(picture.getFileName());
+        if (GoldenFile.UPDATE && Files.exists(documented)) {
+            ImageIO.write(withPalette(ImageIO.read(picture.toFile())), "png", documented.toFile());
+        }
+    }
+
+    /** Keeps the most frequent colours, which halves the file. */
+    private static BufferedImage withPalette(BufferedImage image) {
+        int[] pixels = image.getRGB(0, 0, WIDTH, image.getHeight(), null, 0, WIDTH);
+        Map<Integer, List<Integer>> similar =
+                IntStream.of(pixels).boxed().collect(Collectors.groupingBy(rgb -> rgb & 0xf8f8f8));
+        int[] palette = similar.values().stream()
+                .sorted(Comparator.comparingInt(colors -> -colors.size()))
+                .limit(200)
+                .mapToInt(colors -> colors.get(colors.size() / 2))
+                .toArray();
+        IndexColorModel model = new IndexColorModel(8, palette.length, palette, 0, false, -1, DataBuffer.TYPE_BYTE);
+        BufferedImage small = new BufferedImage(WIDTH, image.getHeight(), BufferedImage.TYPE_BYTE_INDEXED, model);
+        small.setRGB(0, 0, WIDTH, image.getHeight(), pixels, 0, WIDTH);
+        return small;
+    }
+}

@@ -1,0 +1,261 @@
+package io.kubepods.lab.prometheus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.kubepods.agent.Node;
+import io.kubepods.agent.cli.Config;
+import io.kubepods.agent.exposition.Format;
+import io.kubepods.agent.metrics.MetricSettings;
+import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.support.DayNode;
+import io.kubepods.agent.support.Exposition.Sample;
+import io.kubepods.agent.support.Fixtures;
+import io.kubepods.agent.support.ServedCounters;
+import io.kubepods.dashboards.Dashboard;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Prometheus finds each OOM kill with {@code increase()}, and no other, if it scrapes every 15 s. The node's clock is simulated, and promtool
+ * evaluates the scraped series.
+ */
+class PrometheusOomLiveTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final int SCRAPE_SECONDS = 15;
+    private static final int STEP_SECONDS = 120;
+
+    @TempDir
+    private Path directory;
+
+    /** For each series its value in each scrape; "_" without one. */
+    private final Map<String, List<String>> valuesOf = new TreeMap<>();
+
+    private final StringBuilder expected = new StringBuilder();
+    private DayNode node;
+    private Config config;
+    private Node agent;
+    private long now;
+    private int scrapes;
+    private int podsFiles;
+
+    @BeforeEach
+    void start() throws IOException {
+        node = new DayNode(directory);
+        writePods();
+        Config plain = Fixtures.config(directory);
+        config = new Config(
+                plain.cgroupfs(),
+                plain.procfs(),
+                plain.kmsg(),
+                plain.podsFile(),
+                null,
+                plain.web(),
+                plain.sampleInterval(),
+                directory.resolve("state.json"),
+                false,
+                MetricSettings.DEFAULT);
+        agent = new Node(config, () -> now);
+    }
+
+    @AfterEach
+    void stop() {
+        agent.close();
+        agent.sampler().close();
+    }
+
+    private void writePods() throws IOException {
+        node.writePods(FileTime.from(Instant.ofEpochSecond(++podsFiles)));
+    }
+
+    private void restartAgent() throws IOException {
+        stop();
+        node.forgetLog();
+        agent = new Node(config, () -> now);
+    }
+
+    /** Kills all processes of a container, which the kubelet then replaces. */
+    private void kill(DayNode.Pod pod, int container) throws IOException {
+        node.oom(pod, pod.containers.get(container), false, 2, 0);
+        node.restart(pod, pod.containers.get(container));
+    }
+
+    /** Lets two minutes pass, in which {@code increase()} must find OOM kills in this container and in no other; "" for none. */
+    private void expect(String container) throws IOException {
+        writePods();
+        for (int second = 1; second <= STEP_SECONDS; second++) {
+            now += SECOND;
+            agent.tick();
+            if (second % SCRAPE_SECONDS == 0) {
+                scrape();
+            }
+        }
+        for (String counter : List.of("incidents", "kills")) {
+            expected.append("""
+                  - expr: group by (container) (increase({__name__=~"kubepods_(container|pod_unattributed)_oom_%s_total"}[%ds]) > 0)
+                    eval_time: %ds
+                    exp_samples: [%s]
+                """.formatted(
+                            counter,
+                            STEP_SECONDS,
+                            (scrapes - 1) * SCRAPE_SECONDS,
+                            container.isEmpty() ? "" : "{labels: '{container=\"" + container + "\"}', value: 1}"));
+        }
+    }
+
+    private void scrape() throws IOException {
+        for (Sample sample : ServedCounters.read(new NodeMetrics(agent.sampler()), Format.TEXT)) {
+            if (sample.name().contains("_oom_")) {
+                String labels = sample.labels().entrySet().stream()
+                        .map(label -> label.getKey() + "=\"" + label.getValue() + "\"")
+                        .collect(Collectors.joining(","));
+                List<String> values =
+                        valuesOf.computeIfAbsent(sample.name() + "{" + labels + "}", series -> new ArrayList<>());
+                values.addAll(Collections.nCopies(scrapes - values.size(), "_"));
+                values.add(Double.toString(sample.value()));
+            }
+        }
+        scrapes++;
+    }
+
+    @Test
+    void increaseFindsEachKill() throws Exception {
+        DayNode.Pod pod = node.add("shop-0", false);
+        expect("");
+        kill(pod, 1);
+        expect("api");
+        expect("");
+        kill(pod, 2);
+        expect("proxy");
+        restartAgent();
+        expect("");
+        kill(pod, 1);
+        restartAgent(); // before it has read the kill
+        expect("api");
+        node.remove(pod);
+        DayNode.Pod next = node.add("shop-0", false); // as a StatefulSet names it
+        expect("");
+        kill(next, 1);
+        expect("api");
+        for (int i = 0; i < 3; i++) { // the deleted pod is forgotten
+            expect("");
+        }
+        kill(next, 2);
+        expect("proxy");
+        assertPromtoolAgrees();
+    }
+
+    @Test
+    void theLimitOfAnOomOutlivesTheAgentAndThePod() throws Exception {
+        DayNode.Pod pod = node.add("shop-0", false);
+        expect("");
+        assertEquals(List.of(), valuesOfApi("kubepods_container_oom_last_limit_bytes"));
+        List<Double> limit = valuesOfApi("kubepods_container_memory_limit_bytes");
+        assertEquals(1, limit.size());
+
+        kill(pod, 1);
+        expect("api");
+        restartAgent();
+        node.remove(pod);
+        expect("");
+
+        assertEquals(List.of(), valuesOfApi("kubepods_container_memory_limit_bytes"));
+        assertEquals(limit, valuesOfApi("kubepods_container_oom_last_limit_bytes"));
+    }
+
+    private List<Double> valuesOfApi(String metric) throws IOException {
+        return ServedCounters.read(new NodeMetrics(agent.sampler()), Format.TEXT).stream()
+                .filter(sample -> sample.name().equals(metric)
+                        && "api".equals(sample.labels().get("container")))
+                .map(Sample::value)
+                .toList();
+    }
+
+    /** The OOMs are at 595 s, between the scrapes 39 and 40. */
+    @ParameterizedTest
+    @CsvSource({
+        "before the first scrape,  _x40 1x100,  _x40 595x100, _x40 1x100,  1",
+        "three after a 0,          0x39 3x100,  _x40 595x100, 5x39 8x100,  3",
+        "three without a 0,        _x40 3x100,  _x40 595x100, 5x39 8x100,  3",
+        "three after older ones,   2x39 5x100,  9x39 595x100, 2x39 50x100, 3",
+        "older than Prometheus,    _x40 50x100, _x40 595x100, _x40 50x100, 1",
+        "after a reset,            50x39 1x100, 9x39 595x100, 50x39 1x100, 1"
+    })
+    void dashboardsCountOoms(String name, String counter, String times, String ofNode, int count) throws Exception {
+        String labels = "{namespace=\"shop\",pod=\"job\",container=\"work\",cause=\"container_limit\"}";
+        valuesOf.put("kubepods_container_oom_incidents_total" + labels, List.of(counter));
+        valuesOf.put(
+                "namespace_pod_container:kubepods_oom_incidents:nonzero" + labels,
+                List.of(counter.replaceFirst("^0x39", "_x40")));
+        valuesOf.put("kubepods_container_oom_last_timestamp_seconds" + labels, List.of(times));
+        valuesOf.put(
+                "kubepods_slice_oom_incidents_total{slice=\"kubepods\",cause=\"container_limit\"}", List.of(ofNode));
+        valuesOf.put("kubepods_node_info", List.of(ofNode.replaceAll("\\d+x", "1x")));
+        for (Dashboard dashboard : Dashboard.all()) {
+            dashboard.panels().stream()
+                    .map(panel -> panel.queries().get(0).expression())
+                    .filter(query -> query.contains("kubepods_container_oom_last_timestamp_seconds"))
+                    .map(query -> dashboard
+                            .expand(query)
+                            .replaceAll("\\$__\\w+", "5m")
+                            .replaceAll("\\$\\w+", ".*"))
+                    .forEach(query -> expected.append("""
+                    - {expr: 'sum(%1$s)', eval_time: 11m, exp_samples: [{labels: '{}', value: %2$d}]}
+                    - {expr: 'sum(%1$s) > 0', eval_time: 20m, exp_samples: []}
+                    """.formatted(query, count)));
+        }
+        assertFalse(expected.isEmpty(), name);
+        assertPromtoolAgrees();
+    }
+
+    /** Without a state file, counts start again. Prometheus handles that as a counter reset. */
+    @Test
+    void increaseFindsKillsAfterAReset() throws Exception {
+        DayNode.Pod pod = node.add("shop-0", false);
+        expect("");
+        kill(pod, 1);
+        kill(pod, 1);
+        expect("api");
+        stop();
+        Files.delete(directory.resolve("state.json"));
+        node.remove(pod);
+        pod = node.add("shop-0", false);
+        agent = new Node(config, () -> now);
+        expect("");
+        kill(pod, 1);
+        expect("api");
+        assertPromtoolAgrees();
+    }
+
+    private void assertPromtoolAgrees() throws IOException, InterruptedException {
+        String series = valuesOf.entrySet().stream()
+                .map(each -> "      - {series: '" + each.getKey() + "', values: '" + String.join(" ", each.getValue())
+                        + "'}\n")
+                .collect(Collectors.joining());
+        Path file = Files.writeString(
+                directory.resolve("oom.test.yaml"),
+                "tests:\n  - interval: " + SCRAPE_SECONDS + "s\n    input_series:\n" + series
+                        + "    promql_expr_test:\n" + expected.toString().indent(6));
+        Process promtool = new ProcessBuilder("promtool", "test", "rules", file.toString())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(promtool.getInputStream().readAllBytes(), UTF_8);
+        assertEquals(0, promtool.waitFor(), output);
+    }
+}

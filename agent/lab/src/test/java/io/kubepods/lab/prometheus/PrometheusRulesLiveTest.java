@@ -1,0 +1,169 @@
+package io.kubepods.lab.prometheus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import io.kubepods.Repository;
+import io.kubepods.agent.support.Rules;
+import io.kubepods.agent.support.RunningJar;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+
+/** promtool checks and tests the rules, and a real Prometheus evaluates them on scraped data. */
+class PrometheusRulesLiveTest {
+    private static final Path RULES = Repository.path("deploy/rules");
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void promtoolFindsNoFault() throws Exception {
+        promtool("check", "rules", RULES.resolve("kubepods-exporter.rules.yaml").toString());
+        promtool("test", "rules", RULES.resolve("kubepods-exporter.test.yaml").toString());
+    }
+
+    /** The recipe of the manual for a ruler that rejects the template function query. */
+    @Test
+    void theRulesWorkWithoutLookups() throws Exception {
+        String rules = Files.readString(Rules.FILE).replaceAll("(?m)^.*\\| query.*\n", "");
+        assertFalse(rules.replaceAll("(?m)^ *#.*", "").matches("(?s).*(query|\"size\").*"));
+        Files.writeString(directory.resolve("rules.yml"), rules);
+        Path test = Files.writeString(directory.resolve("test.yml"), """
+                rule_files: [rules.yml]
+                tests:
+                - input_series:
+                  - {series: 'kubepods_container_oom_last_timestamp_seconds{namespace="shop", pod="p", container="c", cause="container_limit"}', values: '60x5'}
+                  interval: 1m
+                  alert_rule_test:
+                  - alertname: KubepodsOom
+                    eval_time: 5m
+                    exp_alerts:
+                    - exp_labels: {namespace: shop, pod: p, cause: container_limit, severity: warning}
+                      exp_annotations:
+                        summary: Pod shop/p ran out of memory (container_limit).
+                        description: "OOMs in the last 15 minutes: 1. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+                        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
+                """);
+        promtool("test", "rules", test.toString());
+    }
+
+    /** Thanos Ruler and vmalert can add labels to what they record. */
+    @Test
+    void aFirstOomAlertsIfTheRulerAddsALabel() throws Exception {
+        Files.writeString(
+                directory.resolve("rules.yml"),
+                Files.readString(Rules.FILE)
+                        .replaceAll("(?m)^  - record: .*:kubepods_oom.*15m$", "$0\n    labels: {ruler: a}"));
+        Path test = Files.writeString(directory.resolve("test.yml"), """
+                rule_files: [rules.yml]
+                tests:
+                - input_series:
+                  - {series: 'kubepods_container_oom_last_timestamp_seconds{pod="p", container="c", cause="container_limit"}', values: '_ 60x5'}
+                  interval: 1m
+                  promql_expr_test:
+                  - expr: count by (alertname, ruler) (ALERTS)
+                    eval_time: 5m
+                    exp_samples: [{labels: '{alertname="KubepodsOom", ruler="a"}', value: 1}]
+                """);
+        promtool("test", "rules", test.toString());
+    }
+
+    /** The relabeling has the effect of the job kubernetes-service-endpoints in the chart prometheus 29.27. */
+    @Test
+    void anAgentThatIsScrapedByAnnotationIsReportedWhenItIsDown() throws Exception {
+        JsonNode service = new YAMLMapper()
+                .readTree(Stream.of(Files.readString(Repository.path("deploy/manifests/standard.yaml"))
+                                .split("(?m)^---$", -1))
+                        .filter(object -> object.contains("\nkind: Service\n"))
+                        .findFirst()
+                        .orElseThrow());
+        String discovered = service.at("/metadata/labels")
+                .propertyStream()
+                .map(label -> "__meta_kubernetes_service_label_"
+                        + label.getKey().replaceAll("\\W", "_") + ": " + label.getValue())
+                .collect(Collectors.joining(", "));
+        Files.writeString(directory.resolve("rules.yml"), Rules.withoutWaiting());
+        HttpServer broken = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        broken.start(); // it has no page, so each scrape fails
+        try (RunningPrometheus prometheus = new RunningPrometheus(
+                directory,
+                RunningPrometheus.EACH_SECOND
+                        + """
+                - job_name: kubernetes-service-endpoints
+                  honor_labels: true
+                  static_configs:
+                  - {targets: ["127.0.0.1:%1$d"], labels: {__meta_kubernetes_pod_node_name: n1, %2$s}}
+                  - {targets: ["127.0.0.1:%1$d"], labels: {__meta_kubernetes_pod_node_name: n2, __meta_kubernetes_service_label_app_kubernetes_io_name: other}}
+                  relabel_configs:
+                  - {action: labelmap, regex: __meta_kubernetes_service_label_(.+)}
+                  - {source_labels: [__meta_kubernetes_pod_node_name], target_label: node}
+                rule_files: [rules.yml]
+                """.formatted(broken.getAddress().getPort(), discovered))) {
+            prometheus.await("2", "count(count_over_time(up[1h]) > 2)");
+            prometheus.await("1", "count(count_over_time(ALERTS{alertname=\"KubepodsAgentDown\"}[1h]) > 2)");
+            assertEquals("1", prometheus.query("count(ALERTS)"));
+            assertTrue(prometheus.get("/api/v1/alerts").contains("The agent of n1 cannot be scraped."));
+        } finally {
+            broken.stop(0);
+        }
+    }
+
+    private static void promtool(String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("promtool"));
+        command.addAll(List.of(arguments));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String said = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertEquals(0, process.waitFor(), said);
+    }
+
+    private RunningPrometheus prometheus(RunningJar jar) throws IOException {
+        return new RunningPrometheus(directory, RunningPrometheus.EACH_SECOND + """
+                - {job_name: kubepods-exporter, static_configs: [{targets: ["127.0.0.1:%d"]}]}
+                rule_files: ["%s/kubepods-exporter.rules.yaml"]
+                """.formatted(jar.port(), RULES));
+    }
+
+    @Test
+    void anOomOfTheDemoIsTold() throws Exception {
+        try (RunningJar demo = RunningJar.start("--demo");
+                RunningPrometheus prometheus = prometheus(demo)) {
+            prometheus.await(
+                    "1", "count(count by (alertname) (ALERTS{alertname=\"KubepodsOom\", alertstate=\"firing\"}))");
+            // On a busy machine, a scrape may time out and a tick may be late.
+            String aboutNode = "alertname=~\"Kubepods(Agent|Node).*\", alertname!~\"KubepodsAgent(Down|Lagging)\"";
+            assertEquals("", prometheus.query("count(ALERTS{" + aboutNode + "})"));
+            prometheus.assertNoScrapeFailed("");
+            assertEquals(List.of(), prometheus.complaints());
+        }
+    }
+
+    @Test
+    void ofAHundredPodsTheOneThatIsThrottledIsTold() throws Exception {
+        try (HundredPods node = new HundredPods(directory);
+                RunningJar jar = RunningJar.start(node.flags());
+                RunningPrometheus prometheus = prometheus(jar)) {
+            prometheus.await("1", "count(ALERTS{alertname=\"KubepodsThrottled\"})");
+            assertEquals(
+                    "1",
+                    prometheus.query("count(ALERTS{pod=\"pod-" + HundredPods.THROTTLED + "\", container=\"api\"})"));
+            // On a busy machine the agent may be late, which is an alert of its own.
+            assertEquals("1", prometheus.query("count(ALERTS{alertname!~\"KubepodsAgent.*\"})"), "and nothing else");
+            assertTrue(node.hasGoneOn());
+            assertEquals(List.of(), prometheus.complaints());
+        }
+    }
+}

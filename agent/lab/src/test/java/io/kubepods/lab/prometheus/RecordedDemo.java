@@ -1,0 +1,117 @@
+package io.kubepods.lab.prometheus;
+
+import io.kubepods.agent.Node;
+import io.kubepods.agent.cli.Version;
+import io.kubepods.agent.demo.DemoNode;
+import io.kubepods.agent.exposition.Format;
+import io.kubepods.agent.exposition.MetricSource;
+import io.kubepods.agent.metrics.AgentMetrics;
+import io.kubepods.agent.metrics.MetricSettings;
+import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.metrics.Profile;
+import io.kubepods.agent.support.Exposition.Sample;
+import io.kubepods.agent.support.Fixtures;
+import io.kubepods.agent.support.Rules;
+import io.kubepods.agent.support.ServedCounters;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+
+/** Gives a Prometheus the first quarter of an hour of the demo, in simulated time: scrapes of the profile lean, and recorded series. */
+final class RecordedDemo {
+    static final long BEGIN = Instant.parse("2026-01-01T03:07:30Z").getEpochSecond();
+    static final long END = BEGIN + 15 * 60;
+
+    private static final int SCRAPE_SECONDS = 15;
+    private static final Map<String, String> TARGET = Map.of("job", "kubepods-exporter", "instance", "node-1");
+
+    private RecordedDemo() {}
+
+    /** Returns the last scrape. */
+    static List<Sample> write(Path directory, RunningPrometheus prometheus) throws IOException, InterruptedException {
+        RemoteWrite scrapes = new RemoteWrite(SCRAPE_SECONDS);
+        List<Sample> last = simulate(directory, scrapes);
+        scrapes.send(prometheus.url(), END + SCRAPE_SECONDS);
+        for (JsonNode group : new YAMLMapper().readTree(Rules.FILE).path("groups")) {
+            long interval = Duration.parse("PT" + group.path("interval").asString("30s"))
+                    .toSeconds();
+            for (JsonNode rule : group.path("rules")) {
+                if (rule.has("record")) {
+                    record(rule, interval, prometheus);
+                }
+            }
+        }
+        return last;
+    }
+
+    /** Writes a single scrape, which is gone a minute later. */
+    static void writeScrape(List<Sample> samples, long second, RunningPrometheus prometheus)
+            throws IOException, InterruptedException {
+        RemoteWrite scrape = new RemoteWrite(SCRAPE_SECONDS);
+        samples.forEach(sample -> scrape.add(labels(sample), second, sample.value()));
+        scrape.send(prometheus.url(), second + SCRAPE_SECONDS);
+    }
+
+    private static List<Sample> simulate(Path directory, RemoteWrite scrapes) throws IOException {
+        MetricSettings settings =
+                new MetricSettings(Map.of(), Profile.of("lean", List.of()), Set.of(), MetricSettings.DEFAULT.advice());
+        AtomicLong now = new AtomicLong(BEGIN);
+        List<Sample> samples = List.of();
+        try (DemoNode demo = DemoNode.create(directory, Instant.ofEpochSecond(BEGIN));
+                Node node = new Node(Fixtures.config(directory), () -> (now.get() - BEGIN) * 1_000_000_000L);
+                AgentMetrics own = new AgentMetrics(node.sampler(), Version.NUMBER, List.of(), settings.profile())) {
+            node.sampler().useWallClock(() -> now.get() * 1_000);
+            MetricSource ofNode = new NodeMetrics(node.sampler(), settings);
+            MetricSource all = scrape -> {
+                ofNode.collect(scrape);
+                own.collect(scrape);
+            };
+            for (; now.get() <= END; now.incrementAndGet()) {
+                own.measure(node::tick);
+                if (now.get() % SCRAPE_SECONDS == 0) {
+                    samples = ServedCounters.read(all, Format.TEXT);
+                    samples.forEach(sample -> scrapes.add(labels(sample), now.get(), sample.value()));
+                }
+                demo.step(Duration.ofSeconds(1));
+            }
+            node.sampler().close();
+        }
+        return samples;
+    }
+
+    private static Map<String, String> labels(Sample sample) {
+        Map<String, String> labels = new HashMap<>(sample.labels());
+        labels.values().removeIf(String::isEmpty);
+        labels.putAll(TARGET);
+        labels.put("__name__", sample.name());
+        return labels;
+    }
+
+    /** The last evaluation is at the end. A rule sees the series of the rules before it in the file. */
+    private static void record(JsonNode rule, long interval, RunningPrometheus prometheus)
+            throws IOException, InterruptedException {
+        long start = BEGIN + (END - BEGIN) % interval;
+        String range = "query_range?step=" + interval + "&start=" + start + "&end=" + END;
+        RemoteWrite results = new RemoteWrite(interval);
+        for (JsonNode series :
+                RecordedWeek.query(prometheus, range, rule.path("expr").asString())) {
+            Map<String, String> labels = new HashMap<>();
+            series.path("metric").forEachEntry((name, value) -> labels.put(name, value.asString()));
+            rule.path("labels").forEachEntry((name, value) -> labels.put(name, value.asString()));
+            labels.put("__name__", rule.path("record").asString());
+            for (JsonNode sample : series.path("values")) {
+                double value = Double.parseDouble(sample.path(1).asString().replace("Inf", "Infinity"));
+                results.add(labels, sample.path(0).asLong(), value);
+            }
+        }
+        results.send(prometheus.url(), END);
+    }
+}

@@ -1,0 +1,189 @@
+package io.kubepods.lab.prometheus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.kubepods.Repository;
+import io.kubepods.dashboards.Dashboard;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+
+/** The queries of one version's rules and dashboards, as Prometheus and Grafana would run them. Times are in seconds. */
+final class ShippedQueries {
+    static final long SCRAPE_INTERVAL = 15;
+    static final String RULES = "rules";
+
+    /** The default of kube-prometheus-stack. */
+    private static final String EVALUATION_INTERVAL = "30s";
+    /** The pixels of a graph on half of a screen. */
+    private static final int POINTS = 900;
+
+    private static final Pattern SELECTOR =
+            Pattern.compile("([\\w:]+)(?:\\{[^}]*})?(?:\\[(\\w+)[:\\w]*])?(?: offset (\\w+))?");
+    private static final Pattern SUBQUERY = Pattern.compile("\\)\\[(\\w+):");
+    private static final Pattern QUERY_RESULT = Pattern.compile("query_result\\((.*)\\)");
+    private static final Pattern LABEL_VALUES = Pattern.compile("label_values\\((.*), (\\w+)\\)");
+
+    /**
+     * @param part {@link #RULES}, or a dashboard
+     * @param title a rule's group, or a panel
+     * @param times how often a rule runs in a minute; 1 for a panel
+     */
+    record Request(String part, String title, String path, double times) {}
+
+    private final List<Request> requests = new ArrayList<>();
+    private final Map<String, Long> intervals = new HashMap<>();
+    private final Map<String, Long> readOfAllNodes = new HashMap<>();
+    private final Map<String, Long> readOfOneNode = new HashMap<>();
+
+    /** @param commit null for the files as they are now */
+    ShippedQueries(@Nullable String commit) throws IOException, InterruptedException {
+        new YAMLMapper()
+                .readTree(read(commit, "deploy/rules/kubepods-exporter.rules.yaml"))
+                .path("groups")
+                .forEach(this::addGroup);
+        for (Dashboard dashboard : Dashboard.all()) {
+            addDashboard(new ObjectMapper().readTree(read(commit, "dashboards/" + dashboard.file())));
+        }
+    }
+
+    List<Request> requests() {
+        return requests;
+    }
+
+    boolean records(String metric) {
+        return intervals.containsKey(metric);
+    }
+
+    /** The time between two samples of a metric. */
+    long interval(String metric) {
+        return intervals.getOrDefault(metric, SCRAPE_INTERVAL);
+    }
+
+    /** How far the queries look back; 0 if none reads the metric. */
+    long history(String metric, boolean isOfSelectedNode) {
+        return (isOfSelectedNode ? readOfOneNode : readOfAllNodes).getOrDefault(metric, 0L);
+    }
+
+    private void addGroup(JsonNode group) {
+        long interval = seconds(group.path("interval").asString(EVALUATION_INTERVAL));
+        for (JsonNode rule : group.path("rules")) {
+            intervals.put(rule.path("record").asString(""), interval);
+            // Counted, because Prometheus does not turn the result of a rule into JSON.
+            String path = path(
+                    "query?time=" + Fleet.NOW + "&stats=all&query=",
+                    "count(" + rule.path("expr").asString() + ")",
+                    0);
+            requests.add(new Request(RULES, group.path("name").asString(), path, 60.0 / interval));
+        }
+    }
+
+    private void addDashboard(JsonNode dashboard) {
+        String part = dashboard.path("uid").asString();
+        long range = seconds(dashboard.at("/time/from").asString().replace("now-", ""));
+        String period = "?start=" + (Fleet.NOW - range) + "&end=" + Fleet.NOW;
+        Map<String, String> variables = new HashMap<>(Map.of("__range", range + "s"));
+        for (JsonNode variable : dashboard.at("/templating/list")) {
+            String name = variable.path("name").asString();
+            String query = variable.at("/query/query").asString("");
+            Matcher labels = LABEL_VALUES.matcher(query);
+            Matcher result = QUERY_RESULT.matcher(query);
+            if (labels.matches()) {
+                String start = "label/" + labels.group(2) + "/values" + period + "&match%5B%5D=";
+                requests.add(new Request(part, name, path(start, filledIn(labels.group(1), variables), range), 1));
+            } else if (result.matches()) {
+                String start = "query?time=" + Fleet.NOW + "&stats=all&query=";
+                requests.add(new Request(part, name, path(start, filledIn(result.group(1), variables), 0), 1));
+            }
+            variables.put(name, variable.path("allValue").asString(Fleet.selected(name)));
+        }
+        // Folded rows count too, although Grafana loads them only when they are opened.
+        for (JsonNode panel : Stream.of("/panels", "/annotations/list")
+                .flatMap(list -> dashboard.at(list).valueStream())
+                .flatMap(each -> each.has("panels") ? each.path("panels").valueStream() : Stream.of(each))
+                .toList()) {
+            long step = step(panel, range);
+            variables.put("__interval", step + "s");
+            variables.put("__rate_interval", Math.max(step + SCRAPE_INTERVAL, 4 * SCRAPE_INTERVAL) + "s");
+            for (JsonNode target : panel.has("target") ? List.of(panel.path("target")) : panel.path("targets")) {
+                boolean isInstant = target.path("instant").asBoolean(false);
+                String start = isInstant ? "query?time=" + Fleet.NOW : "query_range" + period + "&step=" + step;
+                String path = path(
+                        start + "&stats=all&query=",
+                        filledIn(target.path("expr").asString(), variables),
+                        isInstant ? 0 : range);
+                requests.add(new Request(part, panel.path("title").asString("marks"), path, 1));
+            }
+        }
+    }
+
+    /** Grafana takes a round step. */
+    private static long step(JsonNode panel, long range) {
+        long wanted = Math.max(
+                range / panel.path("maxDataPoints").asInt(POINTS),
+                seconds(panel.path(panel.has("step") ? "step" : "interval").asString("0s")));
+        return Stream.of(SCRAPE_INTERVAL, 30L, 60L, 120L, 300L, 600L, 1_800L, 3_600L)
+                .min(Comparator.comparing(step -> Math.abs(step - wanted)))
+                .orElseThrow();
+    }
+
+    /** Also notes which history the expression reads. */
+    private String path(String start, String expression, long range) {
+        long subquery = SUBQUERY.matcher(expression)
+                .results()
+                .mapToLong(match -> seconds(match.group(1)))
+                .max()
+                .orElse(0);
+        Matcher selector = SELECTOR.matcher(expression);
+        while (selector.find()) {
+            long history = SCRAPE_INTERVAL + range + subquery + seconds(selector.group(2)) + seconds(selector.group(3));
+            readOfOneNode.merge(selector.group(1), history, Math::max);
+            if (Stream.of("node", "pod").map(Fleet::selected).noneMatch(selector.group()::contains)) {
+                readOfAllNodes.merge(selector.group(1), history, Math::max);
+            }
+        }
+        return "/api/v1/" + start + URLEncoder.encode(expression, UTF_8);
+    }
+
+    private static String filledIn(String expression, Map<String, String> variables) {
+        return Pattern.compile("\\$(\\w+)")
+                .matcher(expression)
+                .replaceAll(match -> Objects.requireNonNull(variables.get(match.group(1))));
+    }
+
+    private static long seconds(@Nullable String duration) {
+        if (duration == null) {
+            return 0;
+        }
+        int end = duration.length() - 1;
+        return Long.parseLong(duration, 0, end, 10)
+                * List.of(1, 60, 3_600, 86_400).get("smhd".indexOf(duration.charAt(end)));
+    }
+
+    private static String read(@Nullable String commit, String file) throws IOException, InterruptedException {
+        if (commit == null) {
+            return Files.readString(Repository.path(file));
+        }
+        Process git = new ProcessBuilder("git", "show", commit + ":" + file)
+                .redirectErrorStream(true)
+                .start();
+        String text = new String(git.getInputStream().readAllBytes(), UTF_8);
+        if (git.waitFor() != 0) {
+            throw new IOException(text);
+        }
+        return text;
+    }
+}

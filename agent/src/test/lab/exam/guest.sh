@@ -1,5 +1,0 @@
-#!/bin/bash
-# Runs the exam on the cluster of shared/guest.sh. README.md describes it.
-set -eu
-"$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms96m -Xmx256m -cp /opt/plugin/kubepods-exporter.jar:agent/target/test-classes \
-  io.kubepods.agent.lab.exam.Examiner "$out" "$(<"$share/only")" "$oncall" bash -ec install_agent
