@@ -38,10 +38,9 @@ redis_work() { redis-benchmark -q -t set,get -n 2000 -r 2000 -d 1000 -P 50 -c 2;
 # Each snapshot replaces the one before. The data takes about 125 MiB, in memory and on the disk.
 snapshots_prepare() { command=(redis-server --bind 127.0.0.1 --dir "$data" --save '' --rdbcompression no --enable-debug-command local); }
 snapshots_ready() { redis_ready && redis-cli debug populate 120000 key 1000; }
-snapshots_work() {
-  redis-cli bgsave
-  until has_ended || redis-cli info persistence | grep -q 'rdb_bgsave_in_progress:0'; do sleep 0.2; done
-}
+# Not bgsave: in user-mode Linux, a child has a page fault for each page that it only reads (126 MiB here, 0.4 MiB on x86-64). The agent must
+# count the page faults between two samples as a possible peak, so its advice would depend on the machine's speed.
+snapshots_work() { redis-cli save; }
 
 nginx_prepare() {
   mkdir $data/www

@@ -14,6 +14,7 @@ final class ReplacedFiles {
     private long lastReclaimed;
     private long lastFaulted;
     private long lastWritten;
+    private long lastDeleted;
 
     /** The part of memory.peak that was the cache of files that are deleted now. */
     private long inPeak;
@@ -22,9 +23,14 @@ final class ReplacedFiles {
 
     void sample(MemoryUse use, long need) {
         long written = Math.max(0, use.written - lastWritten);
-        long deleted = lastCold + written - (use.reclaimed - lastReclaimed) - use.coldCache;
-        long replaced = use.written == 0 ? 0 : Math.max(0, Math.min(deleted, use.coldCache));
-        inPeak = use.peak > lastPeak ? replaced : Math.max(inPeak, replaced);
+        long missing = lastCold + written - (use.reclaimed - lastReclaimed) - use.coldCache;
+        long deleted = use.written == 0 ? 0 : Math.max(0, missing);
+        if (use.peak > lastPeak) {
+            inPeak = Math.min(deleted, use.coldCache);
+        } else {
+            // Deleting a large file takes time, so the last sample may have seen only a part of the deletion.
+            inPeak = Math.max(inPeak, Math.min(lastDeleted + deleted, use.coldCache));
+        }
         long byFaults = Math.max(lastNeed, need) + Math.max(0, use.faulted - lastFaulted);
         highestNeed = Math.max(byFaults, use.peak + use.swapped - use.coldCache - inPeak);
         lastNeed = need;
@@ -33,6 +39,7 @@ final class ReplacedFiles {
         lastReclaimed = use.reclaimed;
         lastFaulted = use.faulted;
         lastWritten = Math.max(lastWritten, use.written);
+        lastDeleted = deleted;
     }
 
     /** Corrects a need that was derived from the last sample's memory.peak. */

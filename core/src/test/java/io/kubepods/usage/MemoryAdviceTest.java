@@ -123,6 +123,16 @@ class MemoryAdviceTest {
     }
 
     @Test
+    void aSampleMayComeWhileTheOldSnapshotIsDeleted() {
+        sample(0, 163, 0);
+        use.written = 230 * MIB;
+        sample(400, 163, 230);
+        sample(415, 163, 170);
+        sample(430, 163, 115);
+        assertNeeds(163, 163);
+    }
+
+    @Test
     void aPeakThatPushesCacheOutCounts() {
         sample(0, 100, 900);
         use.limitHits++;
