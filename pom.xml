@@ -52,7 +52,7 @@
 
     <!-- The profile quick leaves them out. -->
     <compiler.checks>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.kubepods -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,org.openjdk.jmh.annotations.Param,picocli.CommandLine.Mixin,picocli.CommandLine.Spec -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</compiler.checks>
-    <!-- Test code gets them only in the profile stress, because they take half a minute. -->
+    <!-- Test code gets them only in the profiles lint and stress, because they take half a minute. -->
     <test.compiler.checks>-Xdiags:compact</test.compiler.checks>
     <!-- Arguments of the JVM that runs the tests; the profile jdk22 sets it. -->
     <test.jvm.args></test.jvm.args>
@@ -420,6 +420,13 @@
         <maven.test.skip>true</maven.test.skip>
         <unit.tests.skip>true</unit.tests.skip>
         <compiler.checks>-Xdiags:compact</compiler.checks>
+      </properties>
+    </profile>
+    <!-- ./mvnw -Plint verify: also Error Prone for test code. -->
+    <profile>
+      <id>lint</id>
+      <properties>
+        <test.compiler.checks>${compiler.checks}</test.compiler.checks>
       </properties>
     </profile>
     <!-- ./mvnw -Pstress verify: also the long tests, which have the tag stress, and Error Prone for test code. A test that -Dtest names always runs. -->

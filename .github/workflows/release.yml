@@ -10,7 +10,13 @@ permissions:
   id-token: write # signs them with this workflow's identity
 
 jobs:
+  full:
+    permissions: {contents: read}
+    uses: ./.github/workflows/ci.yml
+    with: {script: .ci/full}
+
   release:
+    needs: full
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v7

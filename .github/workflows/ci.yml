@@ -1,0 +1,52 @@
+# Runs .ci/run or .ci/full on Debian 12. The other workflows call it.
+name: ci
+on:
+  workflow_call:
+    inputs:
+      script: {type: string, required: true}
+
+permissions:
+  contents: read
+
+jobs:
+  script:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      image: debian:12
+      # The image's build mounts file systems. User-mode Linux executes its memory, which is a file in /dev/shm.
+      options: --init --privileged --tmpfs /dev/shm:exec,size=12g
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git unzip zstd
+      - uses: actions/checkout@v7
+        with: {persist-credentials: false, fetch-depth: 0} # the released commits are built too
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          cache: maven
+          java-version: |
+            25
+            17
+      - uses: actions/setup-node@v7
+        with: {node-version: 20}
+      - uses: mamba-org/setup-micromamba@v3
+        with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
+      - uses: actions/cache@v5
+        with:
+          path: /var/cache/kubepods-lab/kernel-*
+          key: kernel-${{ hashFiles('agent/lab/build-kernel') }}
+      - env:
+          SCRIPT: ${{ inputs.script }}
+        run: |
+          git config --global --add safe.directory "$PWD"
+          mkdir -p /usr/lib/jvm && cp -a "$JAVA_HOME_25_X64/." /usr/lib/jvm/temurin-25
+          "$SCRIPT"
+      - name: Keep the answers and recordings of a failed exam
+        if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: exam-${{ github.run_attempt }}
+          path: |
+            agent/lab/target/exam-lab/out
+            agent/lab/target/shared-lab/out
+          if-no-files-found: ignore
