@@ -212,7 +212,7 @@ cases:
   --certificate-authority: {cluster: "server: '$URL', insecure-skip-tls-verify: true", flags: --certificate-authority=$TLS/stranger-authority.crt, expect: fails}
   --client-certificate:
     user: "client-certificate-data: AAAA, client-key-data: AAAA"
-    flags: --client-certificate src/test/resources/tls/client.crt --client-key src/test/resources/tls/client.key
+    flags: --client-certificate ../src/test/resources/tls/client.crt --client-key ../src/test/resources/tls/client.key
     expect: certificate=CN=client
   --username: {user: "", flags: --username a --password b, expect: Basic YTpi}
   --as keeps the groups: {user: "token: t, as: jane, as-groups: [a]", flags: --as joe --as-uid 7 --as-user-extra k=v=w, expect: impersonate-group=a .*user=joe}
