@@ -61,6 +61,8 @@
     <!-- Prints only the logs of failed tests: see QuietTests. -->
     <unit.tests.quiet>true</unit.tests.quiet>
     <excludedGroups>stress</excludedGroups>
+    <!-- More rounds and larger inputs: see Effort. -->
+    <unit.tests.stress>false</unit.tests.stress>
     <!-- The profiles kernel-lab and prometheus set these three. -->
     <unit.tests.skip>false</unit.tests.skip>
     <unit.tests>**/*Test.java</unit.tests>
@@ -287,6 +289,7 @@
             <argLine>-XX:+UseSerialGC ${unit.tests.jit} ${test.jvm.args}</argLine>
             <systemPropertyVariables>
               <unit.tests.quiet>${unit.tests.quiet}</unit.tests.quiet>
+              <unit.tests.stress>${unit.tests.stress}</unit.tests.stress>
             </systemPropertyVariables>
             <!-- Processes, not threads: some tests measure their JVM's heap or count its open files. -->
             <forkCount>${unit.tests.forks}</forkCount>
@@ -439,6 +442,7 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <unit.tests.stress>true</unit.tests.stress>
         <test.compiler.checks>${compiler.checks}</test.compiler.checks>
       </properties>
     </profile>

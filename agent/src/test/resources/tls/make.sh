@@ -17,6 +17,8 @@ signed() { # name, authority, subject alternative names, further options of x509
 authority authority
 authority stranger-authority
 authority self-signed -addext subjectAltName=DNS:prometheus.monitoring
+openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout api-server.key -out api-server.crt -days $days \
+  -subj /CN=api -addext subjectAltName=IP:127.0.0.1 2>/dev/null # self-signed
 hosts=DNS:localhost,IP:127.0.0.1,IP:::1
 openssl ecparam -name prime256v1 -genkey -noout -out server.key # SEC 1
 signed server authority $hosts -days $days

@@ -31,12 +31,13 @@ public final class Agent implements AutoCloseable {
 
     private final Node node;
     private final TickLoop loop;
-    private final HeapTrimmer heap = new HeapTrimmer();
+    private final Runnable afterTick;
     private final AgentMetrics agentMetrics;
     private final WebSecurity security;
     private final HttpServer server;
 
-    private Agent(Config config) throws IOException {
+    private Agent(Config config, Runnable afterTick) throws IOException {
+        this.afterTick = afterTick;
         node = new Node(config);
         try {
             loop = new TickLoop(config.sampleInterval(), this::tick, node::samplePeriods);
@@ -85,11 +86,16 @@ public final class Agent implements AutoCloseable {
 
     private void tick() {
         agentMetrics.measure(node::tick);
-        heap.collectIfGrown();
+        afterTick.run();
     }
 
+    /** Starts an agent that shares its JVM, and therefore leaves the heap alone. */
     public static Agent start(Config config) throws IOException {
-        Agent agent = new Agent(config);
+        return start(config, () -> {});
+    }
+
+    static Agent start(Config config, Runnable afterTick) throws IOException {
+        Agent agent = new Agent(config, afterTick);
         agent.loop.start();
         if (config.web().privateReports() && !agent.server.listensOnLoopback()) {
             log.warn(

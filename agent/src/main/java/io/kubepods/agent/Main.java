@@ -27,7 +27,7 @@ public final class Main implements Launcher {
 
     @Override
     public void serve(Config config) throws IOException, InterruptedException {
-        Agent agent = Agent.start(config);
+        Agent agent = Agent.start(config, new HeapTrimmer()::collectIfGrown);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(agent), "stop"));
         log.info(
                 "kubepods-exporter {} serves {} of {} on {}",

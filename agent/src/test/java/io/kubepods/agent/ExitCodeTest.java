@@ -4,13 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.PlainNode;
 import io.kubepods.agent.support.Fixtures;
 import java.io.BufferedReader;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Exit codes that depend on how the process ends. */
 class ExitCodeTest {
@@ -19,7 +23,9 @@ class ExitCodeTest {
         Stream<String> options = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(option -> option.startsWith("--enable-native-access"));
         Stream<String> java = Stream.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString());
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1");
         Stream<String> main = Stream.of("-cp", System.getProperty("java.class.path"), Main.class.getName());
         return new ProcessBuilder(Stream.of(before.stream(), java, options, main, Stream.of(arguments))
                         .flatMap(part -> part)
@@ -28,11 +34,16 @@ class ExitCodeTest {
     }
 
     @Test
-    void isZeroAfterSigterm() throws Exception {
-        Process agent = start(List.of(), "--demo", "--web.listen-address=127.0.0.1:0");
+    void isZeroAfterSigterm(@TempDir Path directory) throws Exception {
+        PlainNode node = PlainNode.withKubepods(directory);
+        Files.writeString(node.procfs.resolve("meminfo"), "MemTotal: 8388608 kB\n");
+        node.writePods(Stream.of(), Instant.EPOCH);
+        Process agent = start(
+                List.of(),
+                Stream.concat(Stream.of(node.flags()), Stream.of("--web.listen-address=127.0.0.1:0"))
+                        .toArray(String[]::new));
         try (BufferedReader log = agent.errorReader(UTF_8)) {
-            String line = log.readLine();
-            assertTrue(line.contains(" serves "), line);
+            assertTrue(log.lines().anyMatch(line -> line.contains(" serves ")));
             agent.destroy();
             assertEquals(0, agent.waitFor());
         } finally {

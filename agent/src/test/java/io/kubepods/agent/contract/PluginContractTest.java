@@ -7,6 +7,7 @@ import io.kubepods.agent.plugin.cluster.Explanation;
 import io.kubepods.agent.plugin.cluster.Incidents;
 import io.kubepods.agent.plugin.cluster.TopReport;
 import io.kubepods.agent.plugin.workloads.WorkloadAdvice;
+import io.kubepods.agent.support.Fixtures;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +28,7 @@ class PluginContractTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        demo = Agent.start(AgentContractTest.demo());
+        demo = Agent.start(Fixtures.demoConfig());
         cluster = new SimulatedCluster(directory);
         cluster.addAgent("oak", demo.address().getPort(), "HTTP");
         cluster.addAgent("elm", Map.of()).putObject("status").put("phase", "Pending");

@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.kubepods.Repository;
 import io.kubepods.agent.pem.Pem;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -46,6 +47,8 @@ import tools.jackson.databind.ObjectMapper;
  * restart at the same port, renew its certificate, return errors, end its watches, page its lists, and let resource versions expire.
  */
 public final class TestApiServer implements AutoCloseable {
+    private static final Path CERTIFICATE = Repository.path("agent/src/test/resources/tls/api-server.crt");
+
     static {
         System.setProperty(
                 "sun.net.httpserver.nodelay", "true"); // otherwise each response waits 40 ms for an acknowledgement
@@ -105,7 +108,7 @@ public final class TestApiServer implements AutoCloseable {
         thread.setDaemon(true);
         return thread;
     });
-    private SSLContext context = TestCertificate.CONTEXT;
+    private SSLContext context = context(CERTIFICATE, CERTIFICATE.resolveSibling("api-server.key"));
     private String clientCertificate = "";
     private int retryAfter;
     private @Nullable HttpsServer server;
@@ -129,7 +132,7 @@ public final class TestApiServer implements AutoCloseable {
     /** @param directory gets the files of a service account that this server accepts */
     public TestApiServer(Path directory) throws IOException {
         this.directory = directory;
-        Files.copy(TestCertificate.CERTIFICATE, directory.resolve("ca.crt"));
+        Files.copy(CERTIFICATE, directory.resolve("ca.crt"));
         Files.writeString(directory.resolve("token"), "first");
         start();
     }
@@ -172,12 +175,20 @@ public final class TestApiServer implements AutoCloseable {
     }
 
     /** Restarts with another certificate. */
-    public void renewCertificate(Path certificate, Path key) throws IOException, GeneralSecurityException {
+    public void renewCertificate(Path certificate, Path key) throws IOException {
         stop();
         synchronized (this) {
-            context = new ClientTls(null, false, Files.readString(certificate), Files.readString(key)).context();
+            context = context(certificate, key);
         }
         start();
+    }
+
+    private static SSLContext context(Path certificate, Path key) throws IOException {
+        try {
+            return new ClientTls(null, false, Files.readString(certificate), Files.readString(key)).context();
+        } catch (GeneralSecurityException e) {
+            throw new IOException(e);
+        }
     }
 
     /** Accepts a client with this certificate, too. */

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Effort;
 import io.kubepods.kubelet.NodeStatus;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodPriority;
@@ -286,7 +287,8 @@ class PodsFileTest {
     @Test
     void rejectsDeepNesting() throws IOException {
         PodsFile file = new PodsFile(write(list(pod("api-0", ""))), "", Set.of());
-        for (String nested : List.of("[".repeat(100_000), "{\"a\":".repeat(100_000), "items: " + "[".repeat(100_000))) {
+        int depth = Effort.of(10_000, 100_000);
+        for (String nested : List.of("[".repeat(depth), "{\"a\":".repeat(depth), "items: " + "[".repeat(depth))) {
             long errors = file.errors();
             write(nested);
             file.refresh();
