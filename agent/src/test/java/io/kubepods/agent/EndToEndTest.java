@@ -9,13 +9,10 @@ import io.kubepods.GoldenFile;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.cli.Snapshot;
 import io.kubepods.agent.support.Fixtures;
+import io.kubepods.agent.support.LocalHttp;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -147,12 +144,12 @@ class EndToEndTest {
             assertTrue(pod.contains("limits.memory 170Mi    178257920"), pod);
             assertTrue(get(agent, "/pod?name=order-api").contains("<h1>shop/order-api</h1>"), "by its name alone");
             assertEquals("Add the name of a pod: /pod?name=shop/order-api\n", get(agent, "/pod"));
-            assertEquals(400, response(agent, "/pod").statusCode());
+            assertEquals(400, LocalHttp.get(agent, "/pod").statusCode());
             for (String path : agent.paths()) {
                 assertEquals(!path.equals("/metrics"), Config.Web.isTaken(path), path);
-                assertTrue(response(agent, path).statusCode() != 404, path);
+                assertTrue(LocalHttp.get(agent, path).statusCode() != 404, path);
             }
-            HttpResponse<String> none = response(agent, "/pod?name=shop/order-ap");
+            HttpResponse<String> none = LocalHttp.get(agent, "/pod?name=shop/order-ap");
             assertEquals(404, none.statusCode());
             assertTrue(none.body().contains("did you mean shop/order-api?"), none.body());
             String json = get(agent, "/api/v1/node");
@@ -173,17 +170,12 @@ class EndToEndTest {
             get(agent, "/metrics");
             assertTrue(List.of("ok\n", "The node's files have not been read yet.\n")
                     .contains(get(agent, "/readyz")));
-            assertEquals(404, response(agent, "/nothing").statusCode());
+            assertEquals(404, LocalHttp.get(agent, "/nothing").statusCode());
         }
     }
 
     private static String get(Agent agent, String path) throws IOException, InterruptedException {
-        return response(agent, path).body();
-    }
-
-    private static HttpResponse<String> response(Agent agent, String path) throws IOException, InterruptedException {
-        URI uri = URI.create("http://127.0.0.1:" + agent.address().getPort() + path);
-        return HttpClient.newHttpClient().send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
+        return LocalHttp.get(agent, path).body();
     }
 
     private static String steady(String exposition) {

@@ -8,24 +8,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
 import io.kubepods.agent.cli.Commands;
-import io.kubepods.agent.cli.Config;
-import io.kubepods.agent.http.ListenAddress;
-import io.kubepods.agent.metrics.MetricSettings;
+import io.kubepods.agent.support.ConfigBuilder;
 import io.kubepods.agent.support.Fixtures;
+import io.kubepods.agent.support.LocalHttp;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -74,20 +68,6 @@ class ExplainTest {
     private String byTheFiles(String pod, Path pods, String... more) {
         assertEquals(0, explain(pod, pods, more), () -> errors.toString(UTF_8));
         return out.toString(UTF_8);
-    }
-
-    private static Config config() {
-        return new Config(
-                NODE.resolve("sys/fs/cgroup"),
-                NODE.resolve("proc"),
-                NODE.resolve("kmsg"),
-                new Config.PodsList(NODE.resolve("pods.json"), ""),
-                null,
-                new Config.Web(ListenAddress.parse("127.0.0.1:0"), "/metrics", null, false),
-                Duration.ofSeconds(1),
-                null,
-                false,
-                MetricSettings.DEFAULT);
     }
 
     /** A pod with CPU 100m to 200m and memory 128Mi to 170Mi, on a node with 8 GiB. */
@@ -251,7 +231,7 @@ class ExplainTest {
 
     @Test
     void theRunningAgentSaysTheSame() throws Exception {
-        try (Agent agent = Agent.start(config())) {
+        try (Agent agent = Agent.start(Fixtures.config(NODE))) {
             String address = "--web.listen-address=127.0.0.1:" + agent.address().getPort();
             assertEquals(0, run("explain", "shop/order-api", address), () -> errors.toString(UTF_8));
             String asked = out.toString(UTF_8);
@@ -278,11 +258,10 @@ class ExplainTest {
                 {"", 400},
                 {"?pod=a&pod=b", 400},
             }) {
-                URI uri = URI.create("http://127.0.0.1:" + agent.address().getPort() + "/api/v1/explain" + each[0]);
-                HttpResponse<String> response = HttpClient.newHttpClient()
-                        .send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
-                assertEquals(each[1], response.statusCode(), uri::toString);
-                assertEquals(List.of("application/json"), response.headers().allValues("content-type"), uri::toString);
+                HttpResponse<String> response = LocalHttp.get(agent, "/api/v1/explain" + each[0]);
+                assertEquals(each[1], response.statusCode(), response::toString);
+                assertEquals(
+                        List.of("application/json"), response.headers().allValues("content-type"), response::toString);
             }
         }
     }
@@ -310,18 +289,10 @@ class ExplainTest {
         Path file = Files.writeString(
                 directory.resolve("web.yml"),
                 "basic_auth_users:\n  a: $2y$04$abcdefghijklmnopqrstuu2r9OfJnfCsdneAXAGHnS4UpFFP8WIrW\n");
-        Config config = Fixtures.config(Fixtures.node("worked-examples"));
-        try (Agent agent = Agent.start(new Config(
-                config.cgroupfs(),
-                config.procfs(),
-                config.kmsg(),
-                config.podsFile(),
-                null,
-                new Config.Web(ListenAddress.parse("127.0.0.1:0"), "/metrics", file, false),
-                config.sampleInterval(),
-                null,
-                false,
-                MetricSettings.DEFAULT))) {
+        try (Agent agent = Agent.start(new ConfigBuilder(Fixtures.node("worked-examples"))
+                .podsFile()
+                .access(file, false)
+                .build())) {
             String address = "127.0.0.1:" + agent.address().getPort();
 
             assertEquals(1, run("explain", "shop/order-api", "--web.listen-address=" + address));

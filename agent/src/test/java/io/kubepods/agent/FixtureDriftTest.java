@@ -2,23 +2,20 @@ package io.kubepods.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.SimulatedNode;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.audit.Audit;
 import io.kubepods.audit.Audit.Verdict;
 import io.kubepods.audit.EnforcedFile;
-import io.kubepods.kernel.PosixFiles;
 import io.kubepods.node.NodeModel;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,17 +42,10 @@ class FixtureDriftTest {
     @ParameterizedTest
     @MethodSource("nodes")
     void nothingDriftsThatIsNotMeantTo(Path node) throws IOException {
-        PosixFiles posix = new PosixFiles();
-        AtomicLong now = new AtomicLong();
-        Path yaml = node.resolve("pods.yaml");
-        try (NodeSampler sampler = new NodeSampler(
-                posix,
-                posix,
-                node.resolve("sys/fs/cgroup"),
-                node.resolve("proc"),
-                new PodsFile(Files.exists(yaml) ? yaml : node.resolve("pods.json"), "", Set.of()),
-                () -> now.addAndGet(100_000_000_000L))) {
+        SimulatedNode simulated = new SimulatedNode(node);
+        try (NodeSampler sampler = simulated.sampler(Fixtures.pods(node))) {
             sampler.sample(model -> model);
+            simulated.clock.advanceSeconds(100);
             assertEquals(
                     MEANT.getOrDefault(String.valueOf(node.getFileName()), List.of()),
                     sampler.sample(FixtureDriftTest::drift));

@@ -7,21 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.exposition.MetricSource;
+import io.kubepods.agent.kube.Wait;
 import io.kubepods.agent.metrics.CadvisorMetrics;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Fixtures;
+import io.kubepods.agent.support.LocalHttp;
 import io.kubepods.agent.support.OpenMetrics;
 import io.kubepods.agent.support.ProtobufExposition;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -92,10 +90,12 @@ class FormatTest {
     @Test
     void everyFamilyOfTheDemoInEachFormat() throws Exception {
         try (Agent agent = Agent.start(Fixtures.demoConfig())) {
+            Wait.until(
+                    "the first ticks",
+                    () -> ProtobufExposition.parse(get(agent, "/metrics", PROTOBUF))
+                                    .nativeHistograms()
+                            > 0);
             ProtobufExposition protobuf = ProtobufExposition.parse(get(agent, "/metrics", PROTOBUF));
-            while (protobuf.nativeHistograms() == 0) { // until the first ticks
-                protobuf = ProtobufExposition.parse(get(agent, "/metrics", PROTOBUF));
-            }
             Set<String> openMetrics = names(OpenMetrics.parse(string(get(agent, "/metrics", OPEN_METRICS)))
                     .samples());
             Set<String> text = names(Exposition.parse(string(get(agent, "/metrics", TEXT))));
@@ -244,12 +244,7 @@ class FormatTest {
 
     private static HttpResponse<byte[]> send(Agent agent, String path, String accept, String encoding)
             throws IOException, InterruptedException {
-        URI uri = URI.create("http://127.0.0.1:" + agent.address().getPort()
-                + path.replace("[", "%5B").replace("]", "%5D"));
-        HttpRequest request = HttpRequest.newBuilder(uri)
-                .header("Accept", accept)
-                .header("Accept-Encoding", encoding)
-                .build();
-        return HttpClient.newHttpClient().send(request, BodyHandlers.ofByteArray());
+        String escaped = path.replace("[", "%5B").replace("]", "%5D");
+        return LocalHttp.bytes(agent.address().getPort(), escaped, "Accept", accept, "Accept-Encoding", encoding);
     }
 }

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kubepods.InMemory;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.cli.Config;
-import io.kubepods.agent.support.Fixtures;
+import io.kubepods.agent.support.ConfigBuilder;
 import io.kubepods.growth.Trend;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,22 +33,10 @@ class GrowthFileTest {
     void start(@TempDir(factory = InMemory.class) Path directory) throws IOException {
         plain = PlainNode.withKubepods(directory);
         plain.add(PlainNode.uid(1), PlainNode.id(1));
-        Files.writeString(
-                Files.createDirectories(plain.procfs.resolve("sys/kernel/random"))
-                        .resolve("boot_id"),
-                "1\n");
-        Config files = Fixtures.config(directory);
-        config = new Config(
-                files.cgroupfs(),
-                files.procfs(),
-                files.kmsg(),
-                null,
-                null,
-                files.web(),
-                files.sampleInterval(),
-                directory.resolve("state.json"),
-                false,
-                files.metrics());
+        plain.bootId("1");
+        config = new ConfigBuilder(directory)
+                .stateFile(directory.resolve("state.json"))
+                .build();
         file = directory.resolve("state.json.growth");
     }
 

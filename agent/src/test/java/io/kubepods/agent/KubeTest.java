@@ -1,5 +1,6 @@
 package io.kubepods.agent;
 
+import static io.kubepods.agent.support.LocalHttp.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,21 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.kubepods.PlainNode;
-import io.kubepods.agent.cli.Config;
-import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.kube.CapturedLog;
 import io.kubepods.agent.kube.TestApiServer;
 import io.kubepods.agent.kube.Wait;
-import io.kubepods.agent.metrics.MetricSettings;
-import io.kubepods.agent.pods.PodWatcher;
+import io.kubepods.agent.support.ConfigBuilder;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 class KubeTest {
     private static final Duration LONG = Duration.ofMinutes(10);
 
-    private final HttpClient client = HttpClient.newHttpClient();
     private final TestApiServer server;
     private final PlainNode node;
 
@@ -76,22 +68,8 @@ class KubeTest {
     }
 
     private Agent start(Duration syncTimeout) throws IOException {
-        return Agent.start(new Config(
-                node.cgroupfs,
-                node.procfs,
-                node.procfs.resolve("kmsg"),
-                null,
-                new Config.Kube(server.inCluster(), "worker-1", PodWatcher.KubeletAccess.NONE, syncTimeout, true),
-                new Config.Web(ListenAddress.parse("127.0.0.1:0"), "/metrics", null, false),
-                Duration.ofMillis(200),
-                null,
-                false,
-                MetricSettings.DEFAULT));
-    }
-
-    private HttpResponse<String> get(Agent agent, String path) throws IOException, InterruptedException {
-        URI uri = URI.create("http://127.0.0.1:" + agent.address().getPort() + path);
-        return client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
+        return Agent.start(
+                new ConfigBuilder(node.root).kube(server, syncTimeout).build());
     }
 
     private List<Sample> metrics(Agent agent) throws IOException, InterruptedException {

@@ -12,6 +12,7 @@ import io.kubepods.agent.kube.TestApiServer;
 import io.kubepods.agent.kube.Wait;
 import io.kubepods.agent.metrics.AllFamilies;
 import io.kubepods.agent.support.Fixtures;
+import io.kubepods.agent.support.LocalHttp;
 import io.kubepods.agent.support.RunningJar;
 import io.kubepods.oom.OomState;
 import java.io.BufferedInputStream;
@@ -22,11 +23,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,15 +51,6 @@ class KubepodsExporterJarIT {
         node.oomKills(UID, ID, 0);
         Files.writeString(node.procfs.resolve("meminfo"), "MemTotal: 8388608 kB\n");
         return node;
-    }
-
-    private static HttpResponse<byte[]> get(int port, String path, String... headers)
-            throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path));
-        if (headers.length > 0) {
-            request.headers(headers);
-        }
-        return HttpClient.newHttpClient().send(request.build(), BodyHandlers.ofByteArray());
     }
 
     @Test
@@ -100,21 +88,21 @@ class KubepodsExporterJarIT {
     }
 
     private static String metrics(RunningJar demo) throws IOException, InterruptedException {
-        return new String(get(demo.port(), "/metrics").body(), UTF_8);
+        return new String(LocalHttp.bytes(demo.port(), "/metrics").body(), UTF_8);
     }
 
     @Test
     void negotiatesTheFormatAndCompresses() throws Exception {
         try (RunningJar jar = RunningJar.start("--demo")) {
-            HttpResponse<byte[]> text = get(jar.port(), "/metrics", "Accept-Encoding", "gzip");
+            HttpResponse<byte[]> text = LocalHttp.bytes(jar.port(), "/metrics", "Accept-Encoding", "gzip");
             assertEquals("gzip", text.headers().firstValue("Content-Encoding").orElse(""));
             GZIPInputStream unzipped = new GZIPInputStream(new ByteArrayInputStream(text.body()));
             assertTrue(new String(unzipped.readAllBytes(), UTF_8)
                     .contains("\nkubepods_container_cpu_usage_seconds_total{"));
             HttpResponse<byte[]> openMetrics =
-                    get(jar.port(), "/metrics", "Accept", "application/openmetrics-text; version=1.0.0");
+                    LocalHttp.bytes(jar.port(), "/metrics", "Accept", "application/openmetrics-text; version=1.0.0");
             assertTrue(new String(openMetrics.body(), UTF_8).endsWith("# EOF\n"));
-            HttpResponse<byte[]> protobuf = get(
+            HttpResponse<byte[]> protobuf = LocalHttp.bytes(
                     jar.port(),
                     "/metrics",
                     "Accept",
@@ -148,8 +136,7 @@ class KubepodsExporterJarIT {
     @Test
     void sigtermLetsAScrapeUnderWayEndAndKeepsWhatItTold(@TempDir Path directory) throws Exception {
         PlainNode node = nodeWithOneContainer(directory);
-        Path random = Files.createDirectories(node.procfs.resolve("sys/kernel/random"));
-        Files.writeString(random.resolve("boot_id"), "the-boot\n");
+        node.bootId("the-boot");
         // The metrics of so many long names do not fit into the socket's buffers, so the response waits until the
         // client reads.
         String pod = "api-0";
@@ -178,7 +165,9 @@ class KubepodsExporterJarIT {
             node.oomKills(UID, ID, 3);
             String told = "\nkubepods_container_oom_kills_total{container=\"api\",namespace=\"shop\",pod=\"" + pod
                     + "\"} 3.0\n";
-            Wait.until("told", () -> new String(get(jar.port(), "/metrics").body(), UTF_8).contains(told));
+            Wait.until(
+                    "told",
+                    () -> new String(LocalHttp.bytes(jar.port(), "/metrics").body(), UTF_8).contains(told));
             scraper.setReceiveBufferSize(4_096);
             scraper.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), jar.port()));
             scraper.getOutputStream().write("GET /metrics HTTP/1.1\r\nHost: node\r\n\r\n".getBytes(UTF_8));
@@ -254,7 +243,7 @@ class KubepodsExporterJarIT {
                     "--kube.config=" + kubeconfig,
                     "--kube.node-name=worker-1",
                     "--kube.events")) {
-                Wait.until("ready", () -> get(jar.port(), "/readyz").statusCode() == 200);
+                Wait.until("ready", () -> LocalHttp.bytes(jar.port(), "/readyz").statusCode() == 200);
                 node.oomKills(UID, ID, 1);
                 Wait.until("an event", () -> server.created().size() == 1);
                 assertTrue(

@@ -4,9 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.PlainNode;
+import io.kubepods.SimulatedNode;
 import io.kubepods.agent.view.ReportJson;
-import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.oom.OomState;
 import io.kubepods.report.TerminationReport;
@@ -38,15 +37,13 @@ class LaterStateTest {
     private final JsonNode later = JSON.readTree(Path.of("src/test/resources/state/493012cb.json"));
 
     LaterStateTest(@TempDir Path directory) throws IOException {
-        PlainNode node = PlainNode.withKubepods(directory);
-        Path random = Files.createDirectories(node.procfs.resolve("sys/kernel/random"));
-        Files.writeString(random.resolve("boot_id"), "the-boot");
+        SimulatedNode node = SimulatedNode.withKubepods(directory);
+        node.bootId("the-boot");
         later.withArray("/ooms/pods")
                 .removeIf(pod -> pod.at("/containers/main/kills").asInt() == 0); // an agent forgets them
         path = directory.resolve("state.json");
         file = StateFile.open(path, node.procfs);
-        PosixFiles files = new PosixFiles();
-        sampler = new NodeSampler(files, files, node.cgroupfs, node.procfs, PodSource.NONE, () -> 0);
+        sampler = node.sampler(PodSource.NONE);
     }
 
     @AfterEach

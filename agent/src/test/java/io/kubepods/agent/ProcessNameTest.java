@@ -2,21 +2,14 @@ package io.kubepods.agent;
 
 import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.uid;
+import static io.kubepods.agent.support.LocalHttp.body;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.kubepods.PlainNode;
-import io.kubepods.agent.cli.Config;
-import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.kube.TestApiServer;
 import io.kubepods.agent.kube.Wait;
-import io.kubepods.agent.metrics.MetricSettings;
-import io.kubepods.agent.pods.PodWatcher;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import io.kubepods.agent.support.ConfigBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -35,22 +28,15 @@ class ProcessNameTest {
         file-rss:1kB, shmem-rss:384kB, UID:7 pgtables:104kB oom_score_adj:-997
         """.formatted("a\\x1b\\x0d\\xe2\\x80\\xaez", PlainNode.containerPath(uid(1), id(1)));
 
-    private final HttpClient client = HttpClient.newHttpClient();
-
-    private String get(Agent agent, String path) throws IOException, InterruptedException {
-        URI uri = URI.create("http://127.0.0.1:" + agent.address().getPort() + path);
-        return client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
-                .body();
-    }
-
     @Test
     void isCleanInEventsAndPagesAndUnchangedInJson(@TempDir Path directory) throws Exception {
         PlainNode node = PlainNode.withKubepods(directory.resolve("node"));
         node.add(uid(1), id(1));
         node.oomKills(uid(1), id(1), 0);
-        Path kmsg = Files.writeString(directory.resolve("kmsg"), "");
+        Files.writeString(node.kmsg, "");
         try (TestApiServer server = new TestApiServer(Files.createDirectory(directory.resolve("serviceaccount")));
-                Agent agent = Agent.start(config(node, kmsg, server))) {
+                Agent agent = Agent.start(
+                        new ConfigBuilder(node.root).kube(server, Duration.ZERO).build())) {
             server.put(new PodBuilder()
                     .withNewMetadata()
                     .withUid(uid(1))
@@ -63,33 +49,19 @@ class ProcessNameTest {
                     .endContainer()
                     .endSpec()
                     .build());
-            Wait.until("the name", () -> get(agent, "/metrics").contains("pod=\"api\""));
-            Files.writeString(kmsg, KILL, StandardOpenOption.APPEND);
+            Wait.until("the name", () -> body(agent, "/metrics").contains("pod=\"api\""));
+            Files.writeString(node.kmsg, KILL, StandardOpenOption.APPEND);
             node.oomKills(uid(1), id(1), 1);
             Wait.until("an event", () -> server.created().size() == 1);
 
             assertHas("killed the process a???z (pid 7)", server.created().get(0));
-            Wait.until("the page", () -> get(agent, "/pod?name=shop/api").contains("pid 7"));
-            assertHas("killed the process a???z (pid 7)", get(agent, "/pod?name=shop/api"));
-            assertHas("\"a\\u001B\\r" + (char) 0x202e + "z\"", get(agent, "/api/v1/oom"));
+            Wait.until("the page", () -> body(agent, "/pod?name=shop/api").contains("pid 7"));
+            assertHas("killed the process a???z (pid 7)", body(agent, "/pod?name=shop/api"));
+            assertHas("\"a\\u001B\\r" + (char) 0x202e + "z\"", body(agent, "/api/v1/oom"));
         }
     }
 
     private static void assertHas(String part, String text) {
         assertTrue(text.contains(part), text);
-    }
-
-    private static Config config(PlainNode node, Path kmsg, TestApiServer server) throws IOException {
-        return new Config(
-                node.cgroupfs,
-                node.procfs,
-                kmsg,
-                null,
-                new Config.Kube(server.inCluster(), "worker-1", PodWatcher.KubeletAccess.NONE, Duration.ZERO, true),
-                new Config.Web(ListenAddress.parse("127.0.0.1:0"), "/metrics", null, false),
-                Duration.ofMillis(200),
-                null,
-                false,
-                MetricSettings.DEFAULT);
     }
 }

@@ -5,17 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.cli.Config;
-import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.kube.ChartRules;
 import io.kubepods.agent.kube.TestApiServer;
 import io.kubepods.agent.kube.Wait;
-import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.pods.PodWatcher.KubeletAccess;
+import io.kubepods.agent.support.ConfigBuilder;
+import io.kubepods.agent.support.LocalHttp;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -99,24 +95,15 @@ class RbacTest {
     }
 
     private static Config config(PlainNode node, TestApiServer server, KubeletAccess kubelet, boolean features) {
-        return new Config(
-                node.cgroupfs,
-                node.procfs,
-                node.procfs.resolve("kmsg"),
-                null,
-                new Config.Kube(server.inCluster(), "worker-1", kubelet, Duration.ofMinutes(10), features, kubelet),
-                new Config.Web(ListenAddress.parse("127.0.0.1:0"), "/metrics", null, features),
-                Duration.ofMillis(200),
-                null,
-                false,
-                MetricSettings.DEFAULT);
+        return new ConfigBuilder(node.root)
+                .kube(new Config.Kube(
+                        server.inCluster(), "worker-1", kubelet, Duration.ofMinutes(10), features, kubelet))
+                .access(null, features)
+                .interval(Duration.ofMillis(200))
+                .build();
     }
 
     private static String scrape(Agent agent) throws IOException, InterruptedException {
-        URI uri = URI.create("http://127.0.0.1:" + agent.address().getPort() + "/metrics");
-        HttpRequest request = HttpRequest.newBuilder(uri)
-                .header("Authorization", "Bearer scraper")
-                .build();
-        return HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
+        return LocalHttp.body(agent, "/metrics", "Authorization", "Bearer scraper");
     }
 }

@@ -8,12 +8,11 @@ import io.kubepods.agent.metrics.MetricGroup;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.support.BenchmarkNode;
+import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Fixtures;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
@@ -49,9 +48,7 @@ class ScrapeAllocationTest {
                 Node node = new Node(Fixtures.config(files.directory()), () -> now)) {
             NodeMetrics metrics =
                     new NodeMetrics(node.sampler, new MetricSettings(Map.of(), Set.of(MetricGroup.PROBLEMS)));
-            ByteArrayOutputStream text = new ByteArrayOutputStream();
-            Format.TEXT.write(metrics, text);
-            long series = text.toString(StandardCharsets.UTF_8)
+            long series = Exposition.text(metrics)
                     .lines()
                     .filter(line -> !line.startsWith("#"))
                     .count();

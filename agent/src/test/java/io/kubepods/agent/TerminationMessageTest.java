@@ -2,6 +2,7 @@ package io.kubepods.agent;
 
 import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.uid;
+import static io.kubepods.agent.support.LocalHttp.body;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,17 +10,11 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.cli.Config;
-import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.kube.CapturedLog;
 import io.kubepods.agent.kube.TestApiServer;
 import io.kubepods.agent.kube.Wait;
-import io.kubepods.agent.metrics.MetricSettings;
-import io.kubepods.agent.pods.PodWatcher;
+import io.kubepods.agent.support.ConfigBuilder;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,23 +42,12 @@ class TerminationMessageTest {
                 lastState: {terminated: {containerID: 'c://%3$s', exitCode: 128, reason: StartError, finishedAt: '%4$s', message: %5$s}}
             """.formatted(uid(1), id(2), id(3), Instant.now().minusSeconds(300), SECRET);
 
-    private final HttpClient client = HttpClient.newHttpClient();
-
-    private String get(Agent agent, String path) throws IOException, InterruptedException {
-        URI uri = URI.create("http://127.0.0.1:" + agent.address().getPort() + path);
-        return client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
-                .body();
-    }
-
     @Test
     void isInNoAnswerLogEventOrStateFile(@TempDir Path directory) throws Exception {
         PlainNode node = PlainNode.withKubepods(directory.resolve("node"));
         node.add(uid(1), id(1));
         node.oomKills(uid(1), id(1), 0);
-        Files.writeString(
-                Files.createDirectories(node.procfs.resolve("sys/kernel/random"))
-                        .resolve("boot_id"),
-                "boot");
+        node.bootId("boot");
         Path stateFile = directory.resolve("state.json");
         Map<String, String> written = new HashMap<>();
         try (CapturedLog log = new CapturedLog(NodeMonitor.class);
@@ -80,7 +64,7 @@ class TerminationMessageTest {
             Wait.until("an event", () -> server.created().size() == 1);
             for (String path : agent.paths()) {
                 for (String query : List.of("", "?pod=shop/api", "?name=shop/api")) {
-                    written.put(path + query, get(agent, path + query));
+                    written.put(path + query, body(agent, path + query));
                 }
             }
             written.put("log", log.lines().toString());
@@ -95,16 +79,10 @@ class TerminationMessageTest {
     }
 
     private static Config config(PlainNode node, Path stateFile, TestApiServer server) throws IOException {
-        return new Config(
-                node.cgroupfs,
-                node.procfs,
-                Files.writeString(stateFile.resolveSibling("kmsg"), ""),
-                null,
-                new Config.Kube(server.inCluster(), "worker-1", PodWatcher.KubeletAccess.NONE, Duration.ZERO, true),
-                new Config.Web(ListenAddress.parse("127.0.0.1:0"), "/metrics", null, false),
-                Duration.ofMillis(200),
-                stateFile,
-                false,
-                MetricSettings.DEFAULT);
+        Files.writeString(node.kmsg, "");
+        return new ConfigBuilder(node.root)
+                .kube(server, Duration.ZERO)
+                .stateFile(stateFile)
+                .build();
     }
 }

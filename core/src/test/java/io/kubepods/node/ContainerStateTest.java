@@ -8,40 +8,32 @@ import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CpuStat;
 import io.kubepods.cgroup.MemoryEvents;
 import io.kubepods.cgroup.Value;
-import io.kubepods.sampler.SampledNode;
-import java.nio.file.Path;
+import io.kubepods.sampler.NodeScenario;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A container with one cgroup, or with two as crun creates them. */
-class ContainerStateTest {
+class ContainerStateTest extends NodeScenario {
     private static final String POD = podPath(1);
     private static final String OUTER = containerPath(1, 1);
     private static final String INNER = OUTER + "/container";
 
-    @TempDir
-    Path directory;
-
-    private SampledNode node;
-
     @BeforeEach
     void makeNode() {
-        node = new SampledNode(directory);
-        node.files.cgroup(OUTER);
+        node.cgroup(OUTER);
     }
 
     private void write(String cgroup, String file, @Nullable String text) {
         if (text != null) {
-            node.files.write(cgroup, file, text + "\n");
+            node.write(cgroup, file, text + "\n");
         }
     }
 
     private void twoLevels() {
-        node.files.cgroup(INNER);
+        node.cgroup(INNER);
     }
 
     @ParameterizedTest

@@ -7,29 +7,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.kubelet.KubeletText;
 import io.kubepods.kubelet.Quantities;
-import io.kubepods.sampler.SampledNode;
+import io.kubepods.sampler.NodeScenario;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The node's memory until the kubelet evicts pods, from the kernel's files. */
-class NodeMemoryTest {
+class NodeMemoryTest extends NodeScenario {
     private static final long MIB = 1L << 20;
-
-    @TempDir
-    Path directory;
-
-    private SampledNode node;
 
     @BeforeEach
     void makeNode() throws IOException {
-        node = new SampledNode(directory);
-        Files.writeString(node.files.procfs.resolve("meminfo"), "MemTotal: 8388608 kB\nMemAvailable: 1048576 kB\n");
-        node.files.write("", "memory.stat", stat(6_000, 400, 200));
+        Files.writeString(node.procfs.resolve("meminfo"), "MemTotal: 8388608 kB\nMemAvailable: 1048576 kB\n");
+        node.write("", "memory.stat", stat(6_000, 400, 200));
     }
 
     /** The first lines of memory.stat, from MiB. */
@@ -43,9 +35,9 @@ class NodeMemoryTest {
     }
 
     private void kubepods(String path, long limit, long current, long inactiveFile) {
-        node.files.write(path, "memory.max", limit * MIB + "\n");
-        node.files.write(path, "memory.current", current * MIB + "\n");
-        node.files.write(path, "memory.stat", stat(0, 0, inactiveFile));
+        node.write(path, "memory.max", limit * MIB + "\n");
+        node.write(path, "memory.current", current * MIB + "\n");
+        node.write(path, "memory.stat", stat(0, 0, inactiveFile));
     }
 
     private void allocatable(long mib) {
@@ -55,7 +47,7 @@ class NodeMemoryTest {
 
     @Test
     void allocatableMemoryMayRunOutFirst() {
-        node.files.cgroup(containerPath(1, 1));
+        node.cgroup(containerPath(1, 1));
         allocatable(6_044);
         kubepods("kubepods.slice", 6_144, 5_000, 100);
         assertEquals(100, mib(NodeMemory::evictionThreshold));
@@ -85,7 +77,7 @@ class NodeMemoryTest {
     @Test
     void dockerDesktopHasAThreshold() {
         String kubepods = "kubepods/kubepods";
-        node.files.cgroup(kubepods + "/besteffort/pod" + uid(1) + "/" + id(1));
+        node.cgroup(kubepods + "/besteffort/pod" + uid(1) + "/" + id(1));
         allocatable(8_092);
         kubepods(kubepods, 8_192, 2_000, 100);
         assertEquals(100, mib(NodeMemory::evictionThreshold));
@@ -95,32 +87,28 @@ class NodeMemoryTest {
     @Test
     void availableIsOfTheRootThatTheKubeletSees() {
         assertEquals(8_192 - 6_200, mib(NodeMemory::evictionAvailable));
-        node.files.write("", "memory.current", 7_000 * MIB + "\n");
+        node.write("", "memory.current", 7_000 * MIB + "\n");
         assertEquals(-1, mib(NodeMemory::evictionAvailable), "of this agent's own container");
-        node.files.cgroup("kubelet.slice/kubelet-kubepods.slice");
-        for (int i = 0; i < 12; i++) {
-            node.tick();
-        }
+        node.cgroup("kubelet.slice/kubelet-kubepods.slice");
+        node.ticks(12);
         assertEquals(8_192 - 6_800, mib(NodeMemory::evictionAvailable));
     }
 
     @Test
     void availableIsNeverMoreThanTheMachineHas() {
-        node.files.write("", "memory.stat", stat(0, 1, 2));
+        node.write("", "memory.stat", stat(0, 1, 2));
         assertEquals(8_192, mib(NodeMemory::evictionAvailable));
-        node.files.delete("", "memory.stat");
+        node.delete("", "memory.stat");
         assertEquals(-1, mib(NodeMemory::evictionAvailable));
     }
 
     @Test
     void memoryOfTheSystemIsWhatPodsDoNotUse() {
         assertEquals(-1, mib(NodeMemory::usedBySystem));
-        node.files.cgroup(containerPath(1, 1));
-        node.files.write("kubepods.slice", "memory.stat", stat(5_100, 300, 200));
-        node.files.write("kubepods.slice", "memory.max", 7_168 * MIB + "\n");
-        for (int i = 0; i < 12; i++) {
-            node.tick();
-        }
+        node.cgroup(containerPath(1, 1));
+        node.write("kubepods.slice", "memory.stat", stat(5_100, 300, 200));
+        node.write("kubepods.slice", "memory.max", 7_168 * MIB + "\n");
+        node.ticks(12);
         assertEquals(900, mib(NodeMemory::usedBySystem));
         assertEquals(1_024, mib(NodeMemory::reserved));
     }

@@ -12,30 +12,18 @@ import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.PodText;
 import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.Workload;
-import io.kubepods.sampler.SampledNode;
-import java.nio.file.Path;
+import io.kubepods.sampler.NodeScenario;
 import java.util.HashMap;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The eviction order of a node's pods. */
-class RankingsTest {
-    @TempDir
-    Path directory;
-
-    private SampledNode node;
-
-    @BeforeEach
-    void makeNode() {
-        node = new SampledNode(directory);
-    }
+class RankingsTest extends NodeScenario {
 
     private void pod(int number, long workingSet, long request, PodPriority priority) {
-        node.files.cgroup(containerPath(number, number));
-        node.files.write(podPath(number), "memory.current", workingSet + 50 + "\n");
-        node.files.write(podPath(number), "memory.stat", "anon 1\ninactive_file 50\n");
+        node.cgroup(containerPath(number, number));
+        node.write(podPath(number), "memory.current", workingSet + 50 + "\n");
+        node.write(podPath(number), "memory.stat", "anon 1\ninactive_file 50\n");
         PodSpec spec = PodText.pod((request == Quantities.ABSENT ? "app" : "app mem=" + request) + "; priority="
                 + priority.value() + " class=" + priority.className());
         node.pods.put(
@@ -64,9 +52,9 @@ class RankingsTest {
         pod(2, 300, 200, PodPriority.NONE);
         pod(3, 500, Quantities.ABSENT, new PodPriority(7, "", false));
         pod(4, 900, 100, new PodPriority(2_000_001_000, "system-node-critical", false));
-        node.files.cgroup(containerPath(5, 5));
+        node.cgroup(containerPath(5, 5));
         assertEquals(Map.of("pod-2", 1, "pod-3", 2, "pod-1", 3, "pod-4", 0, uid(5), 0), ranks());
-        node.files.write(podPath(1), "memory.current", "1000\n");
+        node.write(podPath(1), "memory.current", "1000\n");
         assertEquals(1, ranks().get("pod-1"));
     }
 

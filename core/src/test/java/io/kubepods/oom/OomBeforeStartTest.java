@@ -6,30 +6,13 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.nio.file.Path;
+import io.kubepods.sampler.NodeScenario;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Kills from before the agent's start are counted, but without an incident. */
-class OomBeforeStartTest {
+class OomBeforeStartTest extends NodeScenario {
     private static final String MEBI_20 = "20971520";
-
-    @TempDir
-    Path directory;
-
-    private OomNode oom;
-
-    @BeforeEach
-    void makeNode() {
-        oom = new OomNode(directory);
-    }
-
-    private @Nullable String shown(String name) {
-        return oom.shown().get(name);
-    }
 
     @Test
     void killsBeforeStartAddUpToThePodsCount() {
@@ -38,7 +21,7 @@ class OomBeforeStartTest {
         oom.ownLimit(containerPath(1, 1), 2);
         oom.ownLimit(containerPath(1, 2), 1);
         oom.remove(containerPath(1, 2));
-        oom.node.name(uid(1), "shop-0", Map.of(id(1), "api"));
+        node.name(uid(1), "shop-0", Map.of(id(1), "api"));
         oom.settle();
         assertEquals(Map.of("shop-0/api", "3", "shop-0", "2", "burstable", "5", "kubepods", "5"), oom.shown());
     }
@@ -49,10 +32,10 @@ class OomBeforeStartTest {
         oom.container(1, 1, "max", MEBI_20);
         oom.kata(1, 9);
         oom.victims(podPath(1) + "/kata_" + id(9), 2);
-        oom.node.name(uid(1), "shop-0", Map.of(id(1), "api"));
+        node.name(uid(1), "shop-0", Map.of(id(1), "api"));
         oom.settle();
-        assertEquals("2", shown("shop-0"));
-        assertEquals("0", shown("shop-0/api"));
+        assertEquals("2", oom.shown("shop-0"));
+        assertEquals("0", oom.shown("shop-0/api"));
     }
 
     /** The first read of the container's file fails, for example because there is no free file descriptor. */
@@ -66,8 +49,8 @@ class OomBeforeStartTest {
                 oom.shown());
         oom.ownLimit(containerPath(1, 1), 3);
         oom.settle();
-        assertEquals("4 container_limit=1", shown("shop-0/api"));
-        assertEquals("2", shown("shop-0"));
+        assertEquals("4 container_limit=1", oom.shown("shop-0/api"));
+        assertEquals("2", oom.shown("shop-0"));
     }
 
     @Test
@@ -80,16 +63,16 @@ class OomBeforeStartTest {
                 oom.shown());
         oom.ownLimit(containerPath(1, 1), 3);
         oom.settle();
-        assertEquals("6 container_limit=1", shown("shop-0/api"));
-        assertEquals("0", shown("shop-0"));
-        assertEquals("7 container_limit=1", shown("burstable"));
+        assertEquals("6 container_limit=1", oom.shown("shop-0/api"));
+        assertEquals("0", oom.shown("shop-0"));
+        assertEquals("7 container_limit=1", oom.shown("burstable"));
     }
 
     /** Two kills in one container, one in the other. */
     private void killInTwoContainers() {
         oom.container(1, 1, "max", MEBI_20);
         oom.container(1, 2, "max", MEBI_20);
-        oom.node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log"));
+        node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log"));
         oom.ownLimit(containerPath(1, 1), 1);
         oom.victims(containerPath(1, 2), 1);
     }

@@ -7,29 +7,24 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.LiveHeap;
-import java.nio.file.Path;
+import io.kubepods.sampler.NodeScenario;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A container that is OOM-killed every second for ten minutes, each time in a new cgroup. */
 @Tag("stress")
-class OomCrashLoopTest {
+class OomCrashLoopTest extends NodeScenario {
     private static final String LIMIT = "20971520";
     private static final int SECONDS = 600;
     /** A container that is not released takes some kilobytes, with its sample and its files. */
     private static final long SLACK = 512 * 1024;
 
-    @TempDir
-    Path directory;
-
     @Test
     void keepsSeriesAndHeapConstant() {
-        OomNode oom = new OomNode(directory);
         oom.container(1, 1, "max", LIMIT);
-        oom.node.name(uid(1), "shop-0", Map.of(id(1), "api"));
+        node.name(uid(1), "shop-0", Map.of(id(1), "api"));
         oom.tick();
         Set<String> series = oom.shown().keySet();
         long heap = 0;
@@ -37,10 +32,10 @@ class OomCrashLoopTest {
             oom.ownLimit(containerPath(1, i), 1);
             oom.remove(containerPath(1, i));
             oom.container(1, i + 1, "max", LIMIT);
-            oom.node.name(uid(1), "shop-0", Map.of(id(i), "api~", id(i + 1), "api"));
+            node.name(uid(1), "shop-0", Map.of(id(i), "api~", id(i + 1), "api"));
             oom.tick();
-            oom.node.reads.clear();
-            oom.node.sampler.takeNewOoms(); // as the agent does, for its log
+            node.reads.clear();
+            node.sampler.takeNewOoms(); // as the agent does, for its log
             if (i == SECONDS / 6) {
                 heap = LiveHeap.bytes();
             }
@@ -49,6 +44,6 @@ class OomCrashLoopTest {
         assertTrue(grown < SLACK, grown + " bytes more in use than after " + SECONDS / 6 + " kills");
         assertEquals(series, oom.shown().keySet());
         oom.settle();
-        assertEquals("1200 container_limit=600", oom.shown().get("shop-0/api"));
+        assertEquals("1200 container_limit=600", oom.shown("shop-0/api"));
     }
 }

@@ -11,34 +11,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.kubepods.cgroup.Value;
-import java.nio.file.Path;
+import io.kubepods.sampler.NodeScenario;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Kills are counted like in memory.events, outlive their containers, and have the right cause. */
-class OomLedgerTest {
+class OomLedgerTest extends NodeScenario {
     private static final String MEBI_20 = "20971520";
     private static final String MEBI_40 = "41943040";
-
-    @TempDir
-    Path directory;
-
-    private OomNode oom;
-
-    @BeforeEach
-    void makeNode() {
-        oom = new OomNode(directory);
-    }
-
-    private @Nullable String shown(String name) {
-        return oom.shown().get(name);
-    }
 
     @Test
     void exportsZeroForEachContainer() {
@@ -52,26 +36,26 @@ class OomLedgerTest {
     @Test
     void countsKillsOfATemporarilyUnreadableContainer() {
         oom.twoContainers("max");
-        oom.node.unreadable = containerPath(1, 1);
+        node.unreadable = containerPath(1, 1);
         oom.ownLimit(containerPath(1, 1), 1);
         oom.ticks(10);
-        assertEquals("2", shown("kubepods"));
-        oom.node.unreadable = "";
+        assertEquals("2", oom.shown("kubepods"));
+        node.unreadable = "";
         oom.settle();
-        assertEquals("2 container_limit=1", shown("shop-0/api"));
-        assertEquals("2 container_limit=1", shown("kubepods"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+        assertEquals("2 container_limit=1", oom.shown("kubepods"));
     }
 
     @Test
     void countsKillsOfAContainerRemovedWhileUnreadable() {
         oom.twoContainers("max");
-        oom.node.unreadable = containerPath(1, 1);
+        node.unreadable = containerPath(1, 1);
         oom.ownLimit(containerPath(1, 1), 1);
         oom.ticks(10);
         oom.remove(containerPath(1, 1));
         oom.settle();
-        assertEquals("2 container_limit=1", shown("shop-0/api"));
-        assertEquals("2 container_limit=1", shown("kubepods"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+        assertEquals("2 container_limit=1", oom.shown("kubepods"));
     }
 
     @Test
@@ -94,15 +78,15 @@ class OomLedgerTest {
         oom.twoContainers("30000000");
         oom.oom(podPath(1), containerPath(1, 2), 1, true);
         oom.settle();
-        assertEquals("2 pod_limit=1", shown("shop-0/log"));
-        assertEquals("0", shown("shop-0/api"));
+        assertEquals("2 pod_limit=1", oom.shown("shop-0/log"));
+        assertEquals("0", oom.shown("shop-0/api"));
     }
 
     /** The counts are from Linux 6.12. */
     @Test
     void anOomThatKillsTheWholePodCountsOnce() {
         oom.twoContainers("30000000");
-        oom.node.files.write(podPath(1), "memory.oom.group", "1\n");
+        node.write(podPath(1), "memory.oom.group", "1\n");
         oom.tick();
         oom.ooms(podPath(1), 1);
         oom.groupKill(podPath(1));
@@ -119,7 +103,7 @@ class OomLedgerTest {
                 oom.shown());
         oom.ownLimit(containerPath(1, 1), 1);
         oom.settle();
-        assertEquals("5 container_limit=1", shown("shop-0/api"));
+        assertEquals("5 container_limit=1", oom.shown("shop-0/api"));
     }
 
     /** The kernel counts an OOM in memory.events of all cgroups above, and in memory.events.local only where the limit was hit. */
@@ -129,15 +113,15 @@ class OomLedgerTest {
         String docker = oom.inner(oom.inner(containerPath(1, 1), "docker"), "3f2a");
         oom.oom(docker, docker, 1, false);
         oom.settle();
-        assertEquals("1 inner_limit=1", shown("shop-0/api"));
+        assertEquals("1 inner_limit=1", oom.shown("shop-0/api"));
         oom.ownLimit(containerPath(1, 1), 1);
         oom.settle();
-        assertEquals("3 inner_limit=1 container_limit=1", shown("shop-0/api"));
+        assertEquals("3 inner_limit=1 container_limit=1", oom.shown("shop-0/api"));
         oom.restart();
         oom.settle();
         oom.oom(docker, docker, 1, false);
         oom.settle();
-        assertEquals("4 inner_limit=2 container_limit=1", shown("shop-0/api"));
+        assertEquals("4 inner_limit=2 container_limit=1", oom.shown("shop-0/api"));
     }
 
     /** It is not crun's, which exists from the start, so it is read only after an OOM. */
@@ -145,14 +129,14 @@ class OomLedgerTest {
     void aLaterCgroupCalledContainerIsClosedAgain() {
         oom.twoContainers("max");
         oom.ticks(10);
-        int open = oom.node.sampler.status().openDirectories();
+        int open = node.sampler.status().openDirectories();
         String later = oom.inner(containerPath(1, 1), "container");
         for (int i = 0; i < 3; i++) {
             oom.oom(later, later, 1, false);
             oom.settle();
         }
-        assertEquals(open, oom.node.sampler.status().openDirectories());
-        assertEquals("3 inner_limit=3", shown("shop-0/api"));
+        assertEquals(open, node.sampler.status().openDirectories());
+        assertEquals("3 inner_limit=3", oom.shown("shop-0/api"));
     }
 
     /** crun moves the processes to a cgroup called container, which has the container's limits. */
@@ -163,7 +147,7 @@ class OomLedgerTest {
         oom.tick();
         oom.oom(crun, crun, 1, true);
         oom.settle();
-        assertEquals("2 container_limit=1", shown(uid(1) + "/000000000001"));
+        assertEquals("2 container_limit=1", oom.shown(uid(1) + "/000000000001"));
     }
 
     @Test
@@ -172,7 +156,7 @@ class OomLedgerTest {
         oom.tick();
         oom.oom(podPath(1), containerPath(1, 1), 1, true);
         oom.settle();
-        assertEquals("2 container_limit=1", shown(uid(1) + "/000000000001"));
+        assertEquals("2 container_limit=1", oom.shown(uid(1) + "/000000000001"));
     }
 
     /** Kills the pod's only container at the pod's limit of 500 MiB, with the files in memory of both when it was created and after the kill. */
@@ -192,14 +176,14 @@ class OomLedgerTest {
         oom.oom(podPath(1), containerPath(1, 1), 1, true);
         shmem(podAfter, ownAfter);
         oom.settle();
-        assertEquals("2 " + cause, shown(uid(1) + "/000000000001"));
+        assertEquals("2 " + cause, oom.shown(uid(1) + "/000000000001"));
         long unattributed = left == null ? Value.ABSENT : (long) left << 20;
-        assertEquals(unattributed, oom.node.sampler.ooms().get(0).unattributedBytes());
+        assertEquals(unattributed, node.sampler.ooms().get(0).unattributedBytes());
     }
 
     private void shmem(int ofPod, int ofContainer) {
-        oom.node.files.write(podPath(1), "memory.stat", "shmem " + (ofPod << 20) + "\n");
-        oom.node.files.write(containerPath(1, 1), "memory.stat", "shmem " + (ofContainer << 20) + "\n");
+        node.write(podPath(1), "memory.stat", "shmem " + (ofPod << 20) + "\n");
+        node.write(containerPath(1, 1), "memory.stat", "shmem " + (ofContainer << 20) + "\n");
     }
 
     @Test
@@ -210,7 +194,7 @@ class OomLedgerTest {
         boolean sandboxIsFirst = oom.idOf(containerPath(1, 1)) < oom.idOf(containerPath(1, 2)); // of a cgroup it is
         oom.oom(podPath(1), containerPath(1, 2), 1, true);
         oom.settle();
-        assertEquals(sandboxIsFirst ? "2 container_limit=1" : "2 pod_limit=1", shown(uid(1) + "/000000000002"));
+        assertEquals(sandboxIsFirst ? "2 container_limit=1" : "2 pod_limit=1", oom.shown(uid(1) + "/000000000002"));
     }
 
     @Test
@@ -218,7 +202,7 @@ class OomLedgerTest {
         oom.twoContainers(MEBI_20);
         oom.oom(podPath(1), containerPath(1, 1), 1, true);
         oom.settle();
-        assertEquals("2 pod_limit=1", shown("shop-0/api"));
+        assertEquals("2 pod_limit=1", oom.shown("shop-0/api"));
     }
 
     @Test
@@ -226,8 +210,8 @@ class OomLedgerTest {
         oom.twoContainers("max");
         oom.oom(BURSTABLE, containerPath(1, 1), 1, true);
         oom.settle();
-        assertEquals("2 qos_limit=1", shown("shop-0/api"));
-        assertEquals("2 qos_limit=1", shown("burstable"));
+        assertEquals("2 qos_limit=1", oom.shown("shop-0/api"));
+        assertEquals("2 qos_limit=1", oom.shown("burstable"));
     }
 
     @Test
@@ -235,7 +219,7 @@ class OomLedgerTest {
         oom.twoContainers("max");
         oom.oom(KUBEPODS, containerPath(1, 1), 1, true);
         oom.settle();
-        assertEquals("2 node_allocatable=1", shown("shop-0/api"));
+        assertEquals("2 node_allocatable=1", oom.shown("shop-0/api"));
     }
 
     @Test
@@ -243,17 +227,17 @@ class OomLedgerTest {
         oom.twoContainers("max");
         oom.oom(MACHINE, containerPath(1, 1), 1, true);
         oom.settle();
-        assertEquals("2 node=1", shown("shop-0/api"));
+        assertEquals("2 node=1", oom.shown("shop-0/api"));
     }
 
     @Test
     void withoutOomGroupEachKillIsAnIncident() {
         oom.twoContainers("max");
-        oom.node.files.write(containerPath(1, 1), "memory.oom.group", "0\n");
+        node.write(containerPath(1, 1), "memory.oom.group", "0\n");
         oom.oom(containerPath(1, 1), containerPath(1, 1), 1, false);
         oom.oom(containerPath(1, 1), containerPath(1, 1), 1, false);
         oom.settle();
-        assertEquals("2 container_limit=2", shown("shop-0/api"));
+        assertEquals("2 container_limit=2", oom.shown("shop-0/api"));
     }
 
     @Test
@@ -262,7 +246,7 @@ class OomLedgerTest {
         oom.ooms(containerPath(1, 1), 8889);
         oom.ownLimit(containerPath(1, 1), 1);
         oom.settle();
-        assertEquals("2 container_limit=1", shown("shop-0/api"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
     }
 
     @Test
@@ -270,7 +254,7 @@ class OomLedgerTest {
         oom.twoContainers("max");
         oom.ooms(containerPath(1, 1), 10);
         oom.settle();
-        assertEquals("0", shown("shop-0/api"));
+        assertEquals("0", oom.shown("shop-0/api"));
     }
 
     @Test
@@ -284,8 +268,8 @@ class OomLedgerTest {
         oom.tick();
         oom.victims(containerPath(1, 1), 3);
         oom.settle();
-        assertEquals("4 container_limit=1", shown("shop-0/api"));
-        assertEquals(4, oom.node.sampler.ooms().get(0).kills());
+        assertEquals("4 container_limit=1", oom.shown("shop-0/api"));
+        assertEquals(4, node.sampler.ooms().get(0).kills());
     }
 
     /** The kernel writes a line about each process to a console, which may be slow. */
@@ -300,7 +284,7 @@ class OomLedgerTest {
             oom.tick();
         }
         oom.settle();
-        assertEquals("1000 " + cause + "=1", shown("shop-0/api"));
+        assertEquals("1000 " + cause + "=1", oom.shown("shop-0/api"));
     }
 
     /** The kills of the removed container wait until the pod's counter has stopped rising, or for ten ticks. */
@@ -308,7 +292,7 @@ class OomLedgerTest {
     @CsvSource({"true, container_limit", "false, pod_limit"})
     void removedContainerInAPodWithKillsInEachTick(boolean isOwnLimit, String cause) {
         oom.twoContainers("30000000");
-        oom.node.files.write(containerPath(1, 1), "memory.oom.group", "0\n");
+        node.write(containerPath(1, 1), "memory.oom.group", "0\n");
         oom.oom(isOwnLimit ? containerPath(1, 2) : podPath(1), containerPath(1, 2), 3, true);
         for (int i = 0; i < 20; i++) {
             oom.oom(containerPath(1, 1), containerPath(1, 1), 1, false);
@@ -318,8 +302,8 @@ class OomLedgerTest {
             }
         }
         oom.settle();
-        assertEquals("4 " + cause + "=1", shown("shop-0/log"));
-        assertEquals("20 container_limit=20", shown("shop-0/api"));
+        assertEquals("4 " + cause + "=1", oom.shown("shop-0/log"));
+        assertEquals("20 container_limit=20", oom.shown("shop-0/api"));
     }
 
     @Test
@@ -332,9 +316,9 @@ class OomLedgerTest {
             oom.tick();
             oom.victims(containerPath(1, 1), 3);
             oom.settle();
-            assertEquals(4 * i + " container_limit=" + i, shown("shop-0/api"));
-            assertEquals(i, oom.node.sampler.ooms().size());
-            assertEquals(4, oom.node.sampler.ooms().get(0).kills());
+            assertEquals(4 * i + " container_limit=" + i, oom.shown("shop-0/api"));
+            assertEquals(i, node.sampler.ooms().size());
+            assertEquals(4, node.sampler.ooms().get(0).kills());
         }
     }
 
@@ -344,8 +328,8 @@ class OomLedgerTest {
         oom.ownLimit(containerPath(1, 2), 1);
         oom.remove(containerPath(1, 2));
         oom.settle();
-        assertEquals("2 container_limit=1", shown("shop-0/log"));
-        assertEquals("0", shown("shop-0"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/log"));
+        assertEquals("0", oom.shown("shop-0"));
     }
 
     /** A tick reads the first of four kills. */
@@ -363,16 +347,16 @@ class OomLedgerTest {
         killCountedInTwoReads();
         oom.remove(containerPath(1, 2));
         oom.settle();
-        assertEquals("4 container_limit=1", shown("shop-0/log"));
+        assertEquals("4 container_limit=1", oom.shown("shop-0/log"));
     }
 
     /** The container is removed after the tick has listed it and before it is read. The next tick finds it removed. */
     @Test
     void containerRemovedWhileItIsRead() {
         killCountedInTwoReads();
-        oom.node.goesWhenRead = containerPath(1, 2);
+        node.goesWhenRead = containerPath(1, 2);
         oom.settle();
-        assertEquals("4 container_limit=1", shown("shop-0/log"));
+        assertEquals("4 container_limit=1", oom.shown("shop-0/log"));
     }
 
     @Test
@@ -385,7 +369,7 @@ class OomLedgerTest {
         oom.victims(containerPath(1, 2), 3);
         oom.remove(containerPath(1, 2));
         oom.settle();
-        assertEquals("4 container_limit=1", shown("shop-0/log"));
+        assertEquals("4 container_limit=1", oom.shown("shop-0/log"));
     }
 
     /** The pod is read between the victim's kill and the group kill. */
@@ -394,19 +378,19 @@ class OomLedgerTest {
         oom.twoContainers("max");
         oom.ooms(containerPath(1, 2), 1);
         oom.victims(containerPath(1, 2), 1);
-        oom.node.beforeRead = () -> {
-            if (oom.node.isReading(containerPath(1, 1), "memory.events")
-                    || oom.node.isReading(containerPath(1, 2), "memory.events")) {
-                oom.node.beforeRead = () -> {};
+        node.beforeRead = () -> {
+            if (node.isReading(containerPath(1, 1), "memory.events")
+                    || node.isReading(containerPath(1, 2), "memory.events")) {
+                node.beforeRead = () -> {};
                 oom.groupKill(containerPath(1, 2));
                 oom.victims(containerPath(1, 2), 3);
-                oom.node.goesWhenRead = containerPath(1, 2);
+                node.goesWhenRead = containerPath(1, 2);
             }
         };
         oom.settle();
-        assertEquals("4 container_limit=1", shown("shop-0/log"));
-        assertEquals(1, oom.node.sampler.ooms().size());
-        assertEquals(4, oom.node.sampler.ooms().get(0).kills());
+        assertEquals("4 container_limit=1", oom.shown("shop-0/log"));
+        assertEquals(1, node.sampler.ooms().size());
+        assertEquals(4, node.sampler.ooms().get(0).kills());
     }
 
     @Test
@@ -416,8 +400,8 @@ class OomLedgerTest {
         oom.remove(containerPath(1, 2));
         oom.remove(containerPath(1, 1));
         oom.settle();
-        assertEquals("0", shown("shop-0/log"));
-        assertEquals("2 container_limit=1", shown("shop-0"));
+        assertEquals("0", oom.shown("shop-0/log"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0"));
     }
 
     @Test
@@ -427,13 +411,13 @@ class OomLedgerTest {
         oom.ownLimit(containerPath(1, 3), 1);
         oom.remove(containerPath(1, 3));
         oom.settle();
-        assertEquals("2 container_limit=1", shown("shop-0"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0"));
     }
 
     @Test
     void killsOfAnUnseenInstanceBelongToThePodsOnlyContainer() {
         oom.container(1, 1, MEBI_20, MEBI_20);
-        oom.node.onlyContainer(uid(1), "shop-0", id(1), "api");
+        node.onlyContainer(uid(1), "shop-0", id(1), "api");
         oom.tick();
         for (int i = 2; i < 9; i++) {
             oom.container(1, i, MEBI_20, MEBI_20);
@@ -441,7 +425,7 @@ class OomLedgerTest {
             oom.remove(containerPath(1, i));
         }
         oom.settle();
-        assertEquals("14 container_limit=7", shown("shop-0/api"));
+        assertEquals("14 container_limit=7", oom.shown("shop-0/api"));
     }
 
     @Test
@@ -451,25 +435,25 @@ class OomLedgerTest {
         oom.remove(containerPath(1, 2));
         oom.tick();
         oom.container(1, 7, "max", MEBI_20);
-        oom.node.name(uid(1), "shop-0", Map.of(id(1), "api", id(7), "log", id(2), "log~"));
+        node.name(uid(1), "shop-0", Map.of(id(1), "api", id(7), "log", id(2), "log~"));
         oom.settle();
         oom.ownLimit(containerPath(1, 7), 1);
         oom.settle();
-        assertEquals("4 container_limit=2", shown("shop-0/log"));
+        assertEquals("4 container_limit=2", oom.shown("shop-0/log"));
     }
 
     @Test
     void containerNamedAfterItsRemoval() {
         oom.twoContainers("max");
         oom.killUnnamed(1, 3);
-        assertEquals("0", shown("shop-0/000000000003"));
+        assertEquals("0", oom.shown("shop-0/000000000003"));
         oom.remove(containerPath(1, 3));
         oom.settle();
-        assertNull(shown("shop-0/000000000003"));
-        oom.node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "init~"));
+        assertNull(oom.shown("shop-0/000000000003"));
+        node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "init~"));
         oom.settle();
-        assertEquals("2 container_limit=1", shown("shop-0/init"));
-        assertEquals("0", shown("shop-0"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/init"));
+        assertEquals("0", oom.shown("shop-0"));
     }
 
     @Test
@@ -477,10 +461,8 @@ class OomLedgerTest {
         oom.twoContainers("max");
         oom.killUnnamed(1, 3);
         oom.remove(containerPath(1, 3));
-        for (int i = 0; i < 70; i++) {
-            oom.tick();
-        }
-        assertEquals("2 container_limit=1", shown("shop-0"));
+        oom.ticks(70);
+        assertEquals("2 container_limit=1", oom.shown("shop-0"));
     }
 
     @Test
@@ -491,9 +473,9 @@ class OomLedgerTest {
         oom.ownLimit(containerPath(1, 2), 1);
         oom.remove(podPath(1));
         oom.settle();
-        assertEquals("2 container_limit=1", shown("kubepods"));
-        assertEquals("2 container_limit=1", shown("burstable"));
-        assertEquals("2 container_limit=1", shown("shop-0"));
+        assertEquals("2 container_limit=1", oom.shown("kubepods"));
+        assertEquals("2 container_limit=1", oom.shown("burstable"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0"));
     }
 
     @Test
@@ -506,7 +488,7 @@ class OomLedgerTest {
         oom.settle();
         oom.ownLimit(containerPath(1, 1), 1);
         oom.settle();
-        assertEquals("4 container_limit=2", shown("shop-0/api"));
+        assertEquals("4 container_limit=2", oom.shown("shop-0/api"));
     }
 
     @Test
@@ -515,16 +497,14 @@ class OomLedgerTest {
         oom.ownLimit(containerPath(1, 1), 1);
         oom.settle();
         oom.container(2, 8, "max", MEBI_20);
-        oom.node.name(uid(2), "shop-0", Map.of(id(8), "api"));
+        node.name(uid(2), "shop-0", Map.of(id(8), "api"));
         oom.tick();
         oom.ownLimit(containerPath(2, 8), 1);
         oom.settle();
-        assertEquals("4 container_limit=2", shown("shop-0/api"));
+        assertEquals("4 container_limit=2", oom.shown("shop-0/api"));
         oom.remove(podPath(1));
-        for (int i = 0; i < 310; i++) {
-            oom.tick();
-        }
-        assertEquals("4 container_limit=2", shown("shop-0/api"));
+        oom.ticks(310);
+        assertEquals("4 container_limit=2", oom.shown("shop-0/api"));
     }
 
     @Test
@@ -534,10 +514,8 @@ class OomLedgerTest {
         oom.settle();
         oom.remove(podPath(1));
         oom.settle();
-        assertEquals("2 container_limit=1", shown("shop-0/api"));
-        for (int i = 0; i < 310; i++) {
-            oom.tick();
-        }
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+        oom.ticks(310);
         assertEquals(Map.of("burstable", "2 container_limit=1", "kubepods", "2 container_limit=1"), oom.shown());
     }
 
@@ -548,9 +526,9 @@ class OomLedgerTest {
         oom.settle();
         oom.reclaim(containerPath(1, 1));
         String reset = "low 0\nhigh 0\nmax 0\noom 1\noom_kill 2\noom_group_kill 1\n";
-        oom.node.files.write(containerPath(1, 1), "memory.events", reset);
+        node.write(containerPath(1, 1), "memory.events", reset);
         oom.settle();
-        assertEquals("5 container_limit=2", shown("shop-0/api"));
+        assertEquals("5 container_limit=2", oom.shown("shop-0/api"));
     }
 
     /** Linux before 5.17. */
@@ -558,13 +536,13 @@ class OomLedgerTest {
     void withoutGroupKillCounterAllKillsOfATickAreOneIncident() {
         oom.twoContainers("max");
         oom.reclaim(containerPath(1, 1));
-        oom.node.files.write(containerPath(1, 1), "memory.events", "low 0\nhigh 0\nmax 1\noom 0\noom_kill 0\n");
+        node.write(containerPath(1, 1), "memory.events", "low 0\nhigh 0\nmax 1\noom 0\noom_kill 0\n");
         oom.tick();
         oom.reclaim(containerPath(1, 1));
-        oom.node.files.write(containerPath(1, 1), "memory.events", "low 0\nhigh 0\nmax 1\noom 1\noom_kill 4\n");
-        oom.node.files.write(containerPath(1, 1), "memory.events.local", "low 0\nhigh 0\nmax 1\noom 1\noom_kill 4\n");
+        node.write(containerPath(1, 1), "memory.events", "low 0\nhigh 0\nmax 1\noom 1\noom_kill 4\n");
+        node.write(containerPath(1, 1), "memory.events.local", "low 0\nhigh 0\nmax 1\noom 1\noom_kill 4\n");
         oom.settle();
-        assertEquals("4 container_limit=1", shown("shop-0/api"));
+        assertEquals("4 container_limit=1", oom.shown("shop-0/api"));
     }
 
     /** The kill happens after the read of the pod and before that of the container. Both are removed before the next tick. */
@@ -574,18 +552,18 @@ class OomLedgerTest {
         oom.container(2, 5, "max", MEBI_20);
         oom.settle();
         oom.reclaim(containerPath(1, 1));
-        oom.node.beforeRead = () -> {
-            if (oom.node.isReading(containerPath(1, 1), "memory.events")) {
-                oom.node.beforeRead = () -> {};
+        node.beforeRead = () -> {
+            if (node.isReading(containerPath(1, 1), "memory.events")) {
+                node.beforeRead = () -> {};
                 oom.ownLimit(containerPath(1, 1), 1);
             }
         };
         oom.tick();
         oom.remove(podPath(1));
         oom.settle();
-        assertEquals("2 container_limit=1", shown("shop-0/api"));
-        assertEquals("0", shown("shop-0"));
-        assertEquals("2 container_limit=1", shown("burstable"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+        assertEquals("0", oom.shown("shop-0"));
+        assertEquals("2 container_limit=1", oom.shown("burstable"));
     }
 
     @Test
@@ -596,11 +574,11 @@ class OomLedgerTest {
         oom.ownLimit(containerPath(1, 1), 1);
         oom.remove(BURSTABLE);
         oom.settle();
-        assertEquals("2 container_limit=1", shown("kubepods"));
-        assertEquals("2 container_limit=1", shown("shop-0/api"));
+        assertEquals("2 container_limit=1", oom.shown("kubepods"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
         oom.container(2, 5, "max", MEBI_20);
         oom.settle();
-        assertEquals("2 container_limit=1", shown("burstable"));
+        assertEquals("2 container_limit=1", oom.shown("burstable"));
     }
 
     /** With kind, the host shows the trees of two nodes, and the other one grows. */
@@ -610,10 +588,10 @@ class OomLedgerTest {
         oom.ownLimit(containerPath(1, 1), 1);
         oom.settle();
         for (int i = 10; i < 13; i++) {
-            oom.node.files.cgroup("docker/" + id(99) + "/" + containerPath(3, i));
+            node.cgroup("docker/" + id(99) + "/" + containerPath(3, i));
         }
         oom.ticks(25);
-        assertEquals("2 container_limit=1", shown("kubepods"));
+        assertEquals("2 container_limit=1", oom.shown("kubepods"));
     }
 
     @Test
@@ -621,9 +599,9 @@ class OomLedgerTest {
         oom.twoContainers("max");
         for (int i = 0; i < 5; i++) {
             String tree = "docker/" + id(100 + i);
-            oom.node.files.cgroup(tree + "/" + containerPath(50 + i, 50 + i));
+            node.cgroup(tree + "/" + containerPath(50 + i, 50 + i));
             oom.ticks(12);
-            oom.node.files.remove(tree);
+            node.remove(tree);
             oom.ticks(12);
         }
         assertEquals(2 + 2 * 5, Objects.requireNonNull(oom.kept).slices().size());

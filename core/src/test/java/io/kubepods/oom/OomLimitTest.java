@@ -9,19 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.kubepods.cgroup.Value;
 import io.kubepods.kubelet.PodText;
 import io.kubepods.kubelet.QuantityText;
-import java.nio.file.Path;
+import io.kubepods.sampler.NodeScenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The cause of an OOM is the limit that the user has set, and the reason says where. */
-class OomLimitTest {
-    @TempDir
-    Path directory;
+class OomLimitTest extends NodeScenario {
 
     /**
      * An OOM of the container app.
@@ -48,27 +45,25 @@ class OomLimitTest {
                 + " '60Mi by the containers'' limits.memory, whose sum it is'",
     })
     void namesTheLimitThatTheUserHasSet(String spec, String memory, String where, String cause, String limit) {
-        OomNode oom = new OomNode(directory);
         String[] mebis = memory.split(" ", -1);
         oom.container(1, 1, bytes(mebis[0]), bytes(mebis[1]));
         if (mebis.length > 2) {
             oom.container(1, 2, bytes(mebis[0]), bytes(mebis[2]));
         }
-        oom.node.spec(uid(1), "shop-0", PodText.pod(spec), Map.of(id(1), "app", id(2), "log"));
+        node.spec(uid(1), "shop-0", PodText.pod(spec), Map.of(id(1), "app", id(2), "log"));
         oom.tick();
         oom.oom(where.equals("pod") ? podPath(1) : containerPath(1, 1), containerPath(1, 1), 1, true);
         oom.settle();
-        assertEquals("2 " + cause + "=1", oom.shown().get("shop-0/app"));
-        assertEquals(List.of(cause + " " + limit), limits(oom));
+        assertEquals("2 " + cause + "=1", oom.shown("shop-0/app"));
+        assertEquals(List.of(cause + " " + limit), limits());
     }
 
     @Test
     void namesTheCgroupInsideTheContainer() {
-        OomNode oom = new OomNode(directory);
         String runner = oom.container(1, 1, "max", bytes("400"));
         String docker = oom.inner(runner, "docker");
-        String build = docker(oom, docker, "3f2a", "64");
-        String test = docker(oom, docker, "77b0", "100");
+        String build = docker(docker, "3f2a", "64");
+        String test = docker(docker, "77b0", "100");
         oom.tick();
         oom.oom(build, build, 1, false);
         oom.tick();
@@ -78,17 +73,16 @@ class OomLimitTest {
         oom.settle();
         String first = "inner_limit 64Mi by docker/3f2a";
         String second = "inner_limit 100Mi by docker/77b0";
-        assertEquals(List.of(first, second, first), limits(oom));
+        assertEquals(List.of(first, second, first), limits());
     }
 
     /** Docker deletes a container's cgroup when its first process has ended. */
     @Test
     void theCgroupInsideTheContainerMayBeGone() {
-        OomNode oom = new OomNode(directory);
         String runner = oom.container(1, 1, "max", bytes("400"));
         String docker = oom.inner(runner, "docker");
-        String build = docker(oom, docker, "3f2a", "64");
-        String test = docker(oom, docker, "77b0", "100");
+        String build = docker(docker, "3f2a", "64");
+        String test = docker(docker, "77b0", "100");
         oom.oom(build, build, 1, false);
         oom.tick(); // the agent starts, and has not seen where this was
         oom.oom(test, test, 1, false);
@@ -96,19 +90,19 @@ class OomLimitTest {
         oom.settle();
         oom.oom(build, build, 1, false);
         oom.settle();
-        assertEquals(List.of("inner_limit", "inner_limit 64Mi by docker/3f2a"), limits(oom));
+        assertEquals(List.of("inner_limit", "inner_limit 64Mi by docker/3f2a"), limits());
     }
 
-    private static String docker(OomNode oom, String parent, String name, String mebis) {
+    private String docker(String parent, String name, String mebis) {
         String path = oom.inner(parent, name);
-        oom.node.files.write(path, "memory.max", bytes(mebis) + "\n");
+        node.write(path, "memory.max", bytes(mebis) + "\n");
         return path;
     }
 
     /** The cause of each incident with what is known of its limit, the oldest first. */
-    private static List<String> limits(OomNode oom) {
+    private List<String> limits() {
         List<String> limits = new ArrayList<>();
-        for (OomIncident each : oom.node.sampler.ooms()) {
+        for (OomIncident each : node.sampler.ooms()) {
             String bytes = Value.isNumber(each.limitBytes()) ? " " + QuantityText.bytes(each.limitBytes()) : "";
             String source = each.limitSource().isEmpty() ? "" : " by " + each.limitSource();
             limits.add(0, each.cause().label() + bytes + source);

@@ -12,10 +12,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.kubepods.kernel.Errno;
 import io.kubepods.oom.log.OomKill;
+import io.kubepods.sampler.NodeScenario;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -23,25 +22,19 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The kernel log names the cause and the killed process, but adds no counts. */
-class OomLogTest {
+class OomLogTest extends NodeScenario {
     private static final String LIMIT = "20971520";
 
-    @TempDir
-    Path directory;
-
     private final Deque<String> log = new ArrayDeque<>();
-    private OomNode oom;
     private long sequence = 100;
     private long timestampUsec = 100_000;
 
     @BeforeEach
     void makeNode() {
-        oom = new OomNode(directory);
         record(
                 6,
                 "oom-kill:constraint=CONSTRAINT_NONE,nodemask=(null),cpuset=/,mems_allowed=0,global_oom,task_memcg=/"
@@ -53,12 +46,12 @@ class OomLogTest {
         watchLog();
         oom.container(1, 1, "max", LIMIT);
         oom.container(1, 2, "max", LIMIT);
-        oom.node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log"));
+        node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log"));
         oom.tick();
     }
 
     private void watchLog() {
-        oom.node.sampler.watch(into -> {
+        node.sampler.watch(into -> {
             String record = log.poll();
             if (record == null) {
                 return -Errno.EAGAIN;
@@ -101,7 +94,7 @@ class OomLogTest {
 
     @Test
     void anOomThatKillsTheWholePodHasItsVictim() {
-        oom.node.files.write(podPath(1), "memory.oom.group", "1\n");
+        node.write(podPath(1), "memory.oom.group", "1\n");
         oom.tick();
         oom.ooms(podPath(1), 1);
         oom.groupKill(podPath(1));
@@ -116,7 +109,7 @@ class OomLogTest {
     }
 
     private OomIncident only() {
-        List<OomIncident> all = oom.node.sampler.ooms();
+        List<OomIncident> all = node.sampler.ooms();
         assertEquals(1, all.size());
         return all.get(0);
     }
@@ -144,7 +137,7 @@ class OomLogTest {
         oom.oom(MACHINE, containerPath(1, 1), 1, true); // no counter shows which limit was hit
         report(domain, where.equals("inner") ? domain : containerPath(1, 1), 4711, "");
         oom.settle();
-        assertEquals("2 " + cause + "=1", oom.shown().get("shop-0/api"));
+        assertEquals("2 " + cause + "=1", oom.shown("shop-0/api"));
         OomKill victim = Objects.requireNonNull(only().victim());
         assertEquals(4711, victim.pid());
         assertEquals(20_000L << 10, victim.anonRss());
@@ -156,7 +149,7 @@ class OomLogTest {
         oom.oom(MACHINE, containerPath(1, 1), 1, true);
         report(podPath(1), containerPath(1, 1), 4711, "/docker/" + id(77) + "/kubelet.slice");
         oom.settle();
-        assertEquals("2 pod_limit=1", oom.shown().get("shop-0/api"));
+        assertEquals("2 pod_limit=1", oom.shown("shop-0/api"));
     }
 
     @Test
@@ -166,8 +159,8 @@ class OomLogTest {
         oom.remove(containerPath(1, 2));
         oom.remove(containerPath(1, 1));
         oom.settle();
-        assertEquals("2 container_limit=1", oom.shown().get("shop-0/log"));
-        assertEquals("0", oom.shown().get("shop-0"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/log"));
+        assertEquals("0", oom.shown("shop-0"));
     }
 
     /** Without memory.oom.group, each kill is an OOM of its own. */
@@ -182,7 +175,7 @@ class OomLogTest {
         oom.restart();
         watchLog();
         oom.settle();
-        assertEquals("2 container_limit=2", oom.shown().get("shop-0/log"));
+        assertEquals("2 container_limit=2", oom.shown("shop-0/log"));
     }
 
     @Test
@@ -192,9 +185,9 @@ class OomLogTest {
         report(containerPath(1, 3), containerPath(1, 3), 4711, "");
         oom.remove(containerPath(1, 3));
         oom.settle();
-        oom.node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "init~"));
+        node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "init~"));
         oom.settle();
-        assertEquals("2 container_limit=1", oom.shown().get("shop-0/init"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/init"));
     }
 
     /** The first lines are in the log long before the kernel has killed the last process. */
@@ -207,7 +200,7 @@ class OomLogTest {
             oom.victims(containerPath(1, 1), 50);
         }
         oom.settle();
-        assertEquals("1002 container_limit=1", oom.shown().get("shop-0/api"));
+        assertEquals("1002 container_limit=1", oom.shown("shop-0/api"));
         assertEquals(4711, Objects.requireNonNull(only().victim()).pid());
     }
 
@@ -216,8 +209,8 @@ class OomLogTest {
         report(containerPath(1, 1), containerPath(1, 1), 4711, "");
         report(containerPath(9, 9), containerPath(9, 9), 4712, "");
         oom.settle();
-        assertEquals("0", oom.shown().get("shop-0/api"));
-        assertEquals(List.of(), oom.node.sampler.ooms());
+        assertEquals("0", oom.shown("shop-0/api"));
+        assertEquals(List.of(), node.sampler.ooms());
     }
 
     @Test
@@ -234,7 +227,7 @@ class OomLogTest {
 
     @Test
     void findsTheContainerByPidIfThePathIsMissing() {
-        oom.node.files.init(containerPath(1, 1), 200, "java");
+        node.init(containerPath(1, 1), 200, "java");
         oom.shown();
         oom.ownLimit(containerPath(1, 1), 1);
         kill(containerPath(1, 1), 200);
@@ -253,11 +246,11 @@ class OomLogTest {
 
     @Test
     void countsLostRecords() {
-        assertEquals(0, oom.node.sampler.lostLogRecords());
+        assertEquals(0, node.sampler.lostLogRecords());
         sequence += 7;
         record(6, "something");
         oom.tick();
-        assertEquals(7, oom.node.sampler.lostLogRecords());
+        assertEquals(7, node.sampler.lostLogRecords());
     }
 
     private void killAndReport(int pod, int container) {
@@ -273,14 +266,14 @@ class OomLogTest {
     }
 
     private void pass(Duration time) {
-        oom.node.now += time.toNanos();
+        node.clock.advance(time);
         timestampUsec += time.toNanos() / 1_000;
     }
 
     @Test
     void killsDuringTheDowntimeHaveTheTimesOfTheLog() {
         record(6, "a record that shows the offset of the log's clock");
-        oom.node.sampler.markStateUnsaved();
+        node.sampler.markStateUnsaved();
         oom.tick();
         pass(Duration.ofDays(1));
         killAndReport(1, 2);
@@ -291,9 +284,10 @@ class OomLogTest {
 
         assertEquals(
                 List.of("api 4", "log 6"),
-                oom.node.sampler.ooms().stream()
+                node.sampler.ooms().stream()
                         .map(each -> each.container() + " "
-                                + Duration.between(each.time(), Instant.now()).toDays())
+                                + Duration.between(each.time(), node.clock.instant())
+                                        .toDays())
                         .toList());
     }
 
@@ -303,18 +297,18 @@ class OomLogTest {
         oom.container(3, 4, "max", LIMIT);
         oom.tick();
         oom.container(2, 3, "max", LIMIT);
-        oom.node.name(uid(2), "job-0", Map.of(id(3), "work"));
+        node.name(uid(2), "job-0", Map.of(id(3), "work"));
         killAndReport(1, 1);
         killAndReport(2, 3);
         killAndReport(1, 2);
         List.of(1, 2, 3).forEach(pod -> oom.remove(podPath(pod)));
-        oom.node.pods.remove(uid(1));
+        node.pods.remove(uid(1));
         restart();
 
         for (String container : List.of("shop-0/api", "shop-0/log", "job-0/work")) {
-            assertEquals("2 container_limit=1", oom.shown().get(container), container);
+            assertEquals("2 container_limit=1", oom.shown(container), container);
         }
-        assertEquals("6 container_limit=3", oom.shown().get("kubepods"));
+        assertEquals("6 container_limit=3", oom.shown("kubepods"));
     }
 
     @Test
@@ -331,7 +325,7 @@ class OomLogTest {
     void aReportThatWaitedAtTheStopIsReadAgain() {
         killAndReport(1, 1);
         List<String> records = List.copyOf(log);
-        oom.node.sampler.markStateUnsaved();
+        node.sampler.markStateUnsaved();
         oom.tick();
         log.addAll(records);
         restart();
@@ -350,7 +344,6 @@ class OomLogTest {
         oom.settle();
 
         assertEquals(
-                58,
-                Objects.requireNonNull(oom.node.sampler.ooms().get(0).victim()).pid());
+                58, Objects.requireNonNull(node.sampler.ooms().get(0).victim()).pid());
     }
 }

@@ -5,9 +5,7 @@ import static io.kubepods.PlainNode.podPath;
 
 import io.kubepods.PlainNode;
 import io.kubepods.PlainNode.Event;
-import io.kubepods.cgroup.HeapCapacity;
 import io.kubepods.sampler.SampledNode;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,49 +19,39 @@ public final class OomNode {
     /** The root cgroup. The kernel counts the node's own OOMs nowhere. */
     static final String MACHINE = "";
 
-    public SampledNode node;
-    private final Path directory;
+    public final SampledNode node;
 
     @Nullable
     OomState kept;
 
-    /** Keeps the counts of events when the agent is replaced. */
-    private final PlainNode files;
-
-    public OomNode(Path directory) {
-        this(directory, new HeapCapacity(Long.MAX_VALUE));
-    }
-
-    public OomNode(Path directory, HeapCapacity room) {
-        this.directory = directory;
-        node = new SampledNode(directory, room);
-        files = node.files;
+    public OomNode(SampledNode node) {
+        this.node = node;
     }
 
     /** Creates a container with memory.oom.group and the limits of its pod and its own. */
     public String container(int pod, int container, String podLimit, String limit) {
         String path = containerPath(pod, container);
-        files.cgroup(path);
-        PlainNode.upwards(path).forEach(files::writeEvents);
-        files.write(podPath(pod), "memory.max", podLimit + "\n");
-        files.write(path, "memory.max", limit + "\n");
-        files.write(path, "memory.oom.group", "1\n");
+        node.cgroup(path);
+        PlainNode.upwards(path).forEach(node::writeEvents);
+        node.write(podPath(pod), "memory.max", podLimit + "\n");
+        node.write(path, "memory.max", limit + "\n");
+        node.write(path, "memory.oom.group", "1\n");
         return path;
     }
 
     /** Creates a cgroup inside a container, as Docker or systemd in it does. */
     String inner(String container, String name) {
         String path = container + "/" + name;
-        files.cgroup(path);
-        files.writeEvents(path);
+        node.cgroup(path);
+        node.writeEvents(path);
         return path;
     }
 
     /** Creates a sandbox that is a virtual machine. */
     void kata(int pod, int container) {
         String path = podPath(pod) + "/kata_" + PlainNode.id(container);
-        files.cgroup(path);
-        files.writeEvents(path);
+        node.cgroup(path);
+        node.writeEvents(path);
     }
 
     /** An OOM at the limit of {@code domain} with a victim in {@code container}, and optionally its group. */
@@ -86,7 +74,7 @@ public final class OomNode {
     /** Creates a container that the API does not name, and kills it. */
     void killUnnamed(int pod, int number) {
         String path = container(pod, number, "max", "20971520");
-        files.init(path, 300 + number, "java"); // not a sandbox, whatever its inode
+        node.init(path, 300 + number, "java"); // not a sandbox, whatever its inode
         shown();
         ownLimit(path, 1);
         settle();
@@ -94,25 +82,25 @@ public final class OomNode {
 
     /** Counts OOM events at the limit, with or without a victim. */
     void ooms(String domain, int times) {
-        files.count(domain, Event.OOM, times);
+        node.count(domain, Event.OOM, times);
     }
 
     void victims(String container, int processes) {
-        files.count(container, Event.OOM_KILL, processes);
+        node.count(container, Event.OOM_KILL, processes);
     }
 
     void groupKill(String container) {
-        files.count(container, Event.OOM_GROUP_KILL, 1);
+        node.count(container, Event.OOM_GROUP_KILL, 1);
     }
 
     /** Memory is reclaimed at the limit. This changes memory.events, so that the next tick reads it. */
     void reclaim(String cgroup) {
-        files.count(cgroup, Event.MAX, 1);
+        node.count(cgroup, Event.MAX, 1);
     }
 
     /** Returns the cgroup's id, which is its inode. */
     long idOf(String cgroup) {
-        return files.inode(cgroup);
+        return node.inode(cgroup);
     }
 
     /** Creates a pod with the containers api and log, each with a limit of 20 MiB. */
@@ -128,7 +116,7 @@ public final class OomNode {
     }
 
     public void remove(String cgroup) {
-        files.remove(cgroup);
+        node.remove(cgroup);
     }
 
     public void tick() {
@@ -139,24 +127,19 @@ public final class OomNode {
 
     /** Replaces the agent by a new one, which starts with the last saved state. */
     public void restart() {
-        restart(new HeapCapacity(Long.MAX_VALUE));
+        restart(Long.MAX_VALUE);
     }
 
-    public void restart(HeapCapacity room) {
-        SampledNode before = node;
-        before.sampler.close();
-        node = new SampledNode(directory, room);
-        node.pods.putAll(before.pods);
-        node.generation = before.generation;
-        node.now = before.now;
+    public void restart(long room) {
+        node.restart(room);
         node.sampler.restore(Objects.requireNonNull(kept));
     }
 
     /** A tick that cannot read the cgroup's memory.events. */
     void tickWithout(String cgroup) {
-        files.write(cgroup, "memory.events", "");
+        node.write(cgroup, "memory.events", "");
         tick();
-        files.writeEvents(cgroup);
+        node.writeEvents(cgroup);
     }
 
     public void ticks(int count) {
@@ -185,6 +168,10 @@ public final class OomNode {
             }
             return shown;
         });
+    }
+
+    public @Nullable String shown(String name) {
+        return shown().get(name);
     }
 
     /** Returns the time of the last OOM at its own limit for each container that has one. */

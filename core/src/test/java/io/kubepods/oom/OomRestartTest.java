@@ -6,35 +6,18 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.nio.file.Path;
+import io.kubepods.sampler.NodeScenario;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An agent that is ended at any time loses nothing that was counted, doubles nothing, and finds what happened meanwhile. */
-class OomRestartTest {
+class OomRestartTest extends NodeScenario {
     private static final String MEBI_20 = "20971520";
-
-    @TempDir
-    Path directory;
-
-    private OomNode oom;
-
-    @BeforeEach
-    void makeNode() {
-        oom = new OomNode(directory);
-    }
-
-    private @Nullable String shown(String name) {
-        return oom.shown().get(name);
-    }
 
     @Test
     void restartNeitherLosesNorRepeatsCounts() {
@@ -55,12 +38,12 @@ class OomRestartTest {
         oom.settle();
         Map<String, String> before = oom.shown();
         oom.restart();
-        oom.node.isBlind = true;
+        node.isBlind = true;
         oom.ticks(3);
         oom.restart();
-        oom.node.isBlind = true;
+        node.isBlind = true;
         oom.ticks(3);
-        oom.node.isBlind = false;
+        node.isBlind = false;
         oom.settle();
         assertEquals(before, oom.shown());
     }
@@ -71,7 +54,7 @@ class OomRestartTest {
         oom.restart();
         oom.oom(podPath(1), containerPath(1, 1), 1, true);
         oom.settle();
-        assertEquals("2 pod_limit=1", shown("shop-0/api"));
+        assertEquals("2 pod_limit=1", oom.shown("shop-0/api"));
     }
 
     @Test
@@ -81,8 +64,8 @@ class OomRestartTest {
         oom.remove(containerPath(1, 2));
         oom.restart();
         oom.settle();
-        assertEquals("2 container_limit=1", shown("shop-0/log"));
-        assertEquals("2 container_limit=1", shown("kubepods"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/log"));
+        assertEquals("2 container_limit=1", oom.shown("kubepods"));
     }
 
     /** One container of the pod was removed, and another one created. */
@@ -92,12 +75,12 @@ class OomRestartTest {
         oom.ownLimit(containerPath(1, 1), 1);
         oom.remove(containerPath(1, 1));
         oom.container(1, 3, "max", MEBI_20);
-        oom.node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "job"));
+        node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "job"));
         oom.ownLimit(containerPath(1, 3), 3);
         oom.restart();
         oom.settle();
-        assertEquals("2 container_limit=1", shown("shop-0/api"));
-        assertEquals("4 container_limit=1", shown("shop-0/job"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+        assertEquals("4 container_limit=1", oom.shown("shop-0/job"));
     }
 
     /** Without memory.oom.group, each kill is an OOM of its own. */
@@ -107,11 +90,11 @@ class OomRestartTest {
         oom.oom(containerPath(1, 1), containerPath(1, 1), 1, false);
         oom.remove(containerPath(1, 1));
         oom.container(1, 3, "max", MEBI_20);
-        oom.node.name(uid(1), "shop-0", Map.of(id(1), "api~", id(2), "log", id(3), "api"));
+        node.name(uid(1), "shop-0", Map.of(id(1), "api~", id(2), "log", id(3), "api"));
         oom.oom(containerPath(1, 3), containerPath(1, 3), 1, false);
         oom.restart();
         oom.settle();
-        assertEquals("2 container_limit=2", shown("shop-0/api"));
+        assertEquals("2 container_limit=2", oom.shown("shop-0/api"));
     }
 
     @Test
@@ -123,8 +106,8 @@ class OomRestartTest {
         oom.remove(podPath(1));
         oom.restart();
         oom.settle();
-        assertEquals("2 container_limit=1", shown("shop-0/api"));
-        assertEquals("4 container_limit=1 unknown=1", shown("kubepods"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+        assertEquals("4 container_limit=1 unknown=1", oom.shown("kubepods"));
     }
 
     @Test
@@ -134,29 +117,29 @@ class OomRestartTest {
         oom.ooms(podPath(1), 1);
         oom.ownLimit(containerPath(1, 1), 1);
         oom.settle();
-        assertEquals("2 unknown=1", shown("shop-0/api"));
+        assertEquals("2 unknown=1", oom.shown("shop-0/api"));
     }
 
     /** Until the API has answered, sandboxes are recognised by their process. */
     @Test
     void containerKeepsItsNameWhateverItRuns() {
         oom.twoContainers("max");
-        oom.node.files.init(containerPath(1, 1), 300, "pause");
+        node.init(containerPath(1, 1), 300, "pause");
         oom.shown();
         oom.ownLimit(containerPath(1, 1), 1);
         oom.settle();
         oom.restart();
-        oom.node.pods.clear();
-        oom.node.generation++;
+        node.pods.clear();
+        node.generation++;
         oom.tick();
-        assertEquals("2 container_limit=1", shown("shop-0/api"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
         oom.ownLimit(containerPath(1, 1), 1);
         oom.settle();
-        assertEquals("api", oom.node.sampler.ooms().get(0).container());
+        assertEquals("api", node.sampler.ooms().get(0).container());
         oom.nameTwoContainers();
         oom.settle();
-        assertEquals("4 container_limit=2", shown("shop-0/api"));
-        assertEquals("0", shown("shop-0"));
+        assertEquals("4 container_limit=2", oom.shown("shop-0/api"));
+        assertEquals("0", oom.shown("shop-0"));
     }
 
     @Test
@@ -165,10 +148,10 @@ class OomRestartTest {
         oom.killUnnamed(1, 3);
         oom.remove(containerPath(1, 3));
         oom.ticks(70);
-        assertEquals("2 container_limit=1", shown("shop-0"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0"));
         oom.restart();
         oom.settle();
-        assertEquals("2 container_limit=1", shown("shop-0"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0"));
     }
 
     @Test
@@ -179,13 +162,13 @@ class OomRestartTest {
         oom.settle();
         oom.restart();
         oom.tick();
-        oom.node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "api~"));
+        node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "api~"));
         oom.settle();
-        assertEquals("2 container_limit=1", shown("shop-0/api"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
         oom.restart();
         oom.settle();
-        assertEquals("2 container_limit=1", shown("shop-0/api"));
-        assertEquals("0", shown("shop-0"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+        assertEquals("0", oom.shown("shop-0"));
     }
 
     /** A container removed before the agent stopped is not one of those removed during the downtime. */
@@ -193,7 +176,7 @@ class OomRestartTest {
     void ignoresContainersRemovedBeforeTheDowntime() {
         oom.twoContainers("max");
         oom.container(1, 3, "max", MEBI_20);
-        oom.node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "job"));
+        node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "job"));
         oom.settle();
         oom.remove(containerPath(1, 3));
         oom.settle();
@@ -201,7 +184,7 @@ class OomRestartTest {
         oom.remove(containerPath(1, 2));
         oom.restart();
         oom.settle();
-        assertEquals("2 container_limit=1", shown("shop-0/log"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/log"));
     }
 
     @Test
@@ -211,17 +194,17 @@ class OomRestartTest {
         oom.settle();
         oom.ownLimit(containerPath(1, 2), 1);
         oom.settle();
-        List<OomIncident> before = oom.node.sampler.ooms();
-        List<OomIncident> news = oom.node.sampler.takeNewOoms();
+        List<OomIncident> before = node.sampler.ooms();
+        List<OomIncident> news = node.sampler.takeNewOoms();
         assertEquals(
                 List.of("log", "api"),
                 before.stream().map(OomIncident::container).toList());
         assertEquals(List.of(before.get(1), before.get(0)), news);
-        assertEquals(List.of(), oom.node.sampler.takeNewOoms());
+        assertEquals(List.of(), node.sampler.takeNewOoms());
         oom.restart();
         oom.settle();
-        assertEquals(before, oom.node.sampler.ooms());
-        assertEquals(List.of(), oom.node.sampler.takeNewOoms());
+        assertEquals(before, node.sampler.ooms());
+        assertEquals(List.of(), node.sampler.takeNewOoms());
     }
 
     @Test
@@ -231,15 +214,15 @@ class OomRestartTest {
         oom.remove(containerPath(1, 1));
         oom.settle();
         oom.container(1, 3, "max", MEBI_20);
-        oom.node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "job"));
+        node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "job"));
         oom.ownLimit(containerPath(1, 3), 1);
         oom.remove(containerPath(1, 2));
         oom.restart();
         oom.settle();
 
-        assertEquals("2 container_limit=1", shown("shop-0/job"));
-        assertEquals("2 container_limit=1", shown("shop-0/api"));
-        assertEquals("4 container_limit=2", shown("kubepods"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/job"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+        assertEquals("4 container_limit=2", oom.shown("kubepods"));
     }
 
     @Test
@@ -251,7 +234,7 @@ class OomRestartTest {
         oom.restart();
         oom.settle();
 
-        assertEquals("4 unknown=2", shown("shop-0"));
+        assertEquals("4 unknown=2", oom.shown("shop-0"));
     }
 
     /** With CRI-O, a pod in a crash loop has no process. It looks abandoned until the API lists it. */
@@ -264,9 +247,9 @@ class OomRestartTest {
         oom.ownLimit(containerPath(1, 2), 2);
         oom.settle();
         Map<String, String> before = oom.shown();
-        oom.node.files.write(podPath(1), "cgroup.events", "populated 0\nfrozen 0\n");
+        node.write(podPath(1), "cgroup.events", "populated 0\nfrozen 0\n");
         oom.restart();
-        oom.node.pods.clear();
+        node.pods.clear();
         oom.shown();
         oom.ticks(seconds);
         oom.nameTwoContainers();
@@ -280,8 +263,7 @@ class OomRestartTest {
         oom.twoContainers("max");
         oom.ownLimit(containerPath(1, 1), 1);
         oom.settle();
-        Map<String, Instant> expected =
-                Map.of("api", oom.node.sampler.ooms().get(0).time());
+        Map<String, Instant> expected = Map.of("api", node.sampler.ooms().get(0).time());
         assertEquals(expected, oom.lastOoms());
         oom.restart();
         oom.settle();
@@ -292,11 +274,11 @@ class OomRestartTest {
     void aKillInALongDowntimeHasNoTimeWithoutTheLog() {
         oom.twoContainers("max");
         oom.ownLimit(containerPath(1, 1), 1);
-        oom.node.now += Duration.ofDays(3).toNanos();
+        node.clock.advance(Duration.ofDays(3));
         oom.restart();
         oom.settle();
 
-        assertEquals("2 container_limit=1", shown("shop-0/api"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
         assertEquals(Map.of(), oom.lastOoms());
     }
 
@@ -307,7 +289,7 @@ class OomRestartTest {
         oom.ownLimit(oom.container(2, 3, "max", MEBI_20), 1);
         oom.remove(podPath(1));
         oom.remove(podPath(2));
-        oom.node.now += Duration.ofSeconds(30).toNanos();
+        node.clock.advance(Duration.ofSeconds(30));
         oom.restart();
         oom.settle();
 

@@ -8,26 +8,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.kubepods.kubelet.PodText;
-import java.nio.file.Path;
+import io.kubepods.sampler.NodeScenario;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pods without OOMs come and go without a save, and a crash of the agent after that still loses and doubles nothing. */
-class OomSavesTest {
-    @TempDir
-    Path directory;
-
-    private OomNode oom;
+class OomSavesTest extends NodeScenario {
 
     @BeforeEach
     void makeNode() {
-        oom = new OomNode(directory);
         oom.twoContainers("max");
         oom.ownLimit(containerPath(1, 1), 1);
         oom.ticks(12);
@@ -35,7 +29,7 @@ class OomSavesTest {
 
     private String startJob(int run) {
         String path = oom.container(run, run, "max", "20971520");
-        oom.node.onlyContainer(uid(run), "job-" + run, id(run), "main");
+        node.onlyContainer(uid(run), "job-" + run, id(run), "main");
         oom.ticks(2);
         return path;
     }
@@ -77,15 +71,15 @@ class OomSavesTest {
         for (int crash = 0; crash < 2; crash++) {
             oom.restart();
             oom.settle();
-            assertEquals("2 container_limit=1", oom.shown().get("job-30/main"));
-            assertEquals("2 container_limit=1", oom.shown().get("shop-0/api"));
-            assertEquals("4 container_limit=2", oom.shown().get("kubepods"));
+            assertEquals("2 container_limit=1", oom.shown("job-30/main"));
+            assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+            assertEquals("4 container_limit=2", oom.shown("kubepods"));
         }
     }
 
     private void save() {
         oom.ticks(12);
-        oom.node.sampler.markStateUnsaved();
+        node.sampler.markStateUnsaved();
         oom.tick();
     }
 
@@ -94,7 +88,7 @@ class OomSavesTest {
     @ValueSource(strings = {"-first; later; backup", "first; later"})
     void anEndedContainerDoesNotGetTheKillOfALaterOne(String spec) {
         String first = oom.container(2, 3, "max", "20971520");
-        oom.node.spec(uid(2), "db-0", PodText.pod(spec), Map.of(id(3), "first"));
+        node.spec(uid(2), "db-0", PodText.pod(spec), Map.of(id(3), "first"));
         save();
         String later = oom.container(2, 4, "max", "20971520");
         oom.remove(first);
@@ -103,16 +97,16 @@ class OomSavesTest {
         oom.ownLimit(later, 1);
         oom.remove(later);
         oom.restart();
-        oom.node.pods.clear();
+        node.pods.clear();
         oom.settle();
 
-        assertEquals("2 container_limit=1", oom.shown().get("db-0"));
+        assertEquals("2 container_limit=1", oom.shown("db-0"));
     }
 
     @Test
     void anInitContainerGetsItsKillInAShortRestart() {
         String init = oom.container(2, 3, "max", "20971520");
-        oom.node.spec(uid(2), "db-0", PodText.pod("-migrate; db"), Map.of(id(3), "migrate"));
+        node.spec(uid(2), "db-0", PodText.pod("-migrate; db"), Map.of(id(3), "migrate"));
         save();
 
         oom.ownLimit(init, 1);
@@ -120,6 +114,6 @@ class OomSavesTest {
         oom.restart();
         oom.settle();
 
-        assertEquals("2 container_limit=1", oom.shown().get("db-0/migrate"));
+        assertEquals("2 container_limit=1", oom.shown("db-0/migrate"));
     }
 }

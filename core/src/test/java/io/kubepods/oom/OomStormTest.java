@@ -6,8 +6,7 @@ import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.Seed;
-import io.kubepods.cgroup.HeapCapacity;
-import java.nio.file.Path;
+import io.kubepods.sampler.NodeScenario;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * OOMs at random moments, even between the reads of a tick, in containers that are removed before all kills are read. Each kill and
@@ -28,25 +26,20 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("any-jdk")
 @Tag("stress")
-class OomStormTest {
+class OomStormTest extends NodeScenario {
     private static final int PODS = 5;
     private static final String LIMIT = "20971520";
-
-    @TempDir
-    Path directory;
 
     private Random random = Seed.random(OomStormTest.class);
     private final Deque<Runnable> steps = new ArrayDeque<>();
     private final List<int[]> containers = new ArrayList<>();
     private final Map<Integer, Long> kills = new TreeMap<>();
     private final Map<Integer, Long> incidents = new TreeMap<>();
-    private OomNode oom;
     private int lastContainer;
     private boolean under;
 
     @BeforeEach
     void makeNode() {
-        oom = new OomNode(directory);
         for (int pod = 1; pod <= PODS; pod++) {
             container(pod);
             container(pod);
@@ -90,7 +83,7 @@ class OomStormTest {
     }
 
     private void tick(int chance) {
-        oom.node.beforeRead = () -> {
+        node.beforeRead = () -> {
             if (under || random.nextInt(100) >= chance) {
                 return;
             }
@@ -102,15 +95,15 @@ class OomStormTest {
             under = false;
         };
         oom.tick();
-        oom.node.beforeRead = () -> {};
+        node.beforeRead = () -> {};
         finishOom(); // an OOM takes milliseconds, not a tick
     }
 
     private Map<Integer, Long> shown(boolean kills) {
-        return oom.node.sampler.sample(model -> {
+        return node.sampler.sample(model -> {
             Map<Integer, Long> shown = new TreeMap<>();
-            List<OomSeries> all = new ArrayList<>(oom.node.sampler.oomTotals().containers());
-            all.addAll(oom.node.sampler.oomTotals().pods());
+            List<OomSeries> all = new ArrayList<>(node.sampler.oomTotals().containers());
+            all.addAll(node.sampler.oomTotals().pods());
             for (OomSeries ooms : all) {
                 for (int pod = 1; pod <= PODS; pod++) {
                     if (ooms.pod().equals(uid(pod))) {
@@ -127,9 +120,7 @@ class OomStormTest {
     }
 
     private void assertAllAreCountedOnce() {
-        for (int i = 0; i < 70; i++) {
-            oom.tick();
-        }
+        oom.ticks(70);
         assertEquals(kills, shown(true));
         assertEquals(incidents, shown(false));
     }
@@ -138,7 +129,7 @@ class OomStormTest {
         long allKills = kills.values().stream().mapToLong(Long::longValue).sum();
         long allIncidents =
                 incidents.values().stream().mapToLong(Long::longValue).sum();
-        assertEquals(allKills + " container_limit=" + allIncidents, oom.shown().get("kubepods"));
+        assertEquals(allKills + " container_limit=" + allIncidents, oom.shown("kubepods"));
     }
 
     @Test
@@ -212,7 +203,7 @@ class OomStormTest {
     void withHeapForSomeContainers() {
         for (int i = 0; i < 150; i++) {
             if (i % 15 == 0) {
-                oom.restart(new HeapCapacity(PODS + random.nextInt(2 * PODS)));
+                oom.restart(PODS + random.nextInt(2 * PODS));
             }
             for (int j = random.nextInt(4); j > 0; j--) {
                 startOom();
@@ -244,8 +235,7 @@ class OomStormTest {
             }
         }
         oom.settle();
-        assertEquals(
-                List.of(expected * 3, expected), killsAndIncidents(oom.shown().get("kubepods")));
+        assertEquals(List.of(expected * 3, expected), killsAndIncidents(oom.shown("kubepods")));
     }
 
     /** The same between the reads of a tick, also for the last pod of a slice. */
@@ -270,21 +260,20 @@ class OomStormTest {
             expected[0] += processes + 1;
             expected[1]++;
             int chance = random.nextInt(30);
-            oom.node.beforeRead = () -> {
+            node.beforeRead = () -> {
                 if (!steps.isEmpty() && random.nextInt(100) < chance) {
                     steps.remove().run();
                 }
             };
             oom.tick();
-            oom.node.beforeRead = () -> {};
+            node.beforeRead = () -> {};
             finishOom(); // an OOM takes milliseconds, not a tick
             if (random.nextBoolean()) {
                 oom.tick();
             }
         }
         oom.settle();
-        assertEquals(
-                List.of(expected[0], expected[1]), killsAndIncidents(oom.shown().get("kubepods")));
+        assertEquals(List.of(expected[0], expected[1]), killsAndIncidents(oom.shown("kubepods")));
     }
 
     /** A slice is removed when some of its group kills have been read, and some only in its parent. */

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
+import io.kubepods.SimulatedNode;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.runtime.RuntimeFacts;
 import io.kubepods.runtime.ThreadUse;
@@ -29,26 +29,20 @@ class ThreadsTest {
     private static final String CONTAINER = containerPath(1, 1);
     private static final int PID = 1_000;
 
-    private final PlainNode node;
+    private final SimulatedNode node;
     private final NodeSampler sampler;
-    private long seconds;
     private int threadReads;
 
     ThreadsTest(@TempDir Path directory) {
-        node = PlainNode.withKubepods(directory);
+        node = SimulatedNode.withKubepods(directory);
         node.cgroup(CONTAINER);
         node.write(CONTAINER, "cpu.max", "400000 100000\n");
-        PosixFiles posix = new PosixFiles();
-        sampler = new NodeSampler(
-                posix,
-                (file, offset, into) -> {
+        sampler = node.samplerBuilder()
+                .files(real -> (file, offset, into) -> {
                     threadReads += file.toString().contains("/task/") ? 1 : 0;
-                    return posix.read(file, offset, into);
-                },
-                node.cgroupfs,
-                node.procfs,
-                PodSource.NONE,
-                () -> seconds * 1_000_000_000L);
+                    return real.read(file, offset, into);
+                })
+                .build(PodSource.NONE);
     }
 
     @AfterEach
@@ -66,7 +60,7 @@ class ThreadsTest {
         for (int id = PID; id < PID + threads; id++) {
             thread(id, "idle", 0);
         }
-        for (; seconds <= 120; seconds++) {
+        for (long seconds = 0; seconds <= 120; seconds++) {
             node.write(CONTAINER, "cpu.stat", PlainNode.cpuStat(seconds * 1_000_000, seconds * 10, 0, 0));
             thread(PID, "a) b (c", seconds * (100 - percent));
             thread(PID + 1, name, seconds * percent);
@@ -74,6 +68,7 @@ class ThreadsTest {
             if (seconds % 30 == 0) {
                 sampler.sample(model -> 0);
             }
+            node.clock.advanceSeconds(1);
         }
     }
 

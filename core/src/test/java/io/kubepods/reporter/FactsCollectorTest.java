@@ -8,33 +8,28 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.kubelet.PodText;
-import io.kubepods.sampler.SampledNode;
-import java.nio.file.Path;
+import io.kubepods.sampler.NodeScenario;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class FactsCollectorTest {
-    @TempDir
-    Path directory;
+class FactsCollectorTest extends NodeScenario {
 
     /** The runtime's first process works hard while it sets the sandbox up. Then the agent stops reading that cgroup. */
     @Test
     void aNeighbourUsesOnlyWhatItsContainersUse() {
-        SampledNode node = new SampledNode(directory);
         String pause = containerPath(2, 2);
         String main = containerPath(2, 3);
-        List.of(containerPath(1, 1), pause, main).forEach(node.files::cgroup);
+        List.of(containerPath(1, 1), pause, main).forEach(node::cgroup);
         node.spec(uid(1), "victim", PodText.pod("app"), Map.of(id(1), "app"));
         for (int second = 0; second < 100; second++) {
             if (second == 25) {
                 node.spec(uid(2), "neighbour", PodText.pod("app"), Map.of(id(3), "app"));
             }
-            node.files.write(pause, "cpu.stat", "usage_usec " + 93_000 * Math.min(second, 25) + "\n");
-            node.files.write(main, "cpu.stat", "usage_usec " + 11_000 * second + "\n");
+            node.write(pause, "cpu.stat", "usage_usec " + 93_000 * Math.min(second, 25) + "\n");
+            node.write(main, "cpu.stat", "usage_usec " + 11_000 * second + "\n");
             node.tick();
         }
         List<Facts.Neighbour> neighbours = node.sample(model -> new FactsCollector(model, List.of(), Instant.EPOCH)

@@ -6,32 +6,25 @@ import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.PlainNode;
-import io.kubepods.cgroup.HeapCapacity;
-import io.kubepods.oom.OomNode;
-import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cgroups that the kubelet leaves behind after their pods have ended or were deleted. */
-class AbandonedPodsTest {
+class AbandonedPodsTest extends NodeScenario {
     private static final String EMPTY = "populated 0\nfrozen 0\n";
     private static final String POPULATED = "populated 1\nfrozen 0\n";
     /** The tree is searched in every eleventh tick. */
     private static final int SEARCH = 11;
 
-    @TempDir
-    Path directory;
-
-    private void leave(PlainNode node, int pod) {
+    private void leave(int pod) {
         node.cgroup(containerPath(pod, pod));
         node.write(podPath(pod), "cgroup.events", EMPTY);
         node.write(containerPath(pod, pod), "cgroup.events", EMPTY);
     }
 
-    private void run(PlainNode node, int pod) {
+    private void run(int pod) {
         node.init(containerPath(pod, pod), 1_000 + pod, "java");
         node.write(podPath(pod), "cgroup.events", POPULATED);
         node.write(containerPath(pod, pod), "cgroup.events", POPULATED);
@@ -41,16 +34,16 @@ class AbandonedPodsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void runningContainersComeFirst(boolean isInApi) {
-        SampledNode node = new SampledNode(directory, new HeapCapacity(30));
+        node.restart(30);
         for (int pod = 1; pod <= 300; pod++) {
-            leave(node.files, pod);
+            leave(pod);
             if (isInApi) {
                 node.ended(uid(pod), "job-" + pod);
             }
         }
         for (int pod = 301; pod <= 310; pod++) {
-            node.files.cgroup(containerPath(pod, pod));
-            run(node.files, pod);
+            node.cgroup(containerPath(pod, pod));
+            run(pod);
         }
         assertEquals(10, node.shown().size());
         assertEquals(10, node.count(model -> model.shownPods().size()));
@@ -61,13 +54,13 @@ class AbandonedPodsTest {
 
     @Test
     void deadContainersOfRunningPodsMakeRoomInTheHeap() {
-        SampledNode node = new SampledNode(directory, new HeapCapacity(12));
+        node.restart(12);
         for (int pod = 1; pod <= 5; pod++) {
-            node.files.cgroup(containerPath(pod, pod));
-            run(node.files, pod);
+            node.cgroup(containerPath(pod, pod));
+            run(pod);
             for (int i = 0; i < 20; i++) {
-                node.files.cgroup(containerPath(pod, 100 * pod + i));
-                node.files.write(containerPath(pod, 100 * pod + i), "cgroup.events", EMPTY);
+                node.cgroup(containerPath(pod, 100 * pod + i));
+                node.write(containerPath(pod, 100 * pod + i), "cgroup.events", EMPTY);
             }
         }
         for (int i = 0; i < 8; i++) {
@@ -77,88 +70,78 @@ class AbandonedPodsTest {
                             .filter(each -> each.init() != null)
                             .count());
             assertEquals(0, node.sampler.status().containersLeftOut());
-            ticks(node, SEARCH);
+            node.ticks(SEARCH);
         }
     }
 
     /** The runtime leaves the cgroup of each killed instance behind. */
     @Test
     void oomsAreCountedOnceIfDeadContainersMakeRoom() {
-        OomNode oom = new OomNode(directory, new HeapCapacity(4));
+        node.restart(4);
         oom.tick();
         for (int i = 1; i <= 10; i++) {
             String container = oom.container(1, i, "max", "20971520");
-            oom.node.onlyContainer(uid(1), "shop-0", PlainNode.id(i), "api");
+            node.onlyContainer(uid(1), "shop-0", PlainNode.id(i), "api");
             oom.settle();
             oom.ownLimit(container, 1);
-            oom.node.files.write(container, "cgroup.events", EMPTY);
+            node.write(container, "cgroup.events", EMPTY);
             oom.settle();
         }
-        assertEquals("20 container_limit=10", oom.shown().get("shop-0/api"));
-        assertEquals("20 container_limit=10", oom.shown().get("kubepods"));
+        assertEquals("20 container_limit=10", oom.shown("shop-0/api"));
+        assertEquals("20 container_limit=10", oom.shown("kubepods"));
         oom.restart();
         oom.settle();
-        assertEquals("20 container_limit=10", oom.shown().get("shop-0/api"));
-        assertEquals("20 container_limit=10", oom.shown().get("kubepods"));
+        assertEquals("20 container_limit=10", oom.shown("shop-0/api"));
+        assertEquals("20 container_limit=10", oom.shown("kubepods"));
     }
 
     @Test
     void aPodThatTheApiKnowsIsKept() {
-        SampledNode node = new SampledNode(directory);
-        leave(node.files, 1);
+        leave(1);
         node.name(uid(1), "cart-0", Map.of());
-        leave(node.files, 2);
+        leave(2);
         assertEquals(1, node.count(model -> model.shownPods().size()));
         node.name(uid(2), "cart-1", Map.of());
-        ticks(node, SEARCH);
+        node.ticks(SEARCH);
         assertEquals(2, node.count(model -> model.shownPods().size()));
     }
 
     @Test
     void aPodIsRemovedAfterItWasDeletedFromTheApi() {
-        SampledNode node = new SampledNode(directory);
-        node.files.cgroup(containerPath(1, 1));
-        run(node.files, 1);
+        node.cgroup(containerPath(1, 1));
+        run(1);
         node.name(uid(1), "cart-0", Map.of(PlainNode.id(1), "cart"));
         assertEquals(1, node.shown().size());
-        leave(node.files, 1);
-        node.files.write(containerPath(1, 1), "cgroup.procs", "");
+        leave(1);
+        node.write(containerPath(1, 1), "cgroup.procs", "");
         node.pods.clear();
         node.generation++;
         assertEquals(1, node.count(model -> model.shownPods().size()));
-        ticks(node, 2 * SEARCH);
+        node.ticks(2 * SEARCH);
         assertEquals(0, node.count(model -> model.shownPods().size()));
-        ticks(node, 2 * SEARCH);
+        node.ticks(2 * SEARCH);
         assertEquals(0, node.count(model -> model.pods().size()));
     }
 
     /** Its kills are in the counters of its slice already. */
     @Test
     void oomsAreCountedOnceIfAPodReturns() {
-        OomNode oom = new OomNode(directory);
         oom.container(1, 1, "max", "20971520");
         oom.tick();
         oom.ownLimit(containerPath(1, 1), 1);
         oom.settle();
-        assertEquals("2 container_limit=1", oom.shown().get("kubepods"));
-        oom.node.files.write(podPath(1), "cgroup.events", EMPTY);
-        oom.node.sample(model -> 0);
+        assertEquals("2 container_limit=1", oom.shown("kubepods"));
+        node.write(podPath(1), "cgroup.events", EMPTY);
+        node.sample(model -> 0);
         oom.ticks(2 * SEARCH);
-        assertEquals(0, oom.node.count(model -> model.pods().size()));
-        oom.node.files.write(podPath(1), "cgroup.events", POPULATED);
+        assertEquals(0, node.count(model -> model.pods().size()));
+        node.write(podPath(1), "cgroup.events", POPULATED);
         oom.ticks(SEARCH);
-        assertEquals(1, oom.node.count(model -> model.pods().size()));
+        assertEquals(1, node.count(model -> model.pods().size()));
         oom.settle();
-        assertEquals("2 container_limit=1", oom.shown().get("kubepods"));
+        assertEquals("2 container_limit=1", oom.shown("kubepods"));
         oom.ownLimit(containerPath(1, 1), 1);
         oom.settle();
-        assertEquals("4 container_limit=2", oom.shown().get("kubepods"));
-    }
-
-    private static void ticks(SampledNode node, int count) {
-        for (int i = 0; i < count; i++) {
-            node.now += 1_000_000_000L;
-            node.sampler.tick();
-        }
+        assertEquals("4 container_limit=2", oom.shown("kubepods"));
     }
 }

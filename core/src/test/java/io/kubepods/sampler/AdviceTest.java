@@ -17,44 +17,37 @@ import io.kubepods.procfs.AdaptiveRuntime;
 import io.kubepods.usage.Advice;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Recommended values from the files of a node, with ticks and samples of 100 ms but without scrapes. */
-class AdviceTest {
+class AdviceTest extends NodeScenario {
     private static final String API = containerPath(1, 1);
     private static final long STEP = 100_000_000L;
     private static final int STEPS_PER_TICK = 10;
     private static final long MIB = 1 << 20;
 
-    @TempDir
-    Path directory;
-
-    private SampledNode node;
     private Advice advice;
     private long used;
     private long sampleAt;
 
     @BeforeEach
     void makeNode() {
-        node = new SampledNode(directory);
-        node.files.cgroup(API);
+        node.cgroup(API);
         node.name(uid(1), "shop-0", Map.of(id(1), "api"));
         memory(100, 10);
         cpu(0);
         ContainerState container = node.only();
         advice = container.advice();
-        sampleAt = node.now;
+        sampleAt = node.clock.nanos();
     }
 
     private void memory(long anonMib, long fileMib) {
-        node.files.write(API, "memory.current", (anonMib + fileMib) * MIB + "\n");
-        node.files.write(
+        node.write(API, "memory.current", (anonMib + fileMib) * MIB + "\n");
+        node.write(
                 API,
                 "memory.stat",
                 "anon %d\nfile %2$d\ninactive_file %2$d\nactive_file 0\n".formatted(anonMib * MIB, fileMib * MIB));
@@ -62,15 +55,15 @@ class AdviceTest {
 
     private void cpu(long micros) {
         used += micros;
-        node.files.write(API, "cpu.stat", "usage_usec " + used + "\n");
+        node.write(API, "cpu.stat", "usage_usec " + used + "\n");
     }
 
     /** Each second begins with a burst. */
     private void run(int seconds, int burstMicros) {
         for (int i = 0; i < seconds * STEPS_PER_TICK; i++) {
-            node.now += STEP;
+            node.clock.advanceNanos(STEP);
             cpu(i % STEPS_PER_TICK == 0 ? burstMicros : 0);
-            if (node.now - sampleAt >= 0) {
+            if (node.clock.nanos() - sampleAt >= 0) {
                 sampleAt += node.sampler.samplePeriods();
             }
             if (i % STEPS_PER_TICK == STEPS_PER_TICK - 1) {
@@ -95,9 +88,8 @@ class AdviceTest {
             long fullMicros, long stolen, Kind expected) throws IOException {
         for (long second = 0; second < 310; second++) {
             Files.writeString(
-                    node.files.procfs.resolve("stat"),
-                    "cpu  %d 0 0 0 0 0 0 %d\n".formatted(30 * second, stolen * second));
-            node.files.write(
+                    node.procfs.resolve("stat"), "cpu  %d 0 0 0 0 0 0 %d\n".formatted(30 * second, stolen * second));
+            node.write(
                     API,
                     "cpu.pressure",
                     "some %1$s total=%2$d\nfull %1$s total=%3$d\n"
@@ -120,12 +112,12 @@ class AdviceTest {
     @Test
     void swapAndMappedFilesAreNeeded() {
         memory(11, 100);
-        node.files.write(
+        node.write(
                 API,
                 "memory.stat",
                 "inactive_file %d\nactive_file 0\nfile_mapped %d\nswapcached %d\n"
                         .formatted(100 * MIB, 30 * MIB, 5 * MIB));
-        node.files.write(API, "memory.swap.current", 145 * MIB + "\n");
+        node.write(API, "memory.swap.current", 145 * MIB + "\n");
         run(100, 1_000);
         assertEquals((151 + 30) * MIB, needs().memoryRequest().amount());
     }
@@ -133,15 +125,15 @@ class AdviceTest {
     @Test
     void reusedPagesAfterMadvFreeAreNoCache() {
         memory(301, 1);
-        node.files.write(API, "memory.stat", "file %d\nactive_file 0\ninactive_file %d\n".formatted(MIB, 301 * MIB));
+        node.write(API, "memory.stat", "file %d\nactive_file 0\ninactive_file %d\n".formatted(MIB, 301 * MIB));
         run(100, 1_000);
         assertEquals(1.15 * 301 * MIB, (double) needs().memoryLimit().amount(), 1);
     }
 
     @Test
     void theSwapOfAnEarlierPeakIsRead() {
-        node.files.write(API, "memory.peak", 120 * MIB + "\n");
-        node.files.write(API, "memory.swap.peak", 60 * MIB + "\n");
+        node.write(API, "memory.peak", 120 * MIB + "\n");
+        node.write(API, "memory.swap.peak", 60 * MIB + "\n");
         run(100, 1_000);
         assertEquals(1.15 * 170 * MIB, (double) needs().memoryLimit().amount(), 1);
     }
@@ -158,11 +150,11 @@ class AdviceTest {
         "vmtoolsd,"
     })
     void aRuntimeThatStartsLateIsFoundByItsMemory(String name, AdaptiveRuntime expected) {
-        node.files.init(API, 70, "sh");
+        node.init(API, 70, "sh");
         run(610, 1_000);
         node.sampler.adviceReport();
         assertEquals(null, advice.runtime());
-        node.files.init(API, 70, name);
+        node.init(API, 70, name);
         memory(300, 10);
         run(70, 1_000);
         node.sampler.adviceReport();
@@ -171,7 +163,7 @@ class AdviceTest {
 
     @Test
     void theSearchForARuntimeLeavesNoDescriptor() {
-        node.files.init(API, 70, "java");
+        node.init(API, 70, "java");
         run(610, 1_000);
         assertEquals(AdaptiveRuntime.JVM, node.only().advice().runtime());
         node.sampler.close();
@@ -185,7 +177,7 @@ class AdviceTest {
     @Test
     void aContainerThatIsRemovedWhileItIsSampledLeavesNoDescriptor() {
         node.sampler.samplePeriods();
-        node.files.remove(API);
+        node.remove(API);
         node.tick();
         long open = node.openDescriptors();
         node.sampler.samplePeriods();

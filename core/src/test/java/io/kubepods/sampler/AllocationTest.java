@@ -6,9 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
-import io.kubepods.PlainNode;
+import io.kubepods.SimulatedNode;
 import io.kubepods.kernel.KernelFiles;
-import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.node.ContainerState;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,18 +37,13 @@ class AllocationTest {
     /** Throttled time, throttled periods and periods of a second. */
     private static final int[] FACTORS = {10_000, 5, 10};
 
-    @TempDir
-    Path directory;
-
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    private final PosixFiles posix = new PosixFiles();
-    private long now;
     private byte[] escaping = new byte[0];
-    private PlainNode node;
+    private SimulatedNode node;
 
     @BeforeEach
-    void makeNode() throws IOException {
-        node = new PlainNode(directory);
+    void makeNode(@TempDir Path directory) throws IOException {
+        node = new SimulatedNode(directory);
         Files.writeString(node.procfs.resolve("stat"), "cpu  1 2 3 4 5 6 7 8 0 0\n");
         pods(0, PODS);
     }
@@ -77,14 +72,14 @@ class AllocationTest {
         node.write(path, "memory.pressure", "some avg10=0.00 avg60=0.00 avg300=0.00 total=226\n");
     }
 
-    private NodeSampler sampler(KernelFiles files) {
-        return new NodeSampler(posix, files, node.cgroupfs, node.procfs, PodSource.NONE, () -> now);
+    private NodeSampler sampler(UnaryOperator<KernelFiles> files) {
+        return node.samplerBuilder().files(files).build(PodSource.NONE);
     }
 
     private long allocated(int repetitions, Runnable work) {
         long before = threads.getCurrentThreadAllocatedBytes();
         for (int i = 0; i < repetitions; i++) {
-            now += 1_000_000_000L;
+            node.clock.advanceSeconds(1);
             work.run();
         }
         return threads.getCurrentThreadAllocatedBytes() - before;
@@ -101,7 +96,7 @@ class AllocationTest {
 
     @Test
     void aSteadyTickAllocatesNothing() {
-        NodeSampler sampler = sampler(posix);
+        NodeSampler sampler = node.sampler(PodSource.NONE);
         allocated(TICKS, sampler::tick);
         assertEquals(
                 CONTAINERS, (int) sampler.sample(model -> model.containers().size()));
@@ -110,11 +105,11 @@ class AllocationTest {
 
     @Test
     void samplingPeriodsAllocatesNothing() {
-        NodeSampler sampler = sampler(posix);
+        NodeSampler sampler = node.sampler(PodSource.NONE);
         allocated(TICKS, sampler::tick);
         Runnable second = () -> {
             for (int i = 0; i < 10; i++) {
-                now += 100_000_000L;
+                node.clock.advanceNanos(100_000_000L);
                 sampler.samplePeriods();
             }
         };
@@ -134,9 +129,9 @@ class AllocationTest {
                 throttled_usec 000000000
                 """.getBytes(StandardCharsets.US_ASCII);
         long[] seconds = {0};
-        NodeSampler sampler = sampler((file, offset, into) -> {
+        NodeSampler sampler = sampler(real -> (file, offset, into) -> {
             if (!file.name().equals("cpu.stat")) {
-                return posix.read(file, offset, into);
+                return real.read(file, offset, into);
             }
             int end = text.length - 1;
             for (int factor : FACTORS) {
@@ -177,12 +172,12 @@ class AllocationTest {
     @Test
     void detectsOneArrayPerTick() {
         boolean[] first = {true};
-        NodeSampler sampler = sampler((file, offset, into) -> {
+        NodeSampler sampler = sampler(real -> (file, offset, into) -> {
             if (first[0]) {
                 first[0] = false;
                 escaping = new byte[16];
             }
-            return posix.read(file, offset, into);
+            return real.read(file, offset, into);
         });
         Runnable tick = () -> {
             first[0] = true;
@@ -196,7 +191,7 @@ class AllocationTest {
     /** At this size not all descriptors of files and processes stay open. Processes are then recognised by their start time. */
     @Test
     void readingEverythingAllocatesLittle() {
-        NodeSampler sampler = sampler(posix);
+        NodeSampler sampler = node.sampler(PodSource.NONE);
         Runnable sample = () -> sampler.sample(model -> model);
         long expected = 64L * SAMPLES * CONTAINERS;
         long bytes = least(expected, SAMPLES, sample);

@@ -24,25 +24,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Which differences between spec and kernel files are drift, on a node in plain files. */
-class AuditTest {
+class AuditTest extends NodeScenario {
     private static final long MIB = 1L << 20;
     private static final int PID = 4_711;
     private static final String ORDER_API = "api cpu=100m/200m mem=128Mi/170Mi";
     private static final KubeletConfig DEFAULTS = KubeletText.config("");
 
-    @TempDir
-    Path directory;
-
-    private SampledNode node;
-
     @BeforeEach
     void makeNode() {
-        node = new SampledNode(directory);
         write(
-                directory.resolve("proc/meminfo"),
+                node.procfs.resolve("meminfo"),
                 "MemTotal:        8388608 kB\nMemAvailable:    8000000 kB\nSwapTotal: 0 kB\n");
     }
 
@@ -56,15 +49,15 @@ class AuditTest {
 
     /** Writes the given files, and the others as the kubelet does. */
     private void cgroup(String path, String cpuMax, long weight, String memoryMax, int oomGroup, String swapMax) {
-        node.files.cgroup(path);
-        node.files.write(path, "cpu.max", cpuMax + "\n");
-        node.files.write(path, "cpu.weight", weight + "\n");
-        node.files.write(path, "memory.max", memoryMax + "\n");
-        node.files.write(path, "memory.high", "max\n");
-        node.files.write(path, "memory.low", "0\n");
-        node.files.write(path, "memory.min", "0\n");
-        node.files.write(path, "memory.swap.max", swapMax + "\n");
-        node.files.write(path, "memory.oom.group", oomGroup + "\n");
+        node.cgroup(path);
+        node.write(path, "cpu.max", cpuMax + "\n");
+        node.write(path, "cpu.weight", weight + "\n");
+        node.write(path, "memory.max", memoryMax + "\n");
+        node.write(path, "memory.high", "max\n");
+        node.write(path, "memory.low", "0\n");
+        node.write(path, "memory.min", "0\n");
+        node.write(path, "memory.swap.max", swapMax + "\n");
+        node.write(path, "memory.oom.group", oomGroup + "\n");
     }
 
     private void pod(String path, String cpuMax, long weight, String memoryMax) {
@@ -76,8 +69,8 @@ class AuditTest {
     }
 
     private void adjustment(String path, int pid, int value) {
-        node.files.init(path, pid, "app");
-        write(directory.resolve("proc/" + pid + "/oom_score_adj"), value + "\n");
+        node.init(path, pid, "app");
+        write(node.procfs.resolve("" + pid + "/oom_score_adj"), value + "\n");
     }
 
     /** The documented example, on a node with runc before 1.3.2. */
@@ -134,13 +127,13 @@ class AuditTest {
     void newestContainerShowsTheRuntimesFormula() {
         orderApi();
         assertEquals("linear", conversion());
-        node.files.newest(containerPath(2, 2), containerPath(1, 1));
+        node.newest(containerPath(2, 2), containerPath(1, 1));
         container(containerPath(2, 2), "max 100000", 59, "max");
         node.spec(uid(2), "other", PodText.pod("web cpu=500m"), Map.of(id(2), "web"));
         assertEquals("quadratic", conversion());
-        node.files.write(containerPath(2, 2), "cpu.weight", "77\n");
+        node.write(containerPath(2, 2), "cpu.weight", "77\n");
         assertEquals("linear", conversion(), "a weight of no known formula is ignored");
-        node.files.remove(containerPath(1, 1));
+        node.remove(containerPath(1, 1));
         assertEquals("linear", conversion(), "the runtime is still the same");
     }
 
@@ -169,10 +162,10 @@ class AuditTest {
             {pod, "memory.oom.group", "0", "1", "pod memory.oom.group"},
         }) {
             assertEquals(List.of(), driftAfterTwo());
-            node.files.write(each[0], each[1], each[3] + "\n");
+            node.write(each[0], each[1], each[3] + "\n");
             assertEquals(List.of(), drift(), each[4] + ": once is not drift");
             assertEquals(List.of(each[4]), drift());
-            node.files.write(each[0], each[1], each[2] + "\n");
+            node.write(each[0], each[1], each[2] + "\n");
             assertEquals(List.of(), drift(), each[4] + " put back");
         }
         adjust(500);
@@ -182,18 +175,18 @@ class AuditTest {
     }
 
     private void adjust(int adjustment) {
-        write(directory.resolve("proc/" + PID + "/oom_score_adj"), adjustment + "\n");
-        write(directory.resolve("proc/" + PID + "/oom_score"), (1_000 + adjustment) * 2 / 3 + "\n");
+        write(node.procfs.resolve("" + PID + "/oom_score_adj"), adjustment + "\n");
+        write(node.procfs.resolve("" + PID + "/oom_score"), (1_000 + adjustment) * 2 / 3 + "\n");
     }
 
     @Test
     void twoReadsWithinASecondCountOnce() {
         orderApi();
         drift();
-        node.files.write(containerPath(1, 1), "memory.max", "max\n");
+        node.write(containerPath(1, 1), "memory.max", "max\n");
         drift();
-        node.files.cgroup(podPath(7)); // a new cgroup causes all files to be read
-        node.now += 1_000_000;
+        node.cgroup(podPath(7)); // a new cgroup causes all files to be read
+        node.clock.advanceNanos(1_000_000);
         node.sampler.tick();
         assertEquals(
                 Verdict.DIFFERS,
@@ -210,9 +203,9 @@ class AuditTest {
     void missingFileIsNotDrift() {
         orderApi();
         for (String file : List.of("memory.swap.max", "memory.oom.group", "cpu.max", "memory.max")) {
-            node.files.delete(containerPath(1, 1), file);
+            node.delete(containerPath(1, 1), file);
         }
-        node.files.end(PID);
+        node.end(PID);
         assertEquals(List.of(), driftAfterTwo());
         assertEquals(Verdict.NOT_THERE, verdict(EnforcedFile.MEMORY_SWAP_MAX));
         assertEquals(Verdict.NOT_THERE, verdict(EnforcedFile.CPU_MAX));
@@ -225,7 +218,7 @@ class AuditTest {
         orderApi();
         node.pods.clear();
         node.generation++;
-        node.files.write(containerPath(1, 1), "memory.max", "max\n");
+        node.write(containerPath(1, 1), "memory.max", "max\n");
         assertEquals(List.of(), driftAfterTwo());
         assertEquals(Verdict.UNKNOWN, verdict(EnforcedFile.MEMORY_MAX));
     }
@@ -260,13 +253,13 @@ class AuditTest {
     @Test
     void oomGroupResetByAReload() {
         orderApi();
-        node.files.write(containerPath(1, 1), "memory.oom.group", "0\n");
+        node.write(containerPath(1, 1), "memory.oom.group", "0\n");
         assertEquals(List.of(), driftAfterTwo(), "the kubelet may be configured this way");
-        node.files.newest(containerPath(2, 2), containerPath(1, 1));
+        node.newest(containerPath(2, 2), containerPath(1, 1));
         container(containerPath(2, 2), "max 100000", 4, "max");
         node.spec(uid(2), "later", PodText.pod("web cpu=100m"), Map.of(id(2), "web"));
         assertEquals(List.of("api memory.oom.group"), driftAfterTwo(), "it is not: a later one has it");
-        node.files.write(containerPath(2, 2), "memory.oom.group", "0\n");
+        node.write(containerPath(2, 2), "memory.oom.group", "0\n");
         assertEquals(
                 List.of("web memory.oom.group"), driftAfterTwo(), "it had it; and nothing tells of the first any more");
         node.status(KubeletText.node(Quantities.NONE, Quantities.NONE, 0, 30, null));
@@ -284,7 +277,7 @@ class AuditTest {
         node.spec(uid(1), "order-api", PodText.pod("api cpu=10m/15m mem=128Mi/170Mi"), Map.of(id(1), "api"));
         assertEquals(List.of(), driftAfterTwo());
         assertEquals("quadratic", conversion());
-        node.files.write(scope + "/container", "memory.oom.group", "0\n");
+        node.write(scope + "/container", "memory.oom.group", "0\n");
         assertEquals(List.of("api memory.oom.group"), driftAfterTwo());
     }
 
@@ -299,7 +292,7 @@ class AuditTest {
         String etcd = "etcd cpu=250m; static class=system-node-critical";
         node.spec(hash, "etcd-worker-1", PodText.pod(etcd), Map.of(id(1), "etcd"));
         assertEquals(List.of(), driftAfterTwo());
-        node.files.write(scope, "cpu.max", "25000 100000\n");
+        node.write(scope, "cpu.max", "25000 100000\n");
         assertEquals(List.of("etcd cpu.max"), driftAfterTwo());
     }
 
@@ -327,17 +320,17 @@ class AuditTest {
     @Test
     void ignoresAContainerWithoutProcesses() {
         orderApi();
-        node.files.write(containerPath(1, 1), "memory.max", "max\n");
-        node.files.write(containerPath(1, 1), "cgroup.events", "populated 0\nfrozen 0\n");
+        node.write(containerPath(1, 1), "memory.max", "max\n");
+        node.write(containerPath(1, 1), "cgroup.events", "populated 0\nfrozen 0\n");
         assertEquals(List.of(), driftAfterTwo());
-        node.files.write(containerPath(1, 1), "cgroup.events", "populated 1\nfrozen 0\n");
+        node.write(containerPath(1, 1), "cgroup.events", "populated 1\nfrozen 0\n");
         assertEquals(List.of("api memory.max"), driftAfterTwo());
     }
 
     @Test
     void ignoresATerminatingPod() {
         orderApi();
-        node.files.write(podPath(1), "cpu.weight", "1\n");
+        node.write(podPath(1), "cpu.weight", "1\n");
         assertEquals(List.of("pod cpu.weight"), driftAfterTwo());
         node.spec(uid(1), "order-api", PodText.pod(ORDER_API + "; ending"), Map.of(id(1), "api"));
         assertEquals(List.of(), drift());
@@ -349,7 +342,7 @@ class AuditTest {
         container(containerPath(1, 2), "max 100000", 1, "max");
         node.spec(uid(1), "order-api", PodText.pod(ORDER_API), Map.of(id(1), "api", id(2), "debugger"));
         assertEquals(List.of(), driftAfterTwo());
-        node.files.write(containerPath(1, 2), "cpu.weight", "17\n");
+        node.write(containerPath(1, 2), "cpu.weight", "17\n");
         assertEquals(List.of("debugger cpu.weight"), driftAfterTwo());
     }
 
@@ -358,35 +351,35 @@ class AuditTest {
     void slicesMayLag() {
         orderApi();
         String burstable = "kubepods.slice/kubepods-burstable.slice";
-        node.files.write(burstable, "cpu.max", "max 100000\n");
-        node.files.write(burstable, "cpu.weight", "4\n");
+        node.write(burstable, "cpu.max", "max 100000\n");
+        node.write(burstable, "cpu.weight", "4\n");
         assertEquals(List.of(), driftAfterTwo());
         pod(podPath(2), "max 100000", 39, "max");
         node.spec(uid(2), "other", PodText.pod("web cpu=1"), Map.of());
         assertEquals(List.of(), driftAfterTwo());
-        node.now += 95_000_000_000L;
+        node.clock.advanceSeconds(95);
         assertEquals(List.of("burstable cpu.weight"), drift());
-        node.files.write(burstable, "cpu.weight", "43\n"); // of 1,100m
+        node.write(burstable, "cpu.weight", "43\n"); // of 1,100m
         assertEquals(List.of(), drift());
-        node.files.write(burstable, "cpu.weight", "99\n");
+        node.write(burstable, "cpu.weight", "99\n");
         pod(podPath(3), "max 100000", 39, "max");
         drift();
-        node.now += 95_000_000_000L;
+        node.clock.advanceSeconds(95);
         assertEquals(List.of(), drift(), "the requests of a pod without a spec are not known");
     }
 
     @Test
     void kubepodsLimitMayExceedAllocatable() {
         orderApi();
-        node.files.write("kubepods.slice", "cpu.weight", "154\n");
-        node.files.write("kubepods.slice", "memory.max", (7L << 30) + "\n");
+        node.write("kubepods.slice", "cpu.weight", "154\n");
+        node.write("kubepods.slice", "memory.max", (7L << 30) + "\n");
         node.status(KubeletText.node(
                 new Quantities(4_000, 8L << 30), new Quantities(3_920, (7L << 30) - 100 * MIB), 0, 34, null));
         assertEquals(List.of(), driftAfterTwo());
-        node.files.write("kubepods.slice", "memory.max", (6L << 30) + "\n");
-        node.files.write("kubepods.slice", "cpu.weight", "150\n");
+        node.write("kubepods.slice", "memory.max", (6L << 30) + "\n");
+        node.write("kubepods.slice", "cpu.weight", "150\n");
         drift();
-        node.now += 95_000_000_000L;
+        node.clock.advanceSeconds(95);
         assertEquals(List.of("kubepods cpu.weight", "kubepods memory.max"), drift());
         assertEquals(Value.MAX, Long.MAX_VALUE, "the same word in both packages");
     }
@@ -395,15 +388,15 @@ class AuditTest {
     @Test
     void ignoresQuotasFromAnEarlierKubeletConfiguration() {
         orderApi();
-        node.files.newest(podPath(2), podPath(1), containerPath(1, 1));
-        node.files.newest(containerPath(2, 2), podPath(1), containerPath(1, 1));
+        node.newest(podPath(2), podPath(1), containerPath(1, 1));
+        node.newest(containerPath(2, 2), podPath(1), containerPath(1, 1));
         later(2, "max 100000");
         assertEquals(List.of(), driftAfterTwo());
-        node.files.write(podPath(2), "cpu.max", "20000 100000\n");
+        node.write(podPath(2), "cpu.max", "20000 100000\n");
         assertEquals(List.of("c2 cpu.max"), driftAfterTwo(), "its pod has one");
-        node.files.write(podPath(2), "cpu.max", "max 100000\n");
+        node.write(podPath(2), "cpu.max", "max 100000\n");
         assertEquals(List.of("pod cpu.max"), driftAfterTwo(), "the pod had one");
-        node.files.newest(containerPath(3, 3), podPath(2), containerPath(2, 2));
+        node.newest(containerPath(3, 3), podPath(2), containerPath(2, 2));
         later(3, "20000 100000");
         assertEquals(List.of("c2 cpu.max", "pod cpu.max"), driftAfterTwo(), "a later one has a quota");
     }
@@ -427,15 +420,15 @@ class AuditTest {
             pod(podPath(pod), "max 100000", 39, "max");
             node.spec(uid(pod), "pod-" + pod, PodText.pod("a cpu=1"), Map.of());
         }
-        node.files.write(burstable, "cpu.weight", "118\n");
+        node.write(burstable, "cpu.weight", "118\n");
         assertEquals(List.of(), drift());
         for (int gone = 1; gone <= 3; gone++) {
-            node.files.remove(podPath(gone));
+            node.remove(podPath(gone));
             node.pods.remove(uid(gone));
             node.generation++;
-            node.now += 59_000_000_000L;
+            node.clock.advanceSeconds(59);
             assertEquals(List.of(), drift(), gone + " deleted, before the slice is updated");
-            node.files.write(burstable, "cpu.weight", weights[gone] + "\n");
+            node.write(burstable, "cpu.weight", weights[gone] + "\n");
         }
     }
 
@@ -444,13 +437,13 @@ class AuditTest {
         orderApi();
         node.spec(uid(2), "waiting", PodText.pod("web cpu=1"), Map.of());
         String burstable = "kubepods.slice/kubepods-burstable.slice";
-        node.files.write(burstable, "cpu.weight", "43\n"); // of 1,100m
+        node.write(burstable, "cpu.weight", "43\n"); // of 1,100m
         drift();
-        node.now += 95_000_000_000L;
+        node.clock.advanceSeconds(95);
         assertEquals(List.of(), drift());
-        node.files.write(burstable, "cpu.weight", "44\n");
+        node.write(burstable, "cpu.weight", "44\n");
         drift();
-        node.now += 95_000_000_000L;
+        node.clock.advanceSeconds(95);
         assertEquals(List.of("burstable cpu.weight"), drift());
     }
 
@@ -458,7 +451,7 @@ class AuditTest {
     void podDeletedInTheApiIsTerminating() {
         orderApi();
         drift();
-        node.files.write(podPath(1), "cpu.weight", "1\n");
+        node.write(podPath(1), "cpu.weight", "1\n");
         node.pods.clear();
         node.generation++;
         assertEquals(List.of(), driftAfterTwo());

@@ -8,24 +8,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.PlainNode;
 import io.kubepods.throttling.ThrottleWindow;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A pod and its container have a quota of 50 ms, and use 2 ms in each second. */
-class CalmPodReadsTest {
+class CalmPodReadsTest extends NodeScenario {
     private static final String POD = podPath(1);
     private static final String API = containerPath(1, 1);
 
-    @TempDir
-    Path directory;
-
-    private SampledNode node;
     private long usage = 1_000;
     private long periods;
     private long throttled;
@@ -33,11 +27,10 @@ class CalmPodReadsTest {
 
     @BeforeEach
     void makeNode() {
-        node = new SampledNode(directory);
-        node.files.cgroup(API);
+        node.cgroup(API);
         node.name(uid(1), "shop-0", Map.of(id(1), "api"));
-        node.files.write(POD, "cpu.max", "50000 100000\n");
-        node.files.write(API, "cpu.max", "50000 100000\n");
+        node.write(POD, "cpu.max", "50000 100000\n");
+        node.write(API, "cpu.max", "50000 100000\n");
         calm(10);
     }
 
@@ -52,9 +45,9 @@ class CalmPodReadsTest {
         periods += morePeriods;
         throttled += ofContainer;
         podThrottled += ofPod;
-        node.files.write(API, "cpu.stat", PlainNode.cpuStat(usage, periods, throttled, 30_000 * throttled));
-        node.files.write(POD, "cpu.stat", PlainNode.cpuStat(usage, periods, podThrottled, 30_000 * podThrottled));
-        node.files.write(API, "cpu.stat.local", "throttled_usec " + 30_000 * Math.max(throttled, podThrottled) + "\n");
+        node.write(API, "cpu.stat", PlainNode.cpuStat(usage, periods, throttled, 30_000 * throttled));
+        node.write(POD, "cpu.stat", PlainNode.cpuStat(usage, periods, podThrottled, 30_000 * podThrottled));
+        node.write(API, "cpu.stat.local", "throttled_usec " + 30_000 * Math.max(throttled, podThrottled) + "\n");
         node.tick();
     }
 
@@ -121,15 +114,15 @@ class CalmPodReadsTest {
     @Test
     void aPodWithTwoActiveContainersIsReadInEachTick() {
         String log = containerPath(1, 2);
-        node.files.cgroup(log);
-        node.files.write(log, "cpu.max", "50000 100000\n");
-        node.files.write(POD, "cpu.max", "100000 100000\n");
+        node.cgroup(log);
+        node.write(log, "cpu.max", "50000 100000\n");
+        node.write(POD, "cpu.max", "100000 100000\n");
         node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log"));
         for (int i = 0; i < 20; i++) {
             if (i == 10) {
                 node.reads.clear();
             }
-            node.files.write(log, "cpu.stat", PlainNode.cpuStat(usage, periods, 0, 0));
+            node.write(log, "cpu.stat", PlainNode.cpuStat(usage, periods, 0, 0));
             calm(1);
         }
 
@@ -139,17 +132,17 @@ class CalmPodReadsTest {
     @Test
     void seesABurstAfterBothLevelsOfCrunWereResized() {
         String inner = API + "/container";
-        node.files.cgroup(inner);
-        node.files.write(inner, "cpu.max", "50000 100000\n");
-        node.files.write(inner, "cpu.stat", PlainNode.cpuStat(1_000, 10, 0, 0));
+        node.cgroup(inner);
+        node.write(inner, "cpu.max", "50000 100000\n");
+        node.write(inner, "cpu.stat", PlainNode.cpuStat(1_000, 10, 0, 0));
         node.sample(model -> model);
         calm(5);
         for (String level : List.of(POD, API, inner)) {
-            node.files.write(level, "cpu.max", "20000 100000\n");
+            node.write(level, "cpu.max", "20000 100000\n");
         }
         calm(2);
 
-        node.files.write(inner, "cpu.stat", PlainNode.cpuStat(200_000, 20, 8, 240_000));
+        node.write(inner, "cpu.stat", PlainNode.cpuStat(200_000, 20, 8, 240_000));
         second(200_000, 10, 0, 0);
 
         assertEquals(0.8, node.only().throttle().worst(), 1e-9);
@@ -157,7 +150,7 @@ class CalmPodReadsTest {
 
     @Test
     void aSharedLimitIsReadInEachTick() {
-        node.files.write(API, "cpu.max", "max 100000\n");
+        node.write(API, "cpu.max", "max 100000\n");
         node.sample(model -> model);
         node.reads.clear();
         calm(10);

@@ -4,44 +4,38 @@ import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.podPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Another thread creates and removes containers as fast as it can, while the tree is walked. */
 @Tag("stress")
-class ChurnTest {
+class ChurnTest extends NodeScenario {
     private static final int CYCLES = 4_000;
     private static final int PODS = 5;
 
-    @TempDir
-    Path directory;
-
     /** Continues until the walk has found some of the containers. */
-    private static void makeAndRemove(SampledNode node, AtomicInteger seen) {
+    private void makeAndRemove(AtomicInteger seen) {
         for (int cycle = 0; cycle < CYCLES || seen.get() == 0; cycle++) {
             int pod = cycle % PODS;
             String path = containerPath(pod, 1_000 + cycle);
-            node.files.cgroup(cycle % 3 == 0 ? path + "/container" : path);
+            node.cgroup(cycle % 3 == 0 ? path + "/container" : path);
             if (cycle % 2 == 0) {
-                node.files.write(path, "memory.events", "oom_kill 1\n");
-                node.files.write(path, "cgroup.procs", cycle + "\n");
+                node.write(path, "memory.events", "oom_kill 1\n");
+                node.write(path, "cgroup.procs", cycle + "\n");
             }
-            node.files.remove(cycle % 100 == 0 ? podPath(pod) : path);
+            node.remove(cycle % 100 == 0 ? podPath(pod) : path);
         }
     }
 
     @Test
     void leaksNothingAndLogsNoErrors() {
-        SampledNode node = new SampledNode(directory);
-        node.files.cgroup(containerPath(99, 99));
-        node.files.init(containerPath(99, 99), 7, "java");
+        node.cgroup(containerPath(99, 99));
+        node.init(containerPath(99, 99), 7, "java");
         for (int pod = 0; pod < PODS; pod++) {
-            node.files.cgroup(podPath(pod));
+            node.cgroup(podPath(pod));
         }
         node.tick();
         for (int i = 0; i < 10; i++) { // the descriptors of files that are read often stay open
@@ -50,7 +44,7 @@ class ChurnTest {
         long before = node.openDescriptors();
 
         AtomicInteger seen = new AtomicInteger();
-        CompletableFuture<Void> churn = CompletableFuture.runAsync(() -> makeAndRemove(node, seen));
+        CompletableFuture<Void> churn = CompletableFuture.runAsync(() -> makeAndRemove(seen));
         while (!churn.isDone()) {
             node.tick();
             seen.addAndGet(node.count(model -> model.containers().size()) - 1);
@@ -59,11 +53,9 @@ class ChurnTest {
         churn.join();
 
         for (int pod = 0; pod < PODS; pod++) {
-            node.files.cgroup(podPath(pod));
+            node.cgroup(podPath(pod));
         }
-        for (int i = 0; i < 12; i++) {
-            node.tick();
-        }
+        node.ticks(12);
         assertEquals(1, node.shown().size());
         assertEquals(1, node.count(model -> model.containers().size()));
         assertEquals(PODS + 1, node.count(model -> model.pods().size()));

@@ -6,29 +6,20 @@ import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.PlainNode;
-import io.kubepods.cgroup.HeapCapacity;
-import io.kubepods.oom.OomNode;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Containers that are ignored for lack of heap. They are included in their pods' values, and no OOM is lost or counted twice. */
-class ContainersLeftOutTest {
+class ContainersLeftOutTest extends NodeScenario {
     private static final String MEBI_20 = "20971520";
-
-    @TempDir
-    Path directory;
-
-    private OomNode oom;
 
     /** The heap has room for a pod and one container. A second container is created later. */
     @BeforeEach
     void makeNode() {
-        oom = new OomNode(directory, new HeapCapacity(2));
+        node.restart(2);
         container(1);
         oom.tick();
         container(2);
@@ -36,24 +27,23 @@ class ContainersLeftOutTest {
     }
 
     private void container(int number) {
-        oom.node.files.init(oom.container(1, number, "max", MEBI_20), 300 + number, "java");
-        oom.node.name(
-                uid(1), "shop-0", Map.of(PlainNode.id(1), "api", PlainNode.id(2), "log", PlainNode.id(3), "mesh"));
+        node.init(oom.container(1, number, "max", MEBI_20), 300 + number, "java");
+        node.name(uid(1), "shop-0", Map.of(PlainNode.id(1), "api", PlainNode.id(2), "log", PlainNode.id(3), "mesh"));
     }
 
     private int leftOut() {
-        return oom.node.sampler.status().containersLeftOut();
+        return node.sampler.status().containersLeftOut();
     }
 
     @Test
     void readsTheNewestContainerWhenAnotherIsRemoved() {
         assertEquals(1, leftOut());
-        assertEquals(Set.of("shop/shop-0/api"), oom.node.shown().keySet());
+        assertEquals(Set.of("shop/shop-0/api"), node.shown().keySet());
         oom.remove(containerPath(1, 1));
         oom.tick();
         oom.tick();
         assertEquals(0, leftOut());
-        assertEquals(Set.of("shop/shop-0/log"), oom.node.shown().keySet());
+        assertEquals(Set.of("shop/shop-0/log"), node.shown().keySet());
     }
 
     /** It may take ten ticks to find the ignored container again. */
@@ -65,19 +55,19 @@ class ContainersLeftOutTest {
         oom.remove(podPath(1));
         oom.ticks(11);
         assertEquals(0, leftOut());
-        assertEquals(1, oom.node.shown().size());
+        assertEquals(1, node.shown().size());
     }
 
     @Test
     void oomsOfAnIgnoredContainerBelongToThePod() {
         oom.ownLimit(containerPath(1, 2), 1);
         oom.settle();
-        assertEquals("2 container_limit=1", oom.shown().get("shop-0"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0"));
         oom.ownLimit(containerPath(1, 1), 1);
         oom.settle();
-        assertEquals("2 container_limit=1", oom.shown().get("shop-0"));
-        assertEquals("2 container_limit=1", oom.shown().get("shop-0/api"));
-        assertEquals("4 container_limit=2", oom.shown().get("kubepods"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+        assertEquals("4 container_limit=2", oom.shown("kubepods"));
     }
 
     @Test
@@ -86,12 +76,12 @@ class ContainersLeftOutTest {
         oom.settle();
         oom.remove(containerPath(1, 1));
         oom.settle();
-        assertEquals("0", oom.shown().get("shop-0/log"));
+        assertEquals("0", oom.shown("shop-0/log"));
         oom.ownLimit(containerPath(1, 2), 1);
         oom.settle();
-        assertEquals("2 container_limit=1", oom.shown().get("shop-0"));
-        assertEquals("2 container_limit=1", oom.shown().get("shop-0/log"));
-        assertEquals("4 container_limit=2", oom.shown().get("kubepods"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/log"));
+        assertEquals("4 container_limit=2", oom.shown("kubepods"));
     }
 
     /** If two containers are first read together, their earlier and new kills may be mixed up, but the sums are right. */
@@ -104,7 +94,7 @@ class ContainersLeftOutTest {
         oom.ownLimit(containerPath(1, 2), 4);
         oom.restart();
         oom.settle();
-        assertEquals("7 container_limit=2", oom.shown().get("kubepods"));
+        assertEquals("7 container_limit=2", oom.shown("kubepods"));
         long kills = 0;
         for (String name : List.of("shop-0", "shop-0/api", "shop-0/log", "shop-0/mesh")) {
             kills += Long.parseLong(oom.shown().getOrDefault(name, "0").split(" ", -1)[0]);
@@ -120,7 +110,7 @@ class ContainersLeftOutTest {
         oom.ownLimit(containerPath(1, 1), 2);
         oom.remove(containerPath(1, 1));
         oom.settle();
-        assertEquals("5 container_limit=2", oom.shown().get("kubepods"));
+        assertEquals("5 container_limit=2", oom.shown("kubepods"));
         long incidents = 0;
         for (String name : List.of("shop-0", "shop-0/api", "shop-0/log")) {
             incidents += oom.shown().getOrDefault(name, "0").contains("=1") ? 1 : 0;
@@ -137,11 +127,11 @@ class ContainersLeftOutTest {
         assertEquals(0, leftOut());
         oom.ownLimit(containerPath(1, 2), 1);
         oom.settle();
-        assertEquals("2 container_limit=1", oom.shown().get("shop-0"));
-        assertEquals("2 container_limit=1", oom.shown().get("shop-0/log"));
-        assertEquals("4 container_limit=2", oom.shown().get("kubepods"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/log"));
+        assertEquals("4 container_limit=2", oom.shown("kubepods"));
         oom.remove(podPath(1));
         oom.settle();
-        assertEquals("4 container_limit=2", oom.shown().get("kubepods"));
+        assertEquals("4 container_limit=2", oom.shown("kubepods"));
     }
 }

@@ -2,10 +2,10 @@ package io.kubepods.sampler;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.kubepods.SimulatedNode;
 import io.kubepods.advice.AdviceSettings;
 import io.kubepods.kernel.Errno;
 import io.kubepods.kernel.KernelFiles;
-import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.usage.Advice;
 import java.io.File;
@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -186,20 +187,19 @@ class CpuAdviceBenchmark {
 
     /** Runs the sampler on a tree of plain files whose cpu.stat is that of the workloads. */
     private void learn(List<Workload> workloads) throws IOException {
-        Path cgroupfs = directory.resolve("cgroup");
+        SimulatedNode node = new SimulatedNode(directory);
         for (int i = 0; i < workloads.size(); i++) {
-            Path scope = cgroupfs.resolve(
+            Path scope = node.cgroupfs.resolve(
                     "kubepods.slice/kubepods-pod00000000_0000_4000_8000_%012d.slice/cri-containerd-%s.scope"
                             .formatted(i, id(i)));
             Files.createDirectories(scope);
             String quota = LIMIT_BEFORE > 0 ? Integer.toString(100 * LIMIT_BEFORE) : "max";
             Files.writeString(scope.resolve("cpu.max"), quota + " 100000\n");
         }
-        PosixFiles posix = new PosixFiles();
-        KernelFiles files = (file, offset, into) -> {
+        UnaryOperator<KernelFiles> files = real -> (file, offset, into) -> {
             int scope = file.toString().indexOf(".scope/cpu.stat");
             if (scope < 0 || !file.name().equals("cpu.stat")) {
-                return posix.read(file, offset, into);
+                return real.read(file, offset, into);
             }
             try {
                 byte[] text = workloads
@@ -213,7 +213,7 @@ class CpuAdviceBenchmark {
             }
         };
         try (NodeSampler sampler =
-                new NodeSampler(posix, files, cgroupfs, directory, PodSource.NONE, System::nanoTime)) {
+                node.samplerBuilder().files(files).clock(System::nanoTime).build(PodSource.NONE)) {
             long begin = System.nanoTime();
             long sampleAt = begin;
             for (int second = 0; second <= Advice.ENOUGH.toSeconds() + SCRAPE_SECONDS; second++) {

@@ -13,30 +13,22 @@ import io.kubepods.kubelet.Quantities;
 import io.kubepods.node.ContainerState;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Findings about the kernel's settings. */
-class FindingsTest {
+class FindingsTest extends NodeScenario {
     private static final String POD = podPath(1);
     private static final String SCOPE = containerPath(1, 1);
     private static final String GIB = "1073741824\n";
 
-    @TempDir
-    Path directory;
-
-    private SampledNode node;
-
     @BeforeEach
     void makeNode() throws IOException {
-        node = new SampledNode(directory);
-        Files.writeString(directory.resolve("proc/meminfo"), "MemTotal: 8388608 kB\n");
-        node.files.cgroup(SCOPE);
+        Files.writeString(node.procfs.resolve("meminfo"), "MemTotal: 8388608 kB\n");
+        node.cgroup(SCOPE);
     }
 
     private void spec(String text) {
@@ -72,27 +64,27 @@ class FindingsTest {
     @Test
     void oomGroupReset() {
         spec("app cpu=100m");
-        node.files.write(SCOPE, "memory.oom.group", "1\n");
+        node.write(SCOPE, "memory.oom.group", "1\n");
         assertEquals("", found());
-        node.files.write(SCOPE, "memory.oom.group", "0\n");
+        node.write(SCOPE, "memory.oom.group", "0\n");
         assertEquals("oom_group_reset", found());
-        node.files.write(SCOPE, "memory.oom.group", "1\n");
+        node.write(SCOPE, "memory.oom.group", "1\n");
         assertEquals("", found());
     }
 
     @Test
     void staleMemoryQos() {
         spec("app cpu=1 mem=256Mi/1Gi");
-        node.files.write(SCOPE, "memory.high", "993210368\n");
-        node.files.write(SCOPE, "memory.min", "0\n");
+        node.write(SCOPE, "memory.high", "993210368\n");
+        node.write(SCOPE, "memory.min", "0\n");
         assertEquals("", found(), "MemoryQoS may be on");
         config(true);
         assertEquals("", found());
         config(false);
         assertEquals("stale_memory_qos", found());
-        node.files.write(SCOPE, "memory.high", "max\n");
+        node.write(SCOPE, "memory.high", "max\n");
         assertEquals("", found());
-        node.files.write(SCOPE, "memory.low", "268435456\n");
+        node.write(SCOPE, "memory.low", "268435456\n");
         assertEquals("stale_memory_qos", found());
     }
 
@@ -102,81 +94,79 @@ class FindingsTest {
         spec("app cpu=1 mem=256Mi/1Gi");
         String[] above = {"kubepods.slice", "kubepods.slice/kubepods-burstable.slice", POD, SCOPE};
         for (String cgroup : above) {
-            node.files.write(cgroup, "memory.low", "268435456\n");
-            node.files.write(cgroup, "memory.min", "0\n");
+            node.write(cgroup, "memory.low", "268435456\n");
+            node.write(cgroup, "memory.min", "0\n");
         }
         assertEquals("", found());
         for (String cgroup : new String[] {above[0], above[1], POD}) {
-            node.files.write(cgroup, "memory.low", "0\n");
+            node.write(cgroup, "memory.low", "0\n");
             assertEquals("memory_protection_broken", found(), cgroup);
-            node.files.write(cgroup, "memory.low", "268435456\n");
+            node.write(cgroup, "memory.low", "268435456\n");
         }
-        node.files.write(POD, "memory.low", "max\n");
+        node.write(POD, "memory.low", "max\n");
         assertEquals("", found());
-        node.files.delete("kubepods.slice", "memory.low");
+        node.delete("kubepods.slice", "memory.low");
         assertEquals("", found(), "what cannot be read breaks nothing");
-        node.files.write(SCOPE, "memory.low", "0\n");
-        node.files.write(POD, "memory.low", "0\n");
+        node.write(SCOPE, "memory.low", "0\n");
+        node.write(POD, "memory.low", "0\n");
         assertEquals("", found(), "nothing is to be protected");
     }
 
     /** In kind, the pods are below a cgroup without memory protection. */
     @Test
     void protectionBrokenAboveKubepods() {
-        node.files.remove("kubepods.slice");
+        node.remove("kubepods.slice");
         String scope = "kubelet.slice/kubelet-kubepods.slice/kubelet-kubepods-pod" + uid(1).replace('-', '_')
                 + ".slice/cri-containerd-" + id(1) + ".scope";
-        node.files.cgroup(scope);
+        node.cgroup(scope);
         spec("app cpu=1/1 mem=1Gi/1Gi");
         String at = scope;
         while (!at.isEmpty()) {
-            node.files.write(at, "memory.min", GIB);
+            node.write(at, "memory.min", GIB);
             at = at.contains("/") ? at.substring(0, at.lastIndexOf('/')) : "";
         }
         assertEquals("", found());
-        node.files.write("kubelet.slice", "memory.min", "0\n");
+        node.write("kubelet.slice", "memory.min", "0\n");
         assertEquals("memory_protection_broken", found());
     }
 
     /** With the mount option memory_recursiveprot only the cgroup below the root decides, because the others pass protection on. */
     @Test
     void protectionIsPassedOn() throws IOException {
-        Path recursive = directory.resolve("recursive");
-        Files.createDirectories(recursive.resolve("proc/self"));
+        Files.createDirectories(node.procfs.resolve("self"));
         Files.writeString(
-                recursive.resolve("proc/self/mounts"),
+                node.procfs.resolve("self/mounts"),
                 "cgroup2 /sys/fs/cgroup cgroup2 rw,nosuid,nodev,noexec,relatime,nsdelegate,memory_recursiveprot 0 0\n");
-        node = new SampledNode(recursive);
-        node.files.cgroup(SCOPE);
+        node.restart();
         spec("app cpu=1 mem=256Mi/1Gi");
         for (String cgroup : new String[] {"kubepods.slice", "kubepods.slice/kubepods-burstable.slice", POD, SCOPE}) {
-            node.files.write(cgroup, "memory.low", "268435456\n");
-            node.files.write(cgroup, "memory.min", "0\n");
+            node.write(cgroup, "memory.low", "268435456\n");
+            node.write(cgroup, "memory.min", "0\n");
         }
-        node.files.write("kubepods.slice/kubepods-burstable.slice", "memory.low", "0\n");
+        node.write("kubepods.slice/kubepods-burstable.slice", "memory.low", "0\n");
         assertEquals("", found());
-        node.files.write("kubepods.slice", "memory.low", "0\n");
+        node.write("kubepods.slice", "memory.low", "0\n");
         assertEquals("memory_protection_broken", found());
     }
 
     @Test
     void minEqualsMax() {
         spec("app cpu=1/1 mem=1Gi/1Gi");
-        node.files.write(SCOPE, "memory.min", GIB);
-        node.files.write(SCOPE, "memory.max", GIB);
-        node.files.write(SCOPE, "memory.stat", "active_file 268435456\ninactive_file 268435456\n");
+        node.write(SCOPE, "memory.min", GIB);
+        node.write(SCOPE, "memory.max", GIB);
+        node.write(SCOPE, "memory.stat", "active_file 268435456\ninactive_file 268435456\n");
         assertEquals("memory_min_equals_max", found());
-        node.files.write(SCOPE, "memory.stat", "active_file 268435456\ninactive_file 268435455\n");
+        node.write(SCOPE, "memory.stat", "active_file 268435456\ninactive_file 268435455\n");
         assertEquals("", found());
-        node.files.write(SCOPE, "memory.stat", "active_file 268435456\ninactive_file 268435456\n");
-        node.files.write(SCOPE, "memory.min", "536870912\n");
+        node.write(SCOPE, "memory.stat", "active_file 268435456\ninactive_file 268435456\n");
+        node.write(SCOPE, "memory.min", "536870912\n");
         assertEquals("", found());
     }
 
     @Test
     void limitFarAboveRequestMattersOnAnOvercommittedNode() {
         spec("app cpu=1 mem=1Gi/4Gi");
-        node.files.cgroup(podPath(2));
+        node.cgroup(podPath(2));
         node.spec(uid(2), "other", PodText.pod("a cpu=1 mem=1Gi/4Gi"), Map.of());
         assertEquals("", found(), "8 GiB of 8 GiB");
         node.spec(uid(2), "other", PodText.pod("a cpu=1 mem=1Gi/5Gi"), Map.of());
@@ -192,7 +182,7 @@ class FindingsTest {
         node.pods.clear();
         node.generation++;
         assertEquals("cpu_limit_below_10m", found(), "what has been named keeps it");
-        node.files.write(SCOPE, "cgroup.events", "populated 0\n");
+        node.write(SCOPE, "cgroup.events", "populated 0\n");
         assertEquals("", found());
     }
 }

@@ -7,59 +7,47 @@ import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.InMemory;
 import io.kubepods.PlainNode;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.diagnosis.ProblemLine;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The machine's files in, verdicts on the pods shop/db and shop/backup out. */
-class HostTest {
+class HostTest extends NodeScenario {
     private static final String SERVICE = "system.slice/rsync.service";
     private static final String WAITS = "db io_wait: waited 40 % of the time for I/O";
-
-    private SampledNode node;
 
     private interface Writer {
         void write(long second) throws IOException;
     }
 
     @BeforeEach
-    void makeNode(@TempDir(factory = InMemory.class) Path directory) {
-        node = new SampledNode(directory);
-        node.files.cgroup(containerPath(1, 1));
-        node.files.cgroup(containerPath(2, 2));
-        node.files.cgroup(SERVICE);
+    void makeNode() {
+        node.cgroup(containerPath(1, 1));
+        node.cgroup(containerPath(2, 2));
+        node.cgroup(SERVICE);
         node.name(uid(1), "db", Map.of(id(1), "db"));
         node.name(uid(2), "backup", Map.of(id(2), "backup"));
     }
 
-    @AfterEach
-    void close() {
-        node.sampler.close();
-    }
-
     private void run(int from, int to, Writer files) throws IOException {
         for (long second = from; second <= to; second++) {
-            node.files.write(containerPath(1, 1), "cpu.stat", PlainNode.cpuStat(100_000 * second, 0, 0, 0));
+            node.write(containerPath(1, 1), "cpu.stat", PlainNode.cpuStat(100_000 * second, 0, 0, 0));
             files.write(second);
             node.tick();
         }
     }
 
     private void proc(String file, String text) throws IOException {
-        Files.writeString(node.files.procfs.resolve(file), text);
+        Files.writeString(node.procfs.resolve(file), text);
     }
 
     private void stat(long used, long idle, long stolen) throws IOException {
@@ -87,7 +75,7 @@ class HostTest {
     }
 
     private void write(String cgroup, String device, long mebibytes, long requests) {
-        node.files.write(
+        node.write(
                 cgroup,
                 "io.stat",
                 device + " rbytes=0 wbytes=" + (mebibytes << 20) + " rios=0 wios=" + requests + "\n");
@@ -95,7 +83,7 @@ class HostTest {
 
     private void waitForIo(long micros) {
         String values = " avg10=0.00 avg60=0.00 avg300=0.00 total=" + micros + "\n";
-        node.files.write(containerPath(1, 1), "io.pressure", "some" + values + "full" + values);
+        node.write(containerPath(1, 1), "io.pressure", "some" + values + "full" + values);
     }
 
     /** The amounts are MiB a second. */

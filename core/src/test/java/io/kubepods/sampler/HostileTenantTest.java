@@ -10,14 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kubepods.PlainNode.ProcessFiles;
 import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.node.ContainerState;
-import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A pod can cause only a limited number of reads, and does not affect other pods. */
-class HostileTenantTest {
+class HostileTenantTest extends NodeScenario {
     private static final int MANY = 1_500;
     private static final int CONTAINERS_AT_MOST = 256;
     private static final int READS_OF_A_NEW_ONE = 13;
@@ -26,23 +24,15 @@ class HostileTenantTest {
 
     private static final int PROCESSES_WEIGHED = 64;
 
-    @TempDir
-    Path directory;
-
-    private SampledNode node;
-
     @BeforeEach
     void makePods() {
-        node = new SampledNode(directory);
-        node.files.cgroup(containerPath(1, 1));
-        node.files.cgroup(containerPath(2, 2));
-        node.files.init(containerPath(1, 1), 7, "java");
-        node.files.init(containerPath(2, 2), 8, "java");
+        node.cgroup(containerPath(1, 1));
+        node.cgroup(containerPath(2, 2));
+        node.init(containerPath(1, 1), 7, "java");
+        node.init(containerPath(2, 2), 8, "java");
         node.name(uid(1), "hostile-0", Map.of(id(1), "api"));
         node.name(uid(2), "order-0", Map.of(id(2), "api"));
-        for (int i = 0; i < 10; i++) {
-            node.tick();
-        }
+        node.ticks(10);
         node.shown();
     }
 
@@ -56,7 +46,7 @@ class HostileTenantTest {
     void manyCgroupsLikeContainersInAPod() {
         int before = reads(node::tick);
         for (int i = 0; i < MANY; i++) {
-            node.files.cgroup(podPath(1) + "/" + id(100 + i));
+            node.cgroup(podPath(1) + "/" + id(100 + i));
         }
         int tick = reads(node::tick);
         int scrape = reads(node::shown);
@@ -75,7 +65,7 @@ class HostileTenantTest {
         int tick = reads(node::tick);
         int scrape = reads(node::shown);
         for (int i = 0; i < MANY; i++) {
-            node.files.cgroup(containerPath(1, 1) + "/" + id(100 + i));
+            node.cgroup(containerPath(1, 1) + "/" + id(100 + i));
         }
         assertTrue(reads(node::tick) <= tick + ALL_OF_FOUR, node.reads::toString);
         assertTrue(reads(node::shown) <= scrape + ALL_OF_FOUR, node.reads::toString);
@@ -87,7 +77,7 @@ class HostileTenantTest {
         int before = reads(node::shown);
         assertEquals(0, node.sampler.status().cappedContainers());
         for (int i = 0; i < 1_000; i++) {
-            node.files.process(containerPath(1, 1), 1_000 + i, new ProcessFiles("x", 7, (1_000 + i) + "\t2", 9));
+            node.process(containerPath(1, 1), 1_000 + i, new ProcessFiles("x", 7, (1_000 + i) + "\t2", 9));
         }
         int scrape = reads(node::shown);
         assertTrue(

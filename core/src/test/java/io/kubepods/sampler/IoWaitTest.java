@@ -6,29 +6,22 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class IoWaitTest {
-    @TempDir
-    Path directory;
-
-    private SampledNode node;
+class IoWaitTest extends NodeScenario {
 
     @BeforeEach
     void makeNode() {
-        node = new SampledNode(directory);
-        node.files.cgroup(containerPath(1, 1));
+        node.cgroup(containerPath(1, 1));
         node.name(uid(1), "db-0", Map.of(id(1), "db"));
     }
 
     private void pressure(String average, long total) {
         for (String cgroup : List.of(podPath(1), containerPath(1, 1))) {
-            node.files.write(
+            node.write(
                     cgroup,
                     "io.pressure",
                     "some avg10=99.00 avg60=99.00 avg300=0.00 total=" + total + "\nfull avg10=99.00 avg60=" + average

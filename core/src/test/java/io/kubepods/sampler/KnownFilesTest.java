@@ -18,39 +18,32 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A scrape does not read unchanged files again, but reads all changed ones. */
-class KnownFilesTest {
+class KnownFilesTest extends NodeScenario {
     private static final String KUBEPODS = "kubepods.slice";
     private static final String BURSTABLE = "kubepods.slice/kubepods-burstable.slice";
     private static final String POD = podPath(1);
     private static final String CONTAINER = containerPath(1, 1);
     private static final List<String> LEVELS = List.of(CONTAINER, POD, BURSTABLE, KUBEPODS);
 
-    @TempDir
-    Path directory;
-
-    private SampledNode node;
-
     @BeforeEach
     void makeNode() {
-        node = new SampledNode(directory);
-        node.files.cgroup(CONTAINER);
-        node.files.init(CONTAINER, 200, "java");
+        node.cgroup(CONTAINER);
+        node.init(CONTAINER, 200, "java");
         for (String level : LEVELS) {
-            node.files.write(level, "cpu.max", "max 100000\n");
-            node.files.write(level, "cpu.stat.local", "throttled_usec 0\n");
-            node.files.write(level, "memory.max", "67108864\n");
-            node.files.write(level, "memory.swap.current", "0\n");
+            node.write(level, "cpu.max", "max 100000\n");
+            node.write(level, "cpu.stat.local", "throttled_usec 0\n");
+            node.write(level, "memory.max", "67108864\n");
+            node.write(level, "memory.swap.current", "0\n");
             count(level, 0);
         }
     }
 
     private void count(String level, int times) {
-        node.files.write(level, "memory.events", "max " + times + "\n");
-        node.files.write(level, "memory.events.local", "max " + (level.equals(CONTAINER) ? times : 0) + "\n");
-        node.files.write(level, "memory.pressure", "some total=" + 10 * times + "\nfull total=" + times + "\n");
+        node.write(level, "memory.events", "max " + times + "\n");
+        node.write(level, "memory.events.local", "max " + (level.equals(CONTAINER) ? times : 0) + "\n");
+        node.write(level, "memory.pressure", "some total=" + 10 * times + "\nfull total=" + times + "\n");
     }
 
     private long valueAfterScrape(ToLongFunction<CgroupSample> value) {
@@ -77,7 +70,7 @@ class KnownFilesTest {
             reads += wasRead(CONTAINER, "memory.max") ? 1 : 0;
         }
         assertEquals(1, reads, "rechecked periodically");
-        node.files.write(CONTAINER, "memory.max", "134217728\n");
+        node.write(CONTAINER, "memory.max", "134217728\n");
         assertEquals(134_217_728, max());
     }
 
@@ -86,11 +79,11 @@ class KnownFilesTest {
     void readsLimitsAfterAChangeOfControllers() throws IOException {
         assumeFalse(Boolean.getBoolean("kubepods.unwatched"));
         max();
-        Path file = node.files.cgroupfs.resolve(CONTAINER).resolve("memory.max");
+        Path file = node.cgroupfs.resolve(CONTAINER).resolve("memory.max");
         try (FileChannel open = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             open.map(FileChannel.MapMode.READ_WRITE, 0, 1).put(0, (byte) '1'); // causes no inotify event
         }
-        node.files.write(POD, "cgroup.subtree_control", "+memory\n");
+        node.write(POD, "cgroup.subtree_control", "+memory\n");
         assertEquals(17_108_864, max());
     }
 
@@ -126,11 +119,11 @@ class KnownFilesTest {
     /** With the mount option memory_localevents. */
     @Test
     void readsEventsEachTimeWithMemoryLocalevents() throws IOException {
-        Files.createDirectories(node.files.procfs.resolve("self"));
+        Files.createDirectories(node.procfs.resolve("self"));
         Files.writeString(
-                node.files.procfs.resolve("self/mounts"),
+                node.procfs.resolve("self/mounts"),
                 "cgroup2 /sys/fs/cgroup cgroup2 rw,nosuid,memory_localevents,memory_recursiveprot 0 0\n");
-        node = new SampledNode(directory);
+        node.restart();
         max();
         count(CONTAINER, 5);
         assertEquals(5, valueAfterScrape(sample -> sample.memoryEvents(MemoryEvents.MAX)));
@@ -142,24 +135,24 @@ class KnownFilesTest {
         valueAfterScrape(held);
         valueAfterScrape(held);
         assertTrue(!wasRead(CONTAINER, "cpu.stat.local"));
-        node.files.write(KUBEPODS, "cpu.max", "50000 100000\n");
-        node.files.write(CONTAINER, "cpu.stat.local", "throttled_usec 5\n");
+        node.write(KUBEPODS, "cpu.max", "50000 100000\n");
+        node.write(CONTAINER, "cpu.stat.local", "throttled_usec 5\n");
         assertEquals(5, valueAfterScrape(held));
     }
 
     @Test
     void readsSwapIfTheNodeHasAny() throws IOException {
         ToLongFunction<CgroupSample> swap = sample -> sample.single(CgroupFile.MEMORY_SWAP_CURRENT);
-        Path memInfo = node.files.procfs.resolve("meminfo");
+        Path memInfo = node.procfs.resolve("meminfo");
         Files.writeString(memInfo, "MemTotal: 1024 kB\nMemAvailable: 512 kB\nSwapTotal: 0 kB\n");
         valueAfterScrape(swap);
         assertEquals(0, valueAfterScrape(swap));
         assertTrue(!wasRead(CONTAINER, "memory.swap.current"));
         Files.writeString(memInfo, "MemTotal: 1024 kB\nMemAvailable: 512 kB\nSwapTotal: 8 kB\n");
-        node.files.write(CONTAINER, "memory.swap.current", "4096\n");
+        node.write(CONTAINER, "memory.swap.current", "4096\n");
         assertEquals(4_096, valueAfterScrape(swap));
         Files.writeString(memInfo, "MemTotal: 1024 kB\nMemAvailable: 512 kB\nSwapTotal: 0 kB\n");
-        node.files.write(CONTAINER, "memory.swap.current", "0\n");
+        node.write(CONTAINER, "memory.swap.current", "0\n");
         assertEquals(0, valueAfterScrape(swap), "read once more after swapoff");
     }
 }

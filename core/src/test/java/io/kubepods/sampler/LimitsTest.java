@@ -20,48 +20,35 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Refused threads and open files over time. KernelLabLimitsLiveTest shows that real kernels write these files. */
-class LimitsTest {
+class LimitsTest extends NodeScenario {
     private static final String APP = containerPath(1, 1);
-
-    @TempDir
-    Path directory;
-
-    private SampledNode node;
 
     @BeforeEach
     void makeNode() {
-        node = new SampledNode(directory);
-        node.files.cgroup(APP);
-        node.files.cgroup(containerPath(1, 2));
-        node.files.init(APP, 100, "tini");
+        node.cgroup(APP);
+        node.cgroup(containerPath(1, 2));
+        node.init(APP, 100, "tini");
         node.name(uid(1), "cart", Map.of(id(1), "app", id(2), "log"));
     }
 
     private void events(String cgroup, int all, int local) {
-        node.files.write(cgroup, "pids.events", "max " + all + "\n");
-        node.files.write(cgroup, "pids.events.local", "max " + local + "\n");
+        node.write(cgroup, "pids.events", "max " + all + "\n");
+        node.write(cgroup, "pids.events.local", "max " + local + "\n");
     }
 
     private void reached(String cgroup, int max) {
-        node.files.write(cgroup, "pids.max", max + "\n");
-        node.files.write(cgroup, "pids.peak", max + "\n");
-    }
-
-    private void ticks(int seconds) {
-        for (int i = 0; i < seconds; i++) {
-            node.tick();
-        }
+        node.write(cgroup, "pids.max", max + "\n");
+        node.write(cgroup, "pids.peak", max + "\n");
     }
 
     private Limits end(ContainerState container) {
-        node.files.remove(APP);
+        node.remove(APP);
         node.tick();
-        return Measurements.beforeEnd(container, node.now).limitsOrUnknown();
+        return Measurements.beforeEnd(container, node.clock.nanos()).limitsOrUnknown();
     }
 
     private ContainerState app() {
@@ -70,14 +57,14 @@ class LimitsTest {
 
     @Test
     void aRefusalIsAProblemForFiveMinutes() {
-        ticks(1);
+        node.ticks(1);
         reached(APP, 20);
         events(APP, 3, 3);
-        ticks(200);
+        node.ticks(200);
         assertEquals(
                 List.of("app threads_refused: was refused new threads at its own limit of 20 (pids.max)"),
                 node.problems());
-        ticks(170);
+        node.ticks(170);
         assertEquals(List.of(), node.problems());
     }
 
@@ -90,7 +77,7 @@ class LimitsTest {
 
     @Test
     void theLimitOfAllPodsIsNamed() {
-        ticks(1);
+        node.ticks(1);
         reached(KUBEPODS, 900);
         events(KUBEPODS, 1, 1);
         assertEquals(
@@ -122,13 +109,13 @@ class LimitsTest {
 
     /** The size of a plain file stands for that of the directory. */
     private void openFiles(int pid, int count, int limit) throws IOException {
-        Path process = node.files.procfs.resolve(Integer.toString(pid));
+        Path process = node.procfs.resolve(Integer.toString(pid));
         Files.writeString(process.resolve("limits"), "Max open files   " + limit + "   4096   files\n");
         Files.write(process.resolve("fd"), new byte[count]);
     }
 
     private void child(int pid, int count, int limit) throws IOException {
-        node.files.process(APP, pid, new PlainNode.ProcessFiles("worker", 100, pid + "\t7", pid));
+        node.process(APP, pid, new PlainNode.ProcessFiles("worker", 100, pid + "\t7", pid));
         openFiles(pid, count, limit);
     }
 
@@ -148,12 +135,12 @@ class LimitsTest {
     void ticksFollowTheFullestProcessUntilItsEnd(int laterLimit) throws IOException {
         openFiles(100, 3, 1_024);
         child(101, 600, 1_024);
-        ticks(5);
+        node.ticks(5);
         ContainerState app = app();
         openFiles(101, 1_024, laterLimit);
-        ticks(1);
-        node.files.end(100);
-        node.files.end(101);
+        node.ticks(1);
+        node.end(100);
+        node.end(101);
         node.problems();
         assertEquals(new Limits.OpenFiles("worker", 101, 1_024, laterLimit, 4_096L), end(app).openFiles());
     }

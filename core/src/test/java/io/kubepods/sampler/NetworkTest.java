@@ -16,7 +16,6 @@ import io.kubepods.node.NodeModel;
 import io.kubepods.node.PodState;
 import io.kubepods.procfs.NetDev;
 import io.kubepods.procfs.NetworkNamespace;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,21 +26,15 @@ import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Whose traffic and connections are exported: those of the node, and of pods with a network of their own. */
-class NetworkTest {
+class NetworkTest extends NodeScenario {
     private static final int SYSTEMD = 1;
 
-    @TempDir
-    Path directory;
-
     private final List<String> containers = new ArrayList<>();
-    private SampledNode node;
 
     @BeforeEach
     void makeNode() {
-        node = new SampledNode(directory);
         network(SYSTEMD, 7);
     }
 
@@ -52,34 +45,34 @@ class NetworkTest {
 
     /** Gives a process a network of its own, which has received and sent so much. */
     private void network(int pid, long amount) {
-        node.files.network(
+        node.network(
                 pid,
                 "dev",
                 "    lo: 1 1 0 0 0 0 0 0 1 1 0 0 0 0 0 0\n  eth0: " + amount
                         + " 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16\n");
-        node.files.network(pid, "snmp", "Tcp: InSegs OutSegs RetransSegs\nTcp: 1 " + amount + " 3\n");
-        node.files.network(pid, "netstat", "TcpExt: ListenOverflows ListenDrops TCPSynRetrans\nTcpExt: 4 5 600\n");
-        node.files.network(pid, "sockstat", "TCP: inuse 6 orphan 0 tw 7 alloc 8 mem 9\nUDP: inuse 10 mem 0\n");
+        node.network(pid, "snmp", "Tcp: InSegs OutSegs RetransSegs\nTcp: 1 " + amount + " 3\n");
+        node.network(pid, "netstat", "TcpExt: ListenOverflows ListenDrops TCPSynRetrans\nTcpExt: 4 5 600\n");
+        node.network(pid, "sockstat", "TCP: inuse 6 orphan 0 tw 7 alloc 8 mem 9\nUDP: inuse 10 mem 0\n");
     }
 
     /** Adds a container that is newer than all others. Its first process is 100 + its number. */
     private int container(int pod, int container, String command) {
         String path = containerPath(pod, container);
-        node.files.newest(path, containers.toArray(String[]::new));
+        node.newest(path, containers.toArray(String[]::new));
         containers.add(path);
-        node.files.init(path, 100 + container, command);
+        node.init(path, 100 + container, command);
         return 100 + container;
     }
 
     private void remove(int pod, int container) {
-        node.files.remove(containerPath(pod, container));
-        node.files.end(100 + container);
+        node.remove(containerPath(pod, container));
+        node.end(100 + container);
         containers.remove(containerPath(pod, container));
     }
 
     /** The received bytes by pod and number of its sandbox; those of the node without either. */
     private Map<String, Long> received() {
-        node.now += 1_000_000_000L;
+        node.clock.advanceSeconds(1);
         return node.sampler.sample(SampledNode.CADVISOR, model -> {
             Map<String, Long> received = new TreeMap<>();
             for (InterfaceState each : model.shownInterfaces()) {
@@ -97,7 +90,7 @@ class NetworkTest {
 
     /** A value of all pods, without absent ones. */
     private Map<String, Long> connections(ToLongFunction<NetworkNamespace> value) {
-        node.now += 60_000_000_000L;
+        node.clock.advanceSeconds(60);
         return node.sampler.sampleConnectionsToo(model -> {
             Map<String, Long> values = new TreeMap<>();
             for (PodState pod : model.shownPods()) {
@@ -136,19 +129,19 @@ class NetworkTest {
         node.name(uid(1), "cart", Map.of(id(2), "cart"));
         assertEquals(List.of(), problems(), "the overflows may be old");
 
-        node.files.network(pid, "snmp", "Tcp: InSegs OutSegs RetransSegs\nTcp: 1 20000 1599\n");
+        node.network(pid, "snmp", "Tcp: InSegs OutSegs RetransSegs\nTcp: 1 20000 1599\n");
         assertEquals(List.of(), problems(), "without 600 attempts to connect");
-        node.files.network(pid, "snmp", "Tcp: InSegs OutSegs RetransSegs\nTcp: 1 20000 1600\n");
+        node.network(pid, "snmp", "Tcp: InSegs OutSegs RetransSegs\nTcp: 1 20000 1600\n");
         assertEquals(List.of("pod retransmissions: had to send 5 % of its TCP segments again"), problems());
 
-        node.files.network(pid, "netstat", "TcpExt: ListenOverflows ListenDrops TCPSynRetrans\nTcpExt: 5 5 1600\n");
+        node.network(pid, "netstat", "TcpExt: ListenOverflows ListenDrops TCPSynRetrans\nTcpExt: 5 5 1600\n");
         assertEquals(List.of("pod listen_overflows: dropped 5 attempts to connect since it started"), problems());
-        node.now += TimeUnit.HOURS.toNanos(1);
+        node.clock.advanceNanos(TimeUnit.HOURS.toNanos(1));
         assertEquals(List.of(), problems());
     }
 
     private List<String> problems() {
-        node.now += 60_000_000_000L;
+        node.clock.advanceSeconds(60);
         return node.problems();
     }
 
@@ -156,7 +149,7 @@ class NetworkTest {
     void socketsOfBothVersionsAreAddedUp() {
         for (int pid : new int[] {SYSTEMD, container(1, 1, "pause")}) {
             network(pid, pid);
-            node.files.network(pid, "sockstat6", "TCP6: inuse 20\nUDP6: inuse 30\n");
+            node.network(pid, "sockstat6", "TCP6: inuse 20\nUDP6: inuse 30\n");
         }
         network(container(2, 2, "pause"), 1);
         assertEquals(Map.of(uid(1), 26L), connections(NetworkNamespace::tcpSockets)); // the other one's file is missing
@@ -166,7 +159,7 @@ class NetworkTest {
 
     @Test
     void aPodOnTheNodesNetworkHasNoTrafficOfItsOwn() {
-        node.files.sharesNetwork(container(1, 1, "pause"), SYSTEMD);
+        node.sharesNetwork(container(1, 1, "pause"), SYSTEMD);
         node.name(uid(1), "proxy", Map.of());
         assertEquals(Map.of("node", 7L), received());
         assertEquals(Map.of(), connections(NetworkNamespace::sentSegments));
@@ -177,7 +170,7 @@ class NetworkTest {
     void withoutTheNodesNetworkThereIsNothing() {
         network(container(1, 1, "pause"), 1_000);
         node.name(uid(1), "cart", Map.of());
-        node.files.end(SYSTEMD);
+        node.end(SYSTEMD);
         assertEquals(Map.of(), received());
         assertEquals(Map.of(), connections(NetworkNamespace::sentSegments));
         network(SYSTEMD, 8);
@@ -187,7 +180,7 @@ class NetworkTest {
     @Test
     void withoutASandboxTheNewestContainerCounts() {
         network(container(1, 1, "java"), 1_000);
-        node.files.sharesNetwork(container(1, 2, "sh"), 101);
+        node.sharesNetwork(container(1, 2, "sh"), 101);
         node.name(uid(1), "cart", Map.of(id(1), "cart", id(2), "debug"));
         assertEquals(Map.of("node", 7L, "cart", 1_000L), received());
         remove(1, 2);
@@ -201,7 +194,7 @@ class NetworkTest {
         node.name(uid(1), "cart", Map.of(id(2), "cart"));
         assertEquals(Map.of("node", 7L, "cart 1", 1_000L), received());
 
-        node.files.end(101);
+        node.end(101);
         network(container(1, 3, "pause"), 50);
         assertEquals(Map.of("node", 7L, "cart 1", 1_000L), received()); // the new one is not yet recognized
         assertEquals(Map.of("node", 7L, "cart 3", 50L), received());
@@ -213,8 +206,8 @@ class NetworkTest {
     void aContainerIsInTheNetworkOfTheSandboxBefore() {
         emptySandbox(1);
         String container = podPath(1) + "/crio-" + id(2) + ".scope";
-        node.files.newest(container, podPath(1) + "/crio-" + id(1) + ".scope");
-        node.files.init(container, 102, "java");
+        node.newest(container, podPath(1) + "/crio-" + id(1) + ".scope");
+        node.init(container, 102, "java");
         network(102, 1_000);
         node.name(uid(1), "cart", Map.of(id(2), "cart"));
         received();
@@ -228,8 +221,8 @@ class NetworkTest {
 
     private void emptySandbox(int number, String... older) {
         String path = podPath(1) + "/crio-" + id(number) + ".scope";
-        node.files.newest(path, older);
-        node.files.write(path, "cgroup.events", "populated 0\nfrozen 0\n");
+        node.newest(path, older);
+        node.write(path, "cgroup.events", "populated 0\nfrozen 0\n");
     }
 
     @Test
@@ -237,7 +230,7 @@ class NetworkTest {
         network(container(1, 1, "pause"), 1_000);
         node.name(uid(1), "cart", Map.of());
         assertEquals(Map.of("node", 7L, "cart 1", 1_000L), received());
-        node.files.end(101);
+        node.end(101);
         network(101, 9_999);
         assertEquals(Map.of("node", 7L), received());
         assertEquals(Map.of(), connections(NetworkNamespace::sentSegments));
@@ -247,13 +240,13 @@ class NetworkTest {
     @Test
     void inItsOwnPidNamespaceTheAgentDoesNotKnowTheNode() {
         String path = containerPath(1, 1);
-        node.files.cgroup(path);
-        node.files.init(path, SYSTEMD, "java");
+        node.cgroup(path);
+        node.init(path, SYSTEMD, "java");
         node.name(uid(1), "agent", Map.of(id(1), "agent"));
         assertEquals(Map.of(), received());
-        node.files.cgroup(containerPath(2, 2));
-        node.files.write(containerPath(2, 2), "cgroup.procs", "0\n");
-        node.files.remove(path);
+        node.cgroup(containerPath(2, 2));
+        node.write(containerPath(2, 2), "cgroup.procs", "0\n");
+        node.remove(path);
         assertEquals(Map.of(), received());
     }
 
@@ -272,7 +265,7 @@ class NetworkTest {
         for (int i = 0; i < 10_000; i++) {
             interfaces.append("dummy").append(i).append(": 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16\n");
         }
-        node.files.network(pid, "dev", interfaces.toString());
+        node.network(pid, "dev", interfaces.toString());
         node.name(uid(1), "cart", Map.of());
         received();
         assertEquals(65, (int) node.sampler.sample(
@@ -285,8 +278,8 @@ class NetworkTest {
     void anUnusedTcpStackSaysNothing() {
         int pid = container(1, 1, "exe");
         network(pid, 1_000);
-        node.files.network(pid, "snmp", "Tcp: InSegs OutSegs RetransSegs\nTcp: 0 0 0\n");
-        node.files.network(pid, "sockstat", "TCP: inuse 0 orphan 0 tw 0 alloc 8 mem 9\nUDP: inuse 0 mem 0\n");
+        node.network(pid, "snmp", "Tcp: InSegs OutSegs RetransSegs\nTcp: 0 0 0\n");
+        node.network(pid, "sockstat", "TCP: inuse 0 orphan 0 tw 0 alloc 8 mem 9\nUDP: inuse 0 mem 0\n");
         node.name(uid(1), "cart", Map.of());
         assertEquals(Map.of(), connections(NetworkNamespace::retransmittedSegments));
         assertEquals(Map.of(), connections(NetworkNamespace::listenDrops));
@@ -326,7 +319,7 @@ class NetworkTest {
         connections(NetworkNamespace::sentSegments);
         connections(NetworkNamespace::sentSegments);
         network(101, 2_000);
-        node.now -= 59_000_000_000L;
+        node.clock.advanceSeconds(-59);
         assertEquals(Map.of(uid(1), 1_000L), connections(NetworkNamespace::sentSegments));
         assertEquals(Map.of(uid(1), 2_000L), connections(NetworkNamespace::sentSegments));
     }
@@ -334,8 +327,8 @@ class NetworkTest {
     @Test
     void malformedFilesAreCounted() {
         network(container(1, 1, "pause"), 1_000);
-        node.files.network(101, "dev", "eth0: many\n");
-        node.files.network(101, "netstat", "TcpExt: Listen\nTcpExt: 1\n");
+        node.network(101, "dev", "eth0: many\n");
+        node.network(101, "netstat", "TcpExt: Listen\nTcpExt: 1\n");
         node.name(uid(1), "cart", Map.of());
         assertEquals(Map.of("node", 7L), received());
         assertEquals(Map.of(), connections(NetworkNamespace::listenDrops));

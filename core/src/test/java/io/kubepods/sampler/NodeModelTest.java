@@ -17,7 +17,6 @@ import io.kubepods.cgroup.Value;
 import io.kubepods.node.ContainerState;
 import io.kubepods.node.NodeModel;
 import io.kubepods.node.PodState;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -28,21 +27,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Which containers and pods are exported, and under which names. */
-class NodeModelTest {
-    @TempDir
-    Path directory;
-
-    private SampledNode node;
-
-    @BeforeEach
-    void makeNode() {
-        node = new SampledNode(directory);
-    }
+class NodeModelTest extends NodeScenario {
 
     @AfterEach
     void assertNoErrors() {
@@ -51,8 +39,8 @@ class NodeModelTest {
     }
 
     private void container(int pod, int container, String command) {
-        node.files.cgroup(containerPath(pod, container));
-        node.files.init(containerPath(pod, container), 100 + container, command);
+        node.cgroup(containerPath(pod, container));
+        node.init(containerPath(pod, container), 100 + container, command);
     }
 
     private static String shortId(int container) {
@@ -188,7 +176,7 @@ class NodeModelTest {
                         .distinct()
                         .sorted()
                         .toList());
-        node.files.write(path, "memory.current", "4096\n");
+        node.write(path, "memory.current", "4096\n");
         long bytes = node.sampler.sample(
                 SampledNode.CADVISOR,
                 model -> model.shownSandboxes().get(0).cgroup().sample().single(CgroupFile.MEMORY_CURRENT));
@@ -207,8 +195,8 @@ class NodeModelTest {
                 "system.slice/docker.socket",
                 "system.slice/ssh.service",
                 "system.slice/ssh.service/kubelet")) {
-            node.files.cgroup(path);
-            node.files.write(path, "memory.current", "4096\n");
+            node.cgroup(path);
+            node.write(path, "memory.current", "4096\n");
         }
         assertEquals(
                 Map.of(
@@ -219,10 +207,8 @@ class NodeModelTest {
                         "/system.slice", Value.ABSENT,
                         "/system.slice/containerd.service", 4096L),
                 systemMemory());
-        node.files.remove("init.scope");
-        for (int i = 0; i < 12; i++) {
-            node.tick();
-        }
+        node.remove("init.scope");
+        node.ticks(12);
         assertEquals(5, systemMemory().size());
     }
 
@@ -239,13 +225,13 @@ class NodeModelTest {
         container(1, 1, "pause");
         node.sample(model -> 0);
         node.sample(model -> 0);
-        node.files.write(containerPath(1, 1), "memory.current", "4096\n");
+        node.write(containerPath(1, 1), "memory.current", "4096\n");
         node.name(uid(1), "cart-0", Map.of(id(1), "pause"));
         node.sampler.tick(); // looks up the name
         long bytes = node.sampler.sample(
                 model -> model.shownContainers().get(0).cgroup().sample().single(CgroupFile.MEMORY_CURRENT));
         assertEquals(4096, bytes);
-        node.files.write(containerPath(1, 1), "memory.current", "8192\n");
+        node.write(containerPath(1, 1), "memory.current", "8192\n");
         node.name(uid(1), "cart-1", Map.of(id(1), "pause"));
         bytes = node.sample(
                 model -> model.shownContainers().get(0).cgroup().sample().single(CgroupFile.MEMORY_CURRENT));
@@ -263,9 +249,9 @@ class NodeModelTest {
     void exportsAContainerThatNoLongerLooksLikeASandbox() {
         container(1, 1, "pause");
         assertEquals(Map.of(), node.shown());
-        node.files.end(101);
-        node.files.write(containerPath(1, 1), "cgroup.procs", "");
-        node.files.init(containerPath(1, 1), 999, "java");
+        node.end(101);
+        node.write(containerPath(1, 1), "cgroup.procs", "");
+        node.init(containerPath(1, 1), 999, "java");
         closeProcessDescriptors();
         assertEquals(1, node.shown().size());
     }
@@ -285,16 +271,16 @@ class NodeModelTest {
     @Test
     void kataPodsAreSandboxes() {
         String path = podPath(1) + "/kata_" + id(1);
-        node.files.cgroup(path);
-        node.files.init(path, 7, "qemu");
+        node.cgroup(path);
+        node.init(path, 7, "qemu");
         assertEquals(Map.of(), node.shown());
     }
 
     @Test
     void emptyCgroupOfCrioIsASandboxAfterTheApiHasNamedItsPod() {
         String path = podPath(1) + "/crio-" + id(1) + ".scope";
-        node.files.cgroup(path);
-        node.files.write(path, "cgroup.events", "populated 0\nfrozen 0\n");
+        node.cgroup(path);
+        node.write(path, "cgroup.events", "populated 0\nfrozen 0\n");
         assertEquals(1, node.shown().size());
         node.name(uid(1), "cart-0", Map.of(id(2), "cart"));
         assertEquals(Map.of(), node.shown());
@@ -345,7 +331,7 @@ class NodeModelTest {
             assertEquals(
                     Collections.max(ids), Objects.requireNonNull(shown.cgroup()).id());
             pods.removeIf(pod -> shown.uid().equals(uid(pod)));
-            node.files.remove(podPath((int) Long.parseLong(shown.uid().substring(24), 16)));
+            node.remove(podPath((int) Long.parseLong(shown.uid().substring(24), 16)));
         }
         assertEquals(Set.of(), pods());
     }
@@ -373,7 +359,7 @@ class NodeModelTest {
         node.name(newer.uid(), "cart-0", Map.of(containerId(newer), "cart~"));
         assertEquals(List.of(newer), node.sample(NodeModel::shownPods));
         assertSame(newer, node.only().pod());
-        node.files.remove(Objects.requireNonNull(newer.cgroup()).path().substring(1));
+        node.remove(Objects.requireNonNull(newer.cgroup()).path().substring(1));
         assertEquals(old, node.only().id());
     }
 
@@ -385,26 +371,24 @@ class NodeModelTest {
     void exportsTheContainersOfAPodWithoutACgroup() {
         String path = "system.slice/containerd.service/kubepods-burstable-pod" + uid(1).replace('-', '_')
                 + ".slice:cri-containerd:" + id(1);
-        node.files.cgroup(path);
-        node.files.init(path, 7, "java");
+        node.cgroup(path);
+        node.init(path, 7, "java");
         ContainerState container = node.only();
         assertEquals("/" + uid(1) + "/" + shortId(1), container.toString());
         assertNull(container.pod().cgroup());
         assertEquals(Set.of(), pods());
 
         // The kubelet has made the pod's cgroup where it wants it: the two are one pod.
-        node.files.cgroup(podPath(1));
+        node.cgroup(podPath(1));
         assertSame(container, node.only());
         node.tick();
         node.name(uid(1), "cart-0", Map.of(id(1), "cart"));
-        for (int i = 0; i < 12; i++) {
-            node.tick();
-        }
+        node.ticks(12);
         assertEquals(Set.of("shop/cart-0"), pods());
         assertNotNull(container.pod().cgroup());
         assertSame(container, node.only());
 
-        node.files.remove(podPath(1));
+        node.remove(podPath(1));
         assertEquals(Set.of(), pods());
         assertSame(container, node.only());
     }
@@ -413,14 +397,14 @@ class NodeModelTest {
     void podWithTwoCgroupsIsOnePod() {
         container(1, 1, "java");
         String elsewhere = "kubepods/burstable/pod" + uid(1) + "/" + id(2);
-        node.files.cgroup(elsewhere);
-        node.files.init(elsewhere, 7, "java");
+        node.cgroup(elsewhere);
+        node.init(elsewhere, 7, "java");
         assertEquals(2, node.shown().size());
         assertEquals(Set.of("/" + uid(1)), pods());
-        node.files.remove(podPath(1));
+        node.remove(podPath(1));
         assertEquals("/" + uid(1) + "/" + shortId(2), node.only().toString());
         assertEquals(Set.of("/" + uid(1)), pods());
-        node.files.remove("kubepods/burstable/pod" + uid(1));
+        node.remove("kubepods/burstable/pod" + uid(1));
         assertEquals(Map.of(), node.shown());
         assertEquals(0, node.count(model -> model.pods().size()));
     }
@@ -435,8 +419,8 @@ class NodeModelTest {
 
     @Test
     void exportsTheSlicesOfTwoTrees() {
-        node.files.cgroup("docker/n/kubelet/kubepods/burstable");
-        node.files.cgroup("kubelet.slice/kubelet-kubepods.slice/kubelet-kubepods-besteffort.slice");
+        node.cgroup("docker/n/kubelet/kubepods/burstable");
+        node.cgroup("kubelet.slice/kubelet-kubepods.slice/kubelet-kubepods-besteffort.slice");
         assertEquals(
                 Set.of(
                         "kubepods /kubelet.slice/kubelet-kubepods.slice",
@@ -445,7 +429,7 @@ class NodeModelTest {
                         "/docker/n/kubelet/kubepods/burstable /docker/n/kubelet/kubepods/burstable"),
                 slices());
         assertEquals(2, node.sampler.status().kubepodsTrees());
-        node.files.remove("kubelet.slice/kubelet-kubepods.slice");
+        node.remove("kubelet.slice/kubelet-kubepods.slice");
         assertEquals(
                 Set.of("kubepods /docker/n/kubelet/kubepods", "burstable /docker/n/kubelet/kubepods/burstable"),
                 slices());
@@ -453,8 +437,8 @@ class NodeModelTest {
 
     @Test
     void crunsInnerCgroupBelongsToItsContainer() {
-        node.files.cgroup(containerPath(1, 1) + "/container");
-        node.files.init(containerPath(1, 1) + "/container", 7, "java");
+        node.cgroup(containerPath(1, 1) + "/container");
+        node.init(containerPath(1, 1) + "/container", 7, "java");
         container(1, 2, "java");
         Map<String, ContainerState> shown = node.shown();
         ContainerState crun = shown.get("/" + uid(1) + "/" + shortId(1));
@@ -467,14 +451,14 @@ class NodeModelTest {
         assertSame(plain.cgroup(), plain.processes());
         assertNotNull(crun.init());
         assertEquals(7, crun.init().pid());
-        node.files.remove(containerPath(1, 1));
+        node.remove(containerPath(1, 1));
         assertEquals(1, node.shown().size());
     }
 
     @Test
     void countsUnknownKeys() {
         container(1, 1, "java");
-        node.files.write(containerPath(1, 1), "cpu.stat", "usage_usec 1\nnew_key 2\n");
+        node.write(containerPath(1, 1), "cpu.stat", "usage_usec 1\nnew_key 2\n");
         node.only();
         assertEquals(1, node.sampler.unknownKeys(CgroupFile.CPU_STAT));
     }
@@ -486,7 +470,7 @@ class NodeModelTest {
         Set<String> java = Set.of("/" + uid(1) + "/" + shortId(2));
         assertEquals(java, node.shown().keySet());
         assertEquals(java, containersWithOoms());
-        node.files.init(containerPath(1, 1), 101, "pause");
+        node.init(containerPath(1, 1), 101, "pause");
         assertEquals(java, node.shown().keySet());
         assertEquals(java, containersWithOoms());
     }
@@ -495,7 +479,7 @@ class NodeModelTest {
     void exportsAContainerAfterItsProcessHasStarted() {
         container(1, 2, "crun");
         assertEquals(Set.of(), node.shown().keySet());
-        node.files.init(containerPath(1, 2), 102, "java");
+        node.init(containerPath(1, 2), 102, "java");
         assertEquals(Set.of("/" + uid(1) + "/" + shortId(2)), node.shown().keySet());
     }
 
@@ -545,7 +529,7 @@ class NodeModelTest {
         ContainerState api = byAge.get(1);
         node.name(uid(1), "api-0", Map.of(api.id(), "api"));
         assertEquals(Set.of("shop/api-0/api"), node.shown().keySet());
-        node.files.remove(api.cgroup().path().substring(1));
+        node.remove(api.cgroup().path().substring(1));
         assertEquals(Map.of(), node.shown());
         assertEquals(0, unnamed());
         // Should the API name it after all, or one made before it, it was none.
@@ -555,7 +539,7 @@ class NodeModelTest {
 
     @Test
     void hiddenProcessesOnlyTheOldestCgroupCanBeTheSandbox() {
-        node.files.cgroup(containerPath(1, 3));
+        node.cgroup(containerPath(1, 3));
         List<ContainerState> byAge = twoContainersByAge();
         node.name(uid(1), "api-0", Map.of(byAge.get(2).id(), "api"));
         assertEquals(Set.of("shop/api-0/api"), node.shown().keySet());
@@ -574,7 +558,7 @@ class NodeModelTest {
         node.waiting(uid(1), "api-0");
         String next = "shop/api-0/" + byAge.get(1).id().substring(0, 12);
         assertEquals(Set.of(next), node.shown().keySet(), "the next runs already, and the API does not know yet");
-        node.files.remove(byAge.get(1).cgroup().path().substring(1));
+        node.remove(byAge.get(1).cgroup().path().substring(1));
         assertEquals(Map.of(), node.shown());
         node.name(uid(1), "api-0", Map.of());
         assertEquals(1, node.shown().size(), "something runs, and who knows what");
@@ -583,15 +567,15 @@ class NodeModelTest {
     @Test
     void hiddenProcessesCrioMayHaveNoSandboxCgroup() {
         String path = podPath(1) + "/crio-" + id(1) + ".scope";
-        node.files.cgroup(path);
-        node.files.write(path, "cgroup.events", "populated 1\nfrozen 0\n");
+        node.cgroup(path);
+        node.write(path, "cgroup.events", "populated 1\nfrozen 0\n");
         node.waiting(uid(1), "api-0");
         assertEquals(Set.of("shop/api-0/" + shortId(1)), node.shown().keySet());
     }
 
     private List<ContainerState> twoContainersByAge() {
-        node.files.cgroup(containerPath(1, 1));
-        node.files.cgroup(containerPath(1, 2));
+        node.cgroup(containerPath(1, 1));
+        node.cgroup(containerPath(1, 2));
         return node.sample(model -> {
             List<ContainerState> all = new ArrayList<>(model.containers());
             all.sort(Comparator.comparingLong(c -> c.cgroup().id()));
@@ -604,7 +588,7 @@ class NodeModelTest {
         container(1, 1, "java");
         assertEquals(1, node.shown().size());
         container(1, 2, "java");
-        node.files.write(containerPath(1, 2), "memory.current", "4096\n");
+        node.write(containerPath(1, 2), "memory.current", "4096\n");
         node.sampler.tick();
         List<Long> usage = node.sampler.sample(model -> model.shownContainers().stream()
                 .filter(container -> container.id().equals(id(2)))
@@ -616,12 +600,12 @@ class NodeModelTest {
     @Test
     void usesThePodCgroupWithProcesses() {
         String old = "kubepods/burstable/pod" + uid(1);
-        node.files.cgroup(old);
-        node.files.write(old, "cgroup.events", "populated 0\nfrozen 0\n");
-        node.files.write(old, "memory.current", "111\n");
+        node.cgroup(old);
+        node.write(old, "cgroup.events", "populated 0\nfrozen 0\n");
+        node.write(old, "memory.current", "111\n");
         container(1, 1, "java");
-        node.files.write(podPath(1), "cgroup.events", "populated 1\nfrozen 0\n");
-        node.files.write(podPath(1), "memory.current", "222\n");
+        node.write(podPath(1), "cgroup.events", "populated 1\nfrozen 0\n");
+        node.write(podPath(1), "memory.current", "222\n");
         long usage = node.sample(
                 model -> Objects.requireNonNull(model.shownPods().get(0).cgroup())
                         .sample()
@@ -642,8 +626,8 @@ class NodeModelTest {
     void ownTreeHasThePodsThatTheApiKnows() {
         for (int pod = 1; pod <= 3; pod++) {
             String inKind = "kubelet/kubepods/burstable/pod" + uid(pod) + "/" + id(pod);
-            node.files.cgroup(inKind);
-            node.files.init(inKind, pod, "java");
+            node.cgroup(inKind);
+            node.init(inKind, pod, "java");
         }
         container(4, 4, "java");
         container(5, 5, "java");
@@ -663,8 +647,8 @@ class NodeModelTest {
     /** A change of the cgroup driver leaves the cgroups of pods behind, which the API still knows. */
     @Test
     void ownTreeHasContainers() {
-        node.files.cgroup("kubepods/burstable/pod" + uid(1));
-        node.files.cgroup("kubepods/burstable/pod" + uid(2));
+        node.cgroup("kubepods/burstable/pod" + uid(1));
+        node.cgroup("kubepods/burstable/pod" + uid(2));
         container(1, 1, "java");
         node.name(uid(1), "cart-0", Map.of(id(1), "cart"));
         node.name(uid(2), "cart-1", Map.of());
@@ -674,8 +658,8 @@ class NodeModelTest {
     /** Docker Desktop starts the kubelet with {@code --cgroup-root=/kubepods}. */
     @Test
     void ownTreeMayBeInsideAnother() {
-        node.files.cgroup("kubepods/kubepods/burstable/pod" + uid(1) + "/" + id(1));
-        node.files.cgroup("kubepods/kubepods/besteffort");
+        node.cgroup("kubepods/kubepods/burstable/pod" + uid(1) + "/" + id(1));
+        node.cgroup("kubepods/kubepods/besteffort");
         assertEquals(
                 Set.of(
                         "kubepods /kubepods/kubepods",
@@ -686,8 +670,8 @@ class NodeModelTest {
 
     @Test
     void slicesOfTwoTreesHaveDifferentLabels() {
-        node.files.cgroup("kubepods.slice/burstable");
-        node.files.cgroup("kubepods.slice/kubepods-burstable.slice");
+        node.cgroup("kubepods.slice/burstable");
+        node.cgroup("kubepods.slice/kubepods-burstable.slice");
         Set<String> labels = node.sample(model -> {
             Set<String> all = new HashSet<>();
             model.shownSlices().forEach(slice -> all.add(slice.label()));
@@ -698,9 +682,9 @@ class NodeModelTest {
 
     @Test
     void readsTheLimitOfACgroupNamespacesRoot() {
-        node.files.write("", "cpu.max", "100000 100000\n");
+        node.write("", "cpu.max", "100000 100000\n");
         container(1, 1, "java");
-        node.files.write(containerPath(1, 1), "cpu.max", "300000 100000\n");
+        node.write(containerPath(1, 1), "cpu.max", "300000 100000\n");
         assertEquals(1, node.only().effectiveCpuLimit());
     }
 
@@ -717,7 +701,7 @@ class NodeModelTest {
         node.qosClass(uid(3), "cart-2", "BestEffort");
         assertEquals(2, node.count(NodeModel::podsQosMismatched));
         node.qosClass(uid(2), "cart-1", "Burstable");
-        node.files.remove(podPath(3));
+        node.remove(podPath(3));
         node.tick();
         assertEquals(0, node.count(NodeModel::podsQosMismatched));
     }

@@ -26,19 +26,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which files are read when, and which are closed. */
-class NodeSamplerTest {
+class NodeSamplerTest extends NodeScenario {
     private static final String CONTAINER = containerPath(1, 1);
-
-    @TempDir
-    Path directory;
-
-    private SampledNode node;
 
     @BeforeEach
     void makeNode() {
-        node = new SampledNode(directory);
-        node.files.cgroup(CONTAINER);
-        node.files.init(CONTAINER, 200, "java");
+        node.cgroup(CONTAINER);
+        node.init(CONTAINER, 200, "java");
     }
 
     private long usage() {
@@ -50,16 +44,14 @@ class NodeSamplerTest {
     @Test
     void quietNodeReadsFewFiles() {
         for (String at : List.of("kubepods.slice", "kubepods.slice/kubepods-burstable.slice", podPath(1), CONTAINER)) {
-            node.files.write(at, "memory.events", "max 3\noom_kill 0\n");
-            node.files.write(at, "cpu.max", at.equals(CONTAINER) ? "20000 100000\n" : "max 100000\n");
+            node.write(at, "memory.events", "max 3\noom_kill 0\n");
+            node.write(at, "cpu.max", at.equals(CONTAINER) ? "20000 100000\n" : "max 100000\n");
         }
         for (int i = 0; i < 12; i++) { // new cgroups are read more often
             node.tick();
         }
         node.reads.clear();
-        for (int i = 0; i < 5; i++) {
-            node.tick();
-        }
+        node.ticks(5);
         Map<String, Long> times =
                 node.reads.stream().collect(Collectors.groupingBy(read -> read, Collectors.counting()));
         if (Boolean.getBoolean("kubepods.unwatched")) { // then the pod may have a new quota
@@ -70,7 +62,7 @@ class NodeSamplerTest {
 
     @Test
     void aTickReadsBothLevelsOfCrun() {
-        node.files.cgroup(CONTAINER + "/container");
+        node.cgroup(CONTAINER + "/container");
         node.tick();
         assertTrue(node.reads.contains("cgroup/" + CONTAINER + "/container/cpu.stat"));
         assertTrue(node.reads.contains("cgroup/" + CONTAINER + "/cpu.stat"));
@@ -79,26 +71,26 @@ class NodeSamplerTest {
     @Test
     void readsAllFilesAtMostOnceASecond() {
         assertEquals(1, usage());
-        node.files.write(CONTAINER, "cpu.stat", "usage_usec 5\n");
+        node.write(CONTAINER, "cpu.stat", "usage_usec 5\n");
         node.reads.clear();
-        node.now += 999_999_999;
+        node.clock.advanceNanos(999_999_999);
         assertEquals(1, usage());
         assertEquals(0, node.reads.size());
-        node.now += 1;
+        node.clock.advanceNanos(1);
         assertEquals(5, usage());
         assertTrue(node.reads.contains("cgroup/" + CONTAINER + "/memory.stat"));
     }
 
     @Test
     void firstSampleReadsAtAnyTime() {
-        node.now = 0;
+        node.clock.setNanos(0);
         assertEquals(1, usage());
     }
 
     @Test
     void sampleShowsTheLastTick() {
         usage();
-        node.files.write(CONTAINER, "cpu.stat", "usage_usec 9\n");
+        node.write(CONTAINER, "cpu.stat", "usage_usec 9\n");
         node.sampler.tick();
         assertEquals(9, usage());
     }
@@ -106,7 +98,7 @@ class NodeSamplerTest {
     @Test
     void searchesForNewTreesEveryTenTicks() {
         node.tick();
-        node.files.cgroup("kubelet/kubepods");
+        node.cgroup("kubelet/kubepods");
         int ticks = 0;
         while (node.sampler.status().kubepodsTrees() < 2) {
             node.tick();
@@ -118,27 +110,25 @@ class NodeSamplerTest {
 
     @Test
     void searchesInEachTickWithoutATree() {
-        node.files.remove("kubepods.slice");
-        for (int i = 0; i < 12; i++) {
-            node.tick();
-        }
+        node.remove("kubepods.slice");
+        node.ticks(12);
         assertEquals(0, node.sampler.status().kubepodsTrees());
-        node.files.cgroup("kubelet/kubepods");
+        node.cgroup("kubelet/kubepods");
         node.tick();
         assertEquals(1, node.sampler.status().kubepodsTrees());
     }
 
     @Test
     void closesTheFilesOfRemovedCgroups() {
-        node.files.cgroup(containerPath(1, 2) + "/container");
-        node.files.init(containerPath(1, 2) + "/container", 300, "sh");
+        node.cgroup(containerPath(1, 2) + "/container");
+        node.init(containerPath(1, 2) + "/container", 300, "sh");
         assertEquals(2, node.shown().size());
         long two = node.openDescriptors();
-        node.files.remove(containerPath(1, 2));
+        node.remove(containerPath(1, 2));
         node.tick();
         assertEquals(1, node.count(model -> model.containers().size()));
         assertTrue(node.openDescriptors() < two);
-        node.files.remove("kubepods.slice");
+        node.remove("kubepods.slice");
         node.tick();
         assertEquals(
                 0,
@@ -154,20 +144,20 @@ class NodeSamplerTest {
 
     @Test
     void readsLimitsAboveTheKubepodsTree() {
-        node.files.remove("kubepods.slice");
+        node.remove("kubepods.slice");
         String path = "kubelet/" + CONTAINER;
-        node.files.cgroup(path);
-        node.files.write("kubelet", "cpu.max", "150000 100000\n");
+        node.cgroup(path);
+        node.write("kubelet", "cpu.max", "150000 100000\n");
         assertEquals(1.5, node.only().effectiveCpuLimit());
     }
 
     @Test
     void readsLimitsAboveAMisplacedContainer() {
-        node.files.remove("kubepods.slice");
+        node.remove("kubepods.slice");
         String name = "kubepods-burstable-pod" + PlainNode.uid(1).replace('-', '_') + ".slice:cri-containerd:"
                 + PlainNode.id(1);
-        node.files.cgroup("system.slice/containerd.service/" + name);
-        node.files.write("system.slice", "cpu.max", "50000 100000\n");
+        node.cgroup("system.slice/containerd.service/" + name);
+        node.write("system.slice", "cpu.max", "50000 100000\n");
         assertEquals(0.5, node.only().effectiveCpuLimit());
     }
 
@@ -177,15 +167,15 @@ class NodeSamplerTest {
         assertNotNull(container.init());
         assertEquals(200, container.init().pid());
         assertEquals(-997, container.init().oomScoreAdj());
-        Files.writeString(node.files.procfs.resolve("200/oom_score_adj"), "5\n");
-        Files.writeString(node.files.procfs.resolve("200/oom_score"), "670\n");
+        Files.writeString(node.procfs.resolve("200/oom_score_adj"), "5\n");
+        Files.writeString(node.procfs.resolve("200/oom_score"), "670\n");
         node.only();
         assertEquals(5, container.init().oomScoreAdj());
 
         container.init().close(node.posix); // like after ESRCH
-        node.files.end(200);
+        node.end(200);
         assertNull(node.only().init());
-        node.files.init(CONTAINER, 300, "java");
+        node.init(CONTAINER, 300, "java");
         node.only();
         assertNotNull(container.init());
         assertEquals(300, container.init().pid());
@@ -194,11 +184,11 @@ class NodeSamplerTest {
 
     @Test
     void findsTheLateInnerCgroupOfCrun() {
-        node.files.write(CONTAINER, "cgroup.procs", "");
+        node.write(CONTAINER, "cgroup.procs", "");
         ContainerState container = node.only();
         assertNull(container.init());
-        node.files.cgroup(CONTAINER + "/container");
-        node.files.init(CONTAINER + "/container", 300, "java");
+        node.cgroup(CONTAINER + "/container");
+        node.init(CONTAINER + "/container", 300, "java");
         node.only();
         assertNotNull(container.inner());
         assertNotNull(container.init());
@@ -207,13 +197,13 @@ class NodeSamplerTest {
 
     @Test
     void missingFilesLeakNoDescriptor() throws IOException {
-        node.files.cgroup(containerPath(1, 2)); // no process
-        node.files.cgroup(containerPath(1, 3));
-        node.files.init(containerPath(1, 3), 300, "java");
-        Files.delete(node.files.procfs.resolve("300/oom_score"));
-        node.files.cgroup(containerPath(1, 4));
-        node.files.write(containerPath(1, 4), "cgroup.procs", "400\n"); // and no such process
-        node.files.cgroup(containerPath(1, 5) + "/init.scope");
+        node.cgroup(containerPath(1, 2)); // no process
+        node.cgroup(containerPath(1, 3));
+        node.init(containerPath(1, 3), 300, "java");
+        Files.delete(node.procfs.resolve("300/oom_score"));
+        node.cgroup(containerPath(1, 4));
+        node.write(containerPath(1, 4), "cgroup.procs", "400\n"); // and no such process
+        node.cgroup(containerPath(1, 5) + "/init.scope");
         for (int i = 0; i < 10; i++) { // the descriptors of files that are read often stay open
             node.shown();
         }
@@ -228,7 +218,7 @@ class NodeSamplerTest {
     @Test
     void detectsItsOwnPidNamespace() {
         assertFalse(node.sampler.status().hiddenByPidNamespace());
-        node.files.write(CONTAINER, "cgroup.procs", "0\n0\n");
+        node.write(CONTAINER, "cgroup.procs", "0\n0\n");
         node.only();
         assertTrue(node.sampler.status().hiddenByPidNamespace());
         assertFalse(node.sampler.status().hiddenByCgroupNamespace());
@@ -240,14 +230,14 @@ class NodeSamplerTest {
         SampledNode namespaced = new SampledNode(other);
         namespaced.tick();
         assertTrue(namespaced.sampler.status().hiddenByCgroupNamespace());
-        namespaced.files.cgroup("kubelet/kubepods"); // as in a node of kind
+        namespaced.cgroup("kubelet/kubepods"); // as in a node of kind
         namespaced.tick();
         assertFalse(namespaced.sampler.status().hiddenByCgroupNamespace());
     }
 
     @Test
     void sampleSkipsExpensiveFilesOfSlices() {
-        node.files.write("kubepods.slice", "memory.current", "4096\n");
+        node.write("kubepods.slice", "memory.current", "4096\n");
         long current = node.sample(model -> {
             Cgroup slice = model.slices().get(0);
             return slice.sample().single(CgroupFile.MEMORY_CURRENT);
@@ -260,14 +250,14 @@ class NodeSamplerTest {
     @Test
     void hidesAContainerRemovedDuringTheRead() {
         for (int i = 2; i <= 6; i++) {
-            node.files.cgroup(containerPath(1, i));
+            node.cgroup(containerPath(1, i));
         }
         node.tick();
         for (long bytes = 6; bytes > 1; bytes--) {
             List<ContainerState> before = List.copyOf(node.sampler.sample(NodeModel::containers));
             assertEquals(bytes, before.size());
             for (ContainerState container : before) {
-                node.files.write(container.cgroup().path().substring(1), "memory.current", bytes + "\n");
+                node.write(container.cgroup().path().substring(1), "memory.current", bytes + "\n");
             }
             node.goesWhenRead = before.get(0).cgroup().path().substring(1);
             List<ContainerState> after = List.copyOf(node.sample(NodeModel::containers));
@@ -300,8 +290,8 @@ class NodeSamplerTest {
 
     @Test
     void closeReleasesAllDescriptors() {
-        node.files.cgroup(containerPath(1, 1));
-        node.files.init(containerPath(1, 1), 4_711, "java");
+        node.cgroup(containerPath(1, 1));
+        node.init(containerPath(1, 1), 4_711, "java");
         node.sample(model -> model);
         assertTrue(node.openDescriptors() > 0);
         node.sampler.close();

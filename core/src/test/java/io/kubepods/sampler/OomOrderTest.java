@@ -12,35 +12,29 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** In which order the kernel would kill. */
-class OomOrderTest {
-    @TempDir
-    Path directory;
-
-    private SampledNode node;
+class OomOrderTest extends NodeScenario {
 
     @BeforeEach
     void makeNode() throws IOException {
-        node = new SampledNode(directory);
         meminfo("MemTotal: 8388608 kB\nSwapTotal: 0 kB\n");
     }
 
     private void meminfo(String text) throws IOException {
-        Files.writeString(directory.resolve("proc/meminfo"), text);
+        Files.writeString(node.procfs.resolve("meminfo"), text);
     }
 
     private void container(int number, String name) {
         String path = containerPath(number, number);
-        node.files.cgroup(path);
-        node.files.write(path, "pids.current", "1\n");
+        node.cgroup(path);
+        node.write(path, "pids.current", "1\n");
         node.name(uid(number), "pod-" + name, Map.of(id(number), name));
     }
 
     private void process(int container, int pid, int parent, long kilobytes, int adjustment) throws IOException {
         String inContainer = parent == 1 ? "\t1" : "\t7";
-        node.files.process(
+        node.process(
                 containerPath(container, container),
                 pid,
                 new io.kubepods.PlainNode.ProcessFiles("app", parent, pid + inContainer, 100 + pid));
@@ -48,7 +42,7 @@ class OomOrderTest {
     }
 
     private void rewrite(int pid, long kilobytes, int adjustment) throws IOException {
-        Path proc = directory.resolve("proc/" + pid);
+        Path proc = node.procfs.resolve("" + pid);
         Files.writeString(proc.resolve("oom_score_adj"), adjustment + "\n");
         String status = Files.readString(proc.resolve("status")).replaceAll("Vm.*\n", "");
         Files.writeString(
@@ -83,7 +77,7 @@ class OomOrderTest {
         container(1, "shell");
         process(1, 101, 1, 1_000, 985);
         process(1, 111, 101, 2_000_000, 985);
-        node.files.write(containerPath(1, 1), "pids.current", "2\n");
+        node.write(containerPath(1, 1), "pids.current", "2\n");
         container(2, "plain");
         process(2, 102, 1, 1_000_000, 985);
         assertEquals(Map.of("shell", 1, "plain", 2), ranks());
@@ -106,7 +100,7 @@ class OomOrderTest {
         container(1, "agent");
         process(1, 1, 0, 1_000, 985);
         container(2, "hidden");
-        node.files.write(containerPath(2, 2), "cgroup.procs", "0\n");
+        node.write(containerPath(2, 2), "cgroup.procs", "0\n");
         assertEquals(Map.of("agent", 0, "hidden", 0), ranks());
     }
 

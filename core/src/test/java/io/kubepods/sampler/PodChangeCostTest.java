@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
+import io.kubepods.SimulatedNode;
 import io.kubepods.kernel.Inotify;
 import io.kubepods.kernel.KernelFiles;
-import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.node.PodState;
@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,14 +33,11 @@ class PodChangeCostTest {
     private static final int PODS = 30;
     private static final int JOB = 99;
 
-    @TempDir
-    Path directory;
-
     private final Map<String, Pod> pods = new HashMap<>();
     private final List<String> changes = new ArrayList<>();
     private final Set<String> lookedUp = new TreeSet<>();
     private final Set<String> read = new TreeSet<>();
-    private long now;
+    private final SimulatedNode node;
 
     private final PodSource source = new PodSource() {
         @Override
@@ -64,19 +62,21 @@ class PodChangeCostTest {
         }
     };
 
+    PodChangeCostTest(@TempDir Path directory) {
+        node = new SimulatedNode(directory);
+    }
+
     @Test
     void otherPodsAreNeitherNamedNorReadAgain() {
-        PlainNode node = new PlainNode(directory);
         for (int pod = 0; pod < PODS; pod++) {
-            start(node, pod);
+            start(pod);
         }
-        PosixFiles posix = new PosixFiles();
-        KernelFiles files = (file, offset, into) -> {
+        UnaryOperator<KernelFiles> files = real -> (file, offset, into) -> {
             read.add(file.toString());
-            return posix.read(file, offset, into);
+            return real.read(file, offset, into);
         };
         Inotify watches = Objects.requireNonNull(Inotify.open().watches());
-        try (NodeSampler sampler = new NodeSampler(posix, files, node.cgroupfs, node.procfs, source, () -> now)) {
+        try (NodeSampler sampler = node.samplerBuilder().files(files).build(source)) {
             sampler.watch(watches);
             ticks(sampler, 15);
             List<Integer> revisions = revisions(sampler);
@@ -84,7 +84,7 @@ class PodChangeCostTest {
             Set<String> readAnyway = Set.copyOf(read);
             lookedUp.clear();
 
-            start(node, JOB);
+            start(JOB);
             ticks(sampler, 3);
             assertTrue(read.contains(node.cgroupfs.resolve(containerPath(JOB, JOB)) + "/memory.events"));
             node.remove(podPath(JOB));
@@ -102,7 +102,7 @@ class PodChangeCostTest {
         }
     }
 
-    private void start(PlainNode node, int pod) {
+    private void start(int pod) {
         String path = containerPath(pod, pod);
         node.cgroup(path);
         PlainNode.upwards(path).forEach(node::writeEvents);
@@ -113,10 +113,7 @@ class PodChangeCostTest {
 
     private void ticks(NodeSampler sampler, int count) {
         read.clear();
-        for (int i = 0; i < count; i++) {
-            now += 1_000_000_000L;
-            sampler.tick();
-        }
+        node.ticks(sampler, count);
     }
 
     private static List<Integer> revisions(NodeSampler sampler) {

@@ -1,15 +1,13 @@
 package io.kubepods.sampler;
 
 import io.kubepods.OpenDescriptors;
-import io.kubepods.PlainNode;
+import io.kubepods.SimulatedNode;
 import io.kubepods.cgroup.HeapCapacity;
 import io.kubepods.kernel.Errno;
 import io.kubepods.kernel.ErrorCounts;
 import io.kubepods.kernel.ErrorCounts.Kind;
 import io.kubepods.kernel.Inotify;
-import io.kubepods.kernel.KernelDirectories;
 import io.kubepods.kernel.KernelFile;
-import io.kubepods.kernel.KernelFiles;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.NodeStatus;
 import io.kubepods.kubelet.Pod;
@@ -33,19 +31,16 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A node in plain files with its sampler. The test sets the clock and the pods' names. */
-public final class SampledNode implements PodSource {
+/** A simulated node with one sampler, whose reads it records and fails. The test sets the pods' names. */
+public final class SampledNode extends SimulatedNode implements PodSource {
     static final Set<Extra> CADVISOR =
             Set.of(Extra.ALL_OF_OTHER_CGROUPS, Extra.DISKS, Extra.DISKS_OF_PODS, Extra.INTERFACES);
 
-    private static final long SECOND = 1_000_000_000L;
-
-    public final PlainNode files;
-    final PosixFiles posix = new PosixFiles();
     /** Shared, because a user may have only 128. {@code -Dkubepods.unwatched=true} disables inotify, so that all files are read each time. */
     private static final Inotify.Opened WATCHES = Inotify.open();
 
-    public final NodeSampler sampler;
+    public NodeSampler sampler;
+    PosixFiles posix;
     public final Map<String, Pod> pods = new HashMap<>();
     public final List<String> reads = new ArrayList<>();
     /** A cgroup that is removed when one of its files is read; "" for none. */
@@ -62,40 +57,49 @@ public final class SampledNode implements PodSource {
 
     private NodeStatus status = NodeStatus.UNKNOWN;
     public long generation;
-    public long now = Long.MAX_VALUE - 5 * SECOND; // tests the overflow of nanoTime
-    private final Path directory;
 
     public SampledNode(Path directory) {
-        this(directory, new HeapCapacity(Long.MAX_VALUE));
+        super(directory);
+        clock.setNanos(Long.MAX_VALUE - 5_000_000_000L); // tests the overflow of nanoTime
+        start(Long.MAX_VALUE);
     }
 
-    public SampledNode(Path directory, HeapCapacity room) {
-        this.directory = directory;
-        files = new PlainNode(directory);
-        KernelFiles recording = (file, offset, into) -> {
-            String path = relative(file);
-            reads.add(path);
-            beforeRead.run();
-            if (!goesWhenRead.isEmpty() && path.startsWith("cgroup/" + goesWhenRead + "/")) {
-                if (Files.exists(files.cgroupfs.resolve(goesWhenRead))) {
-                    files.remove(goesWhenRead);
-                }
-                return -Errno.ENODEV; // plain files do not return this
-            }
-            if (!unreadable.isEmpty() && path.startsWith("cgroup/" + unreadable + "/")) {
-                return -Errno.EMFILE;
-            }
-            return posix.read(file, offset, into);
-        };
-        KernelDirectories directories = (which, each) -> isBlind ? -Errno.EMFILE : posix.list(which, each);
-        sampler = new NodeSampler(posix, recording, directories, files.cgroupfs, files.procfs, this, () -> now, room);
+    public void restart() {
+        restart(Long.MAX_VALUE);
+    }
+
+    /** Replaces the sampler by a new one, whose heap has room for this many pods and containers. */
+    public void restart(long room) {
+        sampler.close();
+        reads.clear();
+        start(room);
+    }
+
+    private void start(long room) {
+        SamplerBuilder builder = samplerBuilder().room(new HeapCapacity(room));
+        posix = builder.posix;
+        sampler = builder.files(real -> this::read)
+                .directories(real -> (which, each) -> isBlind ? -Errno.EMFILE : real.list(which, each))
+                .build(this);
         if (!Boolean.getBoolean("kubepods.unwatched")) {
             sampler.watch(Objects.requireNonNull(WATCHES.watches(), "no inotify: fs.inotify.max_user_instances"));
         }
     }
 
-    private String relative(KernelFile file) {
-        return file.toString().substring(directory.toString().length() + 1).replace("sys/fs/", "");
+    private int read(KernelFile file, long offset, byte[] into) {
+        String path = file.toString().substring(root.toString().length() + 1).replace("sys/fs/", "");
+        reads.add(path);
+        beforeRead.run();
+        if (!goesWhenRead.isEmpty() && path.startsWith("cgroup/" + goesWhenRead + "/")) {
+            if (Files.exists(cgroupfs.resolve(goesWhenRead))) {
+                remove(goesWhenRead);
+            }
+            return -Errno.ENODEV; // plain files do not return this
+        }
+        if (!unreadable.isEmpty() && path.startsWith("cgroup/" + unreadable + "/")) {
+            return -Errno.EMFILE;
+        }
+        return posix.read(file, offset, into);
     }
 
     @Override
@@ -110,20 +114,19 @@ public final class SampledNode implements PodSource {
 
     /** Adds a pod with containers by id. A name that ends in ~ is that of an earlier instance. */
     public void name(String uid, String name, Map<String, String> containers) {
+        put(uid, name, named(containers), Pod.Info.UNKNOWN);
+    }
+
+    private static Map<String, Pod.Container> named(Map<String, String> containers) {
         Map<String, Pod.Container> named = new HashMap<>();
         containers.forEach((id, container) -> named.put(
                 id, new Pod.Container(container.replace("~", ""), !container.endsWith("~"), "", "", "", null, 0)));
-        pods.put(uid, new Pod(uid, "shop", name, named, Pod.Info.UNKNOWN));
-        generation++;
+        return named;
     }
 
     /** Adds a pod with one container in its spec. */
     public void onlyContainer(String uid, String name, String id, String container) {
-        put(
-                uid,
-                name,
-                Map.of(id, new Pod.Container(container, true, "", "", "", null, 0)),
-                PodText.info("Burstable", container, false, null));
+        put(uid, name, named(Map.of(id, container)), PodText.info("Burstable", container, false, null));
     }
 
     private void put(String uid, String name, Map<String, Pod.Container> containers, Pod.Info info) {
@@ -133,13 +136,11 @@ public final class SampledNode implements PodSource {
 
     /** Adds a pod with its complete spec, and containers by id. */
     public void spec(String uid, String name, PodSpec spec, Map<String, String> containers) {
-        Map<String, Pod.Container> named = new HashMap<>();
-        containers.forEach((id, container) -> named.put(id, new Pod.Container(container, true, "", "", "", null, 0)));
-        put(
-                uid,
-                name,
-                named,
-                new Pod.Info("", "", false, null, PodResources.of(spec), spec, false, Workload.NONE, Map.of()));
+        put(uid, name, named(containers), info(spec, false));
+    }
+
+    private static Pod.Info info(PodSpec spec, boolean hasEnded) {
+        return new Pod.Info("", "", hasEnded, null, PodResources.of(spec), spec, hasEnded, Workload.NONE, Map.of());
     }
 
     @Override
@@ -165,11 +166,7 @@ public final class SampledNode implements PodSource {
 
     /** Adds a pod that has succeeded or failed. */
     void ended(String uid, String name) {
-        put(
-                uid,
-                name,
-                Map.of(),
-                new Pod.Info("", "", true, null, PodResources.NONE, PodSpec.NONE, true, Workload.NONE, Map.of()));
+        put(uid, name, Map.of(), info(PodSpec.NONE, true));
     }
 
     /** Adds a pod with a QoS class in its status. */
@@ -184,13 +181,16 @@ public final class SampledNode implements PodSource {
 
     /** Runs a tick one second later. */
     public void tick() {
-        now += SECOND;
-        sampler.tick();
+        ticks(1);
+    }
+
+    public void ticks(int count) {
+        ticks(sampler, count);
     }
 
     /** Takes a sample one second later. */
     public <R> R sample(Function<NodeModel, R> look) {
-        now += SECOND;
+        clock.advanceSeconds(1);
         return sampler.sample(look);
     }
 
@@ -240,7 +240,7 @@ public final class SampledNode implements PodSource {
     }
 
     long openDescriptors() {
-        return OpenDescriptors.under(directory);
+        return OpenDescriptors.under(root);
     }
 
     /** Returns the agent's own count. */

@@ -21,50 +21,42 @@ import io.kubepods.kubelet.ResourceAmounts;
 import io.kubepods.kubelet.Resources;
 import io.kubepods.node.ContainerState;
 import java.math.BigDecimal;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A pod whose CPU limit is lower than its containers' limits together. The counts are from Linux 6.12 with one CPU, over five seconds. */
-class SharedCpuLimitTest {
+class SharedCpuLimitTest extends NodeScenario {
     private static final String POD = podPath(1);
     private static final String API = containerPath(1, 1);
     private static final String LOG = containerPath(1, 2);
     private static final double EXACT = 1e-9;
 
-    @TempDir
-    Path directory;
-
-    private SampledNode node;
-
     @BeforeEach
     void makeNode() {
-        node = new SampledNode(directory);
-        node.files.cgroup(API);
-        node.files.cgroup(LOG);
+        node.cgroup(API);
+        node.cgroup(LOG);
         node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log"));
     }
 
     private void cgroup(String path, String cpuMax) {
-        node.files.write(path, "cpu.max", cpuMax + "\n");
+        node.write(path, "cpu.max", cpuMax + "\n");
         counts(path, 0, 0, 0, 0);
     }
 
     private void counts(String path, long periods, long throttled, long throttledMicros, long localMicros) {
-        node.files.write(
+        node.write(
                 path,
                 "cpu.stat",
                 "usage_usec 1\nuser_usec 1\nsystem_usec 0\nnr_periods " + periods + "\nnr_throttled " + throttled
                         + "\nthrottled_usec " + throttledMicros + "\nnr_bursts 0\nburst_usec 0\n");
-        node.files.write(path, "cpu.stat.local", "throttled_usec " + localMicros + "\n");
+        node.write(path, "cpu.stat.local", "throttled_usec " + localMicros + "\n");
     }
 
     private void afterFiveSeconds() {
-        node.now += 4_000_000_000L;
+        node.clock.advanceSeconds(4);
         node.tick();
     }
 
@@ -95,12 +87,12 @@ class SharedCpuLimitTest {
         cgroup(POD, "50000 100000");
         cgroup(API, "100000 100000");
         cgroup(LOG, "100000 100000");
-        node.now = 0; // ten seconds later, the next span begins
+        node.clock.setNanos(0); // ten seconds later, the next span begins
         node.tick();
         counts(POD, 100, 90, 5_000_000, 5_000_000);
         counts(API, 100, 0, 0, 5_000_000);
         counts(LOG, 100, 0, 0, 0);
-        node.now += 9_000_000_000L;
+        node.clock.advanceSeconds(9);
         node.tick();
 
         assertEquals(0.9f, lastSpan("api"));
@@ -204,13 +196,13 @@ class SharedCpuLimitTest {
         cgroup(POD, "50000 100000");
         cgroup(API, "100000 100000");
         cgroup(LOG, "100000 100000");
-        node.files.write(API, "memory.current", "1048576\n");
-        node.files.write(API, "memory.stat", "anon 1048576\ninactive_file 0\nactive_file 0\n");
+        node.write(API, "memory.current", "1048576\n");
+        node.write(API, "memory.stat", "anon 1048576\ninactive_file 0\nactive_file 0\n");
         for (int i = 0; i < 130; i++) {
             counts(POD, 50L * i, 45L * i, 2_500_000L * i, 2_500_000L * i);
             counts(API, 50L * i, throttledByOwn * i, 0, 2_500_000L * i);
             counts(LOG, 50L * i, 0, 0, 0);
-            node.now += 5_000_000_000L;
+            node.clock.advanceSeconds(5);
             node.tick();
         }
         return container("api").pod().recommendations().get(0);
@@ -248,11 +240,11 @@ class SharedCpuLimitTest {
 
     @Test
     void explainSaysThatThePodIsNearItsOtherLimits() {
-        node.files.write(POD, "pids.current", "4090\n");
-        node.files.write(POD, "pids.max", "4096\n");
-        node.files.write(POD, "memory.current", "20824064\n");
-        node.files.write(POD, "memory.stat", "inactive_file 0\n");
-        node.files.write(POD, "memory.max", "20971520\n");
+        node.write(POD, "pids.current", "4090\n");
+        node.write(POD, "pids.max", "4096\n");
+        node.write(POD, "memory.current", "20824064\n");
+        node.write(POD, "memory.stat", "inactive_file 0\n");
+        node.write(POD, "memory.max", "20971520\n");
         assertEquals(
                 List.of(
                         "pod pod_memory_near_limit: at 99 % of the pod's memory limit of 20Mi",
@@ -269,7 +261,7 @@ class SharedCpuLimitTest {
         node.tick();
         assertFalse(container("api").pod().isCpuLimitShared());
 
-        node.files.write(LOG, "cpu.max", "20000 100000\n");
+        node.write(LOG, "cpu.max", "20000 100000\n");
         node.tick();
         assertTrue(container("api").pod().isCpuLimitShared());
     }

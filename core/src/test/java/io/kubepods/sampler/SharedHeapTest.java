@@ -7,34 +7,31 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
-import io.kubepods.cgroup.HeapCapacity;
 import io.kubepods.kubelet.Pod;
-import io.kubepods.oom.OomNode;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The heap has room for two pods and five containers. */
-class SharedHeapTest {
-    private final OomNode oom;
+class SharedHeapTest extends NodeScenario {
 
-    SharedHeapTest(@TempDir Path directory) {
-        oom = new OomNode(directory, new HeapCapacity(7));
+    @BeforeEach
+    void limitHeap() {
+        node.restart(7);
     }
 
     private void run(String namespace, int pod, int containers) {
         Map<String, Pod.Container> named = new HashMap<>();
         for (int i = 0; i < containers; i++) {
             int number = 10 * pod + i;
-            oom.node.files.init(oom.container(pod, number, "max", "20971520"), 300 + number, "java");
+            node.init(oom.container(pod, number, "max", "20971520"), 300 + number, "java");
             named.put(id(number), new Pod.Container("c" + i, true, "", "", "", null, 0));
         }
-        oom.node.pods.put(uid(pod), new Pod(uid(pod), namespace, namespace, named, Pod.Info.UNKNOWN));
-        oom.node.generation++;
+        node.pods.put(uid(pod), new Pod(uid(pod), namespace, namespace, named, Pod.Info.UNKNOWN));
+        node.generation++;
         oom.settle();
     }
 
@@ -50,18 +47,18 @@ class SharedHeapTest {
         run("ci", 1, 8);
         killAllInCi();
         run("bank", 2, 2);
-        Set<String> shown = Set.copyOf(oom.node.shown().keySet());
+        Set<String> shown = Set.copyOf(node.shown().keySet());
         assertTrue(shown.containsAll(Set.of("bank/bank/c0", "bank/bank/c1")), shown::toString);
         oom.ticks(70);
-        assertEquals(shown, oom.node.shown().keySet());
-        assertEquals(10 - shown.size(), oom.node.sampler.status().containersLeftOut());
+        assertEquals(shown, node.shown().keySet());
+        assertEquals(10 - shown.size(), node.sampler.status().containersLeftOut());
 
         oom.ownLimit(containerPath(2, 20), 1);
         killAllInCi();
-        assertEquals("2 container_limit=1", oom.shown().get("bank/c0"));
+        assertEquals("2 container_limit=1", oom.shown("bank/c0"));
         oom.remove(PlainNode.podPath(2));
         oom.ticks(15);
-        assertEquals("34 container_limit=17", oom.shown().get("kubepods"));
-        assertEquals(6, oom.node.shown().size());
+        assertEquals("34 container_limit=17", oom.shown("kubepods"));
+        assertEquals(6, node.shown().size());
     }
 }

@@ -9,7 +9,6 @@ import io.kubepods.Seed;
 import io.kubepods.cgroup.Value;
 import io.kubepods.node.ContainerState;
 import io.kubepods.throttling.ThrottleWindow;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -19,28 +18,22 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Counters rise at random, are reset, or cannot be read for a while. The result must match what happened, without spikes. */
-class ThrottlingStormTest {
+class ThrottlingStormTest extends NodeScenario {
     private static final int CONTAINERS = 4;
     private static final long MINUTE = 60;
-
-    @TempDir
-    Path directory;
 
     private final Random random = Seed.random(ThrottlingStormTest.class);
     private final Map<String, long[]> counts = new HashMap<>();
     private final Map<String, Deque<long[]>> minute = new HashMap<>();
     private final Map<String, Long> stalled = new HashMap<>();
-    private SampledNode node;
     private long second;
 
     @BeforeEach
     void makeNode() {
-        node = new SampledNode(directory);
         for (int i = 1; i <= CONTAINERS; i++) {
-            node.files.cgroup(containerPath(1, i));
+            node.cgroup(containerPath(1, i));
             quota(containerPath(1, i));
         }
         quota(podPath(1));
@@ -48,7 +41,7 @@ class ThrottlingStormTest {
     }
 
     private void quota(String path) {
-        node.files.write(path, "cpu.max", "20000 100000\n");
+        node.write(path, "cpu.max", "20000 100000\n");
         counts.put(path, new long[4]);
         minute.put(path, new ArrayDeque<>());
         write(path);
@@ -59,8 +52,8 @@ class ThrottlingStormTest {
         String text = at == null
                 ? ""
                 : "usage_usec 1\nnr_periods " + at[0] + "\nnr_throttled " + at[1] + "\nthrottled_usec " + at[2] + "\n";
-        node.files.write(path, "cpu.stat", text);
-        node.files.write(path, "cpu.stat.local", "throttled_usec " + (at == null ? 0 : at[3]) + "\n");
+        node.write(path, "cpu.stat", text);
+        node.write(path, "cpu.stat.local", "throttled_usec " + (at == null ? 0 : at[3]) + "\n");
     }
 
     /** Runs a cgroup for one second, and notes what the window must contain. */
@@ -98,9 +91,9 @@ class ThrottlingStormTest {
             runOneSecond(podPath(1));
             node.tick();
             if (random.nextInt(5) == 0) {
-                long before = node.now;
+                long before = node.clock.nanos();
                 node.sampler.sample(model -> model);
-                assertEquals(before, node.now);
+                assertEquals(before, node.clock.nanos());
             }
             check();
         }

@@ -13,24 +13,18 @@ import io.kubepods.cgroup.Value;
 import io.kubepods.node.ContainerState;
 import io.kubepods.node.PodState;
 import io.kubepods.throttling.ThrottleWindow;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Twelve cases in which the kernel's throttling counters are misleading, each with values from a real kernel. */
-class ThrottlingTrapsTest {
+class ThrottlingTrapsTest extends NodeScenario {
     private static final String POD = podPath(1);
     private static final String API = containerPath(1, 1);
     private static final String LOG = containerPath(1, 2);
     private static final double EXACT = 1e-9;
 
-    @TempDir
-    Path directory;
-
-    private SampledNode node;
     private final long[] pod = new long[3];
     private final long[] api = new long[3];
     private long apiStalled;
@@ -39,8 +33,7 @@ class ThrottlingTrapsTest {
     /** Creates a pod with one container, both with a quota of 20 ms in 100 ms. */
     @BeforeEach
     void makeNode() {
-        node = new SampledNode(directory);
-        node.files.cgroup(API);
+        node.cgroup(API);
         node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log"));
         quota(POD, "20000 100000");
         quota(API, "20000 100000");
@@ -49,19 +42,19 @@ class ThrottlingTrapsTest {
     }
 
     private void quota(String cgroup, String cpuMax) {
-        node.files.write(cgroup, "cpu.max", cpuMax + "\n");
+        node.write(cgroup, "cpu.max", cpuMax + "\n");
     }
 
     private void write() {
         stat(POD, pod);
         stat(API, api);
         if (hasLocal) {
-            node.files.write(API, "cpu.stat.local", "throttled_usec " + apiStalled + "\n");
+            node.write(API, "cpu.stat.local", "throttled_usec " + apiStalled + "\n");
         }
     }
 
     private void stat(String cgroup, long[] counts) {
-        node.files.write(
+        node.write(
                 cgroup,
                 "cpu.stat",
                 "usage_usec 1\nuser_usec 1\nsystem_usec 0\nnr_periods " + counts[0] + "\nnr_throttled " + counts[1]
@@ -220,13 +213,12 @@ class ThrottlingTrapsTest {
 
     private void withoutLocal() {
         hasLocal = false;
-        node.files.remove(API + "/cpu.stat.local");
+        node.remove(API + "/cpu.stat.local");
         anotherAgent();
     }
 
     private void anotherAgent() {
-        node = new SampledNode(directory);
-        node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log"));
+        node.restart();
         node.sample(model -> model);
     }
 
@@ -261,15 +253,11 @@ class ThrottlingTrapsTest {
         add(pod, 1_000, 1_000, 90_000_000);
         add(api, 1_000, 1_000, 80_000_000);
         write();
-        for (int i = 0; i < 4; i++) {
-            node.tick();
-        }
-        node.files.cgroup(LOG);
+        node.ticks(4);
+        node.cgroup(LOG);
         quota(LOG, "20000 100000");
         stat(LOG, new long[] {0, 0, 0});
-        for (int i = 0; i < 4; i++) {
-            node.tick();
-        }
+        node.ticks(4);
         assertEquals(
                 0, Objects.requireNonNull(node.shown().get("shop/shop-0/log")).stalledMicros());
         stat(LOG, new long[] {10, 10, 300_000});
@@ -306,15 +294,15 @@ class ThrottlingTrapsTest {
     @Test
     void trap10CrunsTwoLevelsAreOneLimit() {
         String inner = API + "/container";
-        node.files.cgroup(inner);
+        node.cgroup(inner);
         quota(inner, "20000 100000");
         stat(inner, new long[] {0, 0, 0});
-        node.files.write(inner, "cpu.stat.local", "throttled_usec 0\n");
+        node.write(inner, "cpu.stat.local", "throttled_usec 0\n");
         node.sample(model -> model);
         node.tick();
         for (int i = 1; i <= 5; i++) {
             stat(inner, new long[] {10L * i, 10L * i, 790_000L * i});
-            node.files.write(inner, "cpu.stat.local", "throttled_usec " + 800_000L * i + "\n");
+            node.write(inner, "cpu.stat.local", "throttled_usec " + 800_000L * i + "\n");
             second(10, 10, 10_000, 20_000);
         }
         assertEquals(50, api().throttling(CpuStat.NR_THROTTLED));
@@ -326,7 +314,7 @@ class ThrottlingTrapsTest {
     @Test
     void trap10AQuotaThatChangesSidesIsNoSpike() {
         String inner = API + "/container";
-        node.files.cgroup(inner);
+        node.cgroup(inner);
         quota(inner, "20000 100000");
         stat(inner, new long[] {990, 890, 9_000_000});
         add(api, 1_000, 900, 70_000_000);
@@ -346,7 +334,7 @@ class ThrottlingTrapsTest {
         assertEquals(19 / 20.0, apisWindow().ratio(), EXACT);
         stat(inner, new long[] {3, 2, 100});
         assertArrayEquals(new long[] {3, 2, 100}, ofApi(), "the kernel has reset the counters");
-        node.files.write(inner, "cpu.stat", "");
+        node.write(inner, "cpu.stat", "");
         assertEquals(Value.ABSENT, api().throttling(CpuStat.NR_PERIODS));
     }
 
@@ -366,7 +354,7 @@ class ThrottlingTrapsTest {
         write();
         node.tick();
         String inner = API + "/container";
-        node.files.cgroup(inner);
+        node.cgroup(inner);
         quota(inner, "20000 100000");
         stat(inner, new long[] {3, 3, 500_000});
         node.tick();
@@ -379,7 +367,7 @@ class ThrottlingTrapsTest {
     /** A task stops when it returns to user mode, so it may use more than the quota. The real usage is exported. */
     @Test
     void trap11UsageAboveTheLimitIsNotCutOff() {
-        node.files.write(
+        node.write(
                 API,
                 "cpu.stat",
                 "usage_usec 990000\nuser_usec 1\nsystem_usec 989999\nnr_periods 10\nnr_throttled 1\nthrottled_usec 5\n");
@@ -434,11 +422,11 @@ class ThrottlingTrapsTest {
         for (int i = 0; i < 3; i++) {
             second(10, 9, 700_000, 700_000);
         }
-        node.files.remove(API);
-        node.files.cgroup(LOG);
+        node.remove(API);
+        node.cgroup(LOG);
         quota(LOG, "20000 100000");
         stat(LOG, new long[] {10, 10, 800_000});
-        node.files.write(LOG, "cpu.stat.local", "throttled_usec 800000\n");
+        node.write(LOG, "cpu.stat.local", "throttled_usec 800000\n");
         node.name(uid(1), "shop-0", Map.of(id(2), "api"));
         api(); // a scrape reads it first
         node.tick();
@@ -466,7 +454,7 @@ class ThrottlingTrapsTest {
     @Test
     void countsTheFirstSecondOfANewPod() {
         String other = podPath(2);
-        node.files.cgroup(containerPath(2, 3));
+        node.cgroup(containerPath(2, 3));
         quota(other, "20000 100000");
         stat(other, new long[] {10, 7, 500_000});
         node.tick();
@@ -486,12 +474,10 @@ class ThrottlingTrapsTest {
     void controllerSwitchedOnLater() {
         quota(POD, "max 100000");
         hasLocal = false;
-        node.files.write(API, "cpu.stat", "usage_usec 1\n");
-        node.files.delete(API, "cpu.stat.local");
+        node.write(API, "cpu.stat", "usage_usec 1\n");
+        node.delete(API, "cpu.stat.local");
         anotherAgent();
-        for (int i = 0; i < 3; i++) {
-            node.tick();
-        }
+        node.ticks(3);
         hasLocal = true;
         second(0, 0, 0, 0);
         second(10, 10, 800_000, 800_000);

@@ -4,17 +4,15 @@ import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.podPath;
 
 import io.kubepods.PlainNode;
+import io.kubepods.SimulatedNode;
 import io.kubepods.kernel.KernelFiles;
-import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.node.NodeModel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -57,20 +55,16 @@ public class TickBenchmark {
             oom_group_kill 1
             """;
 
-    private final PosixFiles posix = new PosixFiles();
-    private Path directory = Path.of("");
-    private PlainNode node;
-    private NodeSampler sampler = sampler(posix);
-    private NodeSampler ofMemory = sampler(posix);
+    private SimulatedNode node;
+    private NodeSampler sampler;
+    private NodeSampler ofMemory;
     private byte[][] cpuStats = {};
     private final byte[] memoryEvents = MEMORY_EVENTS.getBytes(StandardCharsets.US_ASCII);
     private int ticks;
-    private long now;
 
     @Setup
     public void makeNode() throws IOException {
-        directory = Files.createTempDirectory("tick-benchmark");
-        node = new PlainNode(directory);
+        node = new SimulatedNode(Files.createTempDirectory("tick-benchmark"));
         for (int pod = 0; pod < PODS; pod++) {
             for (int container = 0; container < 3; container++) {
                 write(containerPath(pod, 10 * pod + container));
@@ -81,14 +75,15 @@ public class TickBenchmark {
         for (int i = 0; i < cpuStats.length; i++) {
             cpuStats[i] = CPU_STAT.formatted(10 * i, 5 * i, 250_000 * i).getBytes(StandardCharsets.US_ASCII);
         }
-        KernelFiles throttled = (file, offset, into) -> file.name().equals("cpu.stat")
-                ? copy(cpuStats[ticks % cpuStats.length], posix.read(file, offset, into), into)
-                : posix.read(file, offset, into);
+        UnaryOperator<KernelFiles> throttled =
+                real -> (file, offset, into) -> file.name().equals("cpu.stat")
+                        ? copy(cpuStats[ticks % cpuStats.length], real.read(file, offset, into), into)
+                        : real.read(file, offset, into);
         KernelFiles memory = (file, offset, into) -> file.name().equals("cpu.stat")
                 ? copy(cpuStats[ticks % cpuStats.length], 0, into)
                 : copy(memoryEvents, 0, into);
-        sampler = sampler(throttled);
-        ofMemory = sampler(memory);
+        sampler = node.samplerBuilder().files(throttled).build(PodSource.NONE);
+        ofMemory = node.samplerBuilder().files(real -> memory).build(PodSource.NONE);
     }
 
     private void write(String path) {
@@ -109,10 +104,6 @@ public class TickBenchmark {
         }
         System.arraycopy(text, 0, into, 0, text.length);
         return text.length;
-    }
-
-    private NodeSampler sampler(KernelFiles files) {
-        return new NodeSampler(posix, files, node.cgroupfs, node.procfs, PodSource.NONE, () -> now);
     }
 
     @Benchmark
@@ -136,16 +127,12 @@ public class TickBenchmark {
 
     private void advance() {
         ticks++;
-        now += 1_000_000_000L;
+        node.clock.advanceSeconds(1);
     }
 
     @TearDown
-    public void removeNode() throws IOException {
-        try (Stream<Path> all = Files.walk(directory)) {
-            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
+    public void removeNode() {
+        PlainNode.deleteTree(node.root);
     }
 
     @Test

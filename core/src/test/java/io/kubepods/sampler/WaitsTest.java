@@ -13,30 +13,23 @@ import io.kubepods.PlainNode;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.node.Measurements;
 import io.kubepods.node.Reclaim;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What ticks alone find out about waits and memory limits, and what they read for it. */
-class WaitsTest {
+class WaitsTest extends NodeScenario {
     private static final String DB = containerPath(1, 1);
     private static final String IDLE = containerPath(2, 2);
     private static final long PAGE = PosixFiles.pageSize();
 
-    @TempDir
-    Path directory;
-
-    private SampledNode node;
     private final Map<String, Long> counters = new HashMap<>();
 
     @BeforeEach
     void makeNode() {
-        node = new SampledNode(directory);
         create(DB);
         create(IDLE);
         node.name(uid(1), "db-0", Map.of(id(1), "db", id(3), "new"));
@@ -45,9 +38,9 @@ class WaitsTest {
     }
 
     private void create(String container) {
-        node.files.cgroup(container);
-        node.files.write(container, "memory.current", (47 << 20) + "\n");
-        node.files.write(container, "memory.max", (48 << 20) + "\n");
+        node.cgroup(container);
+        node.write(container, "memory.current", (47 << 20) + "\n");
+        node.write(container, "memory.max", (48 << 20) + "\n");
         waitFor(container, "io.pressure", 0);
         waitFor(container, "memory.pressure", 0);
         PlainNode.upwards(container).forEach(cgroup -> hit(cgroup, 0));
@@ -61,20 +54,19 @@ class WaitsTest {
     private void waitFor(String container, String file, long micros) {
         for (String cgroup : PlainNode.upwards(container)) {
             String line = " avg10=0.00 avg60=0.00 avg300=0.00 total=" + add(cgroup + file, micros) + "\n";
-            node.files.write(cgroup, file, "some" + line + "full" + line);
+            node.write(cgroup, file, "some" + line + "full" + line);
         }
     }
 
     private void hit(String limit, long times) {
-        node.files.write(limit, "memory.events.local", "high 0\nmax " + add(limit + "local", times) + "\n");
+        node.write(limit, "memory.events.local", "high 0\nmax " + add(limit + "local", times) + "\n");
         PlainNode.upwards(limit)
-                .forEach(cgroup ->
-                        node.files.write(cgroup, "memory.events", "high 0\nmax " + add(cgroup, times) + "\n"));
+                .forEach(cgroup -> node.write(cgroup, "memory.events", "high 0\nmax " + add(cgroup, times) + "\n"));
     }
 
     private void reread(String container, long pages) {
         long all = add(container + "pages", pages);
-        node.files.write(
+        node.write(
                 container,
                 "memory.stat",
                 "active_file 0\ninactive_file " + (46 << 20) + "\npgsteal " + 2 * all + "\nworkingset_refault_file "
@@ -84,7 +76,7 @@ class WaitsTest {
     /** The database uses some CPU time in each second. */
     private void seconds(int count, Runnable each) {
         for (int i = 0; i < count; i++) {
-            node.files.write(DB, "cpu.stat", PlainNode.cpuStat(add("usage", 1_000), 0, 0, 0));
+            node.write(DB, "cpu.stat", PlainNode.cpuStat(add("usage", 1_000), 0, 0, 0));
             each.run();
             node.tick();
         }
@@ -196,7 +188,7 @@ class WaitsTest {
     @Test
     void withoutPressureFilesWaitsAreUnknownAndRereadingIsSeen() {
         for (String file : List.of("io.pressure", "memory.pressure")) {
-            PlainNode.upwards(DB).forEach(cgroup -> node.files.delete(cgroup, file));
+            PlainNode.upwards(DB).forEach(cgroup -> node.delete(cgroup, file));
         }
         seconds(90, () -> {
             hit(DB, 100);

@@ -8,42 +8,34 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kubepods.cgroup.Value;
-import io.kubepods.sampler.SampledNode;
-import java.nio.file.Path;
+import io.kubepods.sampler.NodeScenario;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Stalled time of a container is what the kernel has counted since its start, in any order of files, errors and restarts. */
-class StalledTimeTest {
+class StalledTimeTest extends NodeScenario {
     private static final String POD = podPath(1);
     private static final String API = containerPath(1, 1);
     private static final String INNER = API + "/container";
     private static final String LOG = containerPath(1, 2);
 
-    @TempDir
-    Path directory;
-
-    private SampledNode node;
-
     @BeforeEach
     void makeNode() {
-        node = new SampledNode(directory);
         node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log"));
         limited(POD);
     }
 
     /** A new cgroup with a quota. */
     private void limited(String cgroup) {
-        node.files.cgroup(cgroup);
-        node.files.write(cgroup, "cpu.max", "20000 100000\n");
+        node.cgroup(cgroup);
+        node.write(cgroup, "cpu.max", "20000 100000\n");
         booked(cgroup, 0);
     }
 
     private void booked(String cgroup, long micros) {
-        node.files.write(
+        node.write(
                 cgroup,
                 "cpu.stat",
                 "usage_usec 1\nnr_periods " + micros / 80_000 + "\nnr_throttled " + micros / 80_000
@@ -51,7 +43,7 @@ class StalledTimeTest {
     }
 
     private void local(String cgroup, long micros) {
-        node.files.write(cgroup, "cpu.stat.local", "throttled_usec " + micros + "\n");
+        node.write(cgroup, "cpu.stat.local", "throttled_usec " + micros + "\n");
     }
 
     /** The value in a scrape. */
@@ -86,7 +78,7 @@ class StalledTimeTest {
     /** Then cpu.stat and cpu.stat.local have the same time, unless the kernel was adding to it between the two reads. */
     @Test
     void ticksReadOneFileIfThePodHasNoQuota() {
-        node.files.write(POD, "cpu.max", "max 100000\n");
+        node.write(POD, "cpu.max", "max 100000\n");
         limited(API);
         local(API, 0);
         node.tick();
@@ -149,7 +141,7 @@ class StalledTimeTest {
         String other = "kubepods/burstable/pod" + uid(1);
         limited(other);
         booked(other, 5_000_000);
-        node.files.write(other, "cgroup.events", "populated 1\nfrozen 0\n");
+        node.write(other, "cgroup.events", "populated 1\nfrozen 0\n");
         node.tick();
         assertEquals(800_000, stalled("api"));
     }
@@ -158,8 +150,8 @@ class StalledTimeTest {
     @Test
     void before66WhatASliceHoldsIsNotKnown() {
         limited(API);
-        node.files.write(API, "cpu.max", "max 100000\n");
-        node.files.write(POD, "cpu.max", "max 100000\n");
+        node.write(API, "cpu.max", "max 100000\n");
+        node.write(POD, "cpu.max", "max 100000\n");
         limited("kubepods.slice");
         node.tick();
         assertEquals(Value.ABSENT, stalled("api"));
@@ -180,7 +172,7 @@ class StalledTimeTest {
         local(API, 800_000);
         node.tick();
         assertEquals(1_000_000, stalled("api"));
-        node.files.write(API, "cpu.stat.local", "");
+        node.write(API, "cpu.stat.local", "");
         booked(POD, 9_000_000);
         node.tick();
         assertEquals(1_000_000, stalled("api"), "and not for a moment");
@@ -197,7 +189,7 @@ class StalledTimeTest {
         local(INNER, 4_000_000);
         node.tick();
         assertEquals(4_000_000, stalled("api"));
-        node.files.write(INNER, "cpu.stat.local", "");
+        node.write(INNER, "cpu.stat.local", "");
         booked(INNER, 4_800_000);
         node.tick();
         assertEquals(4_000_000, stalled("api"));

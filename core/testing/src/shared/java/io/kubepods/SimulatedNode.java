@@ -7,6 +7,7 @@ import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.sampler.NodeSampler;
 import java.nio.file.Path;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -14,7 +15,7 @@ import java.util.function.UnaryOperator;
  *
  * <p>This class needs {@code core}, whose tests need it. So {@code core} and {@code agent} each compile it with their tests.
  */
-public final class SimulatedNode extends PlainNode {
+public class SimulatedNode extends PlainNode {
     public final SimulatedClock clock = new SimulatedClock();
 
     /** Keeps the files that are already below {@code root}, such as those of a fixture node. */
@@ -54,6 +55,7 @@ public final class SimulatedNode extends PlainNode {
         private KernelFiles files = posix;
         private KernelDirectories directories = posix;
         private HeapCapacity room = HeapCapacity.ofTheHeap();
+        private LongSupplier nanos = clock::nanos;
 
         private SamplerBuilder() {}
 
@@ -72,9 +74,14 @@ public final class SimulatedNode extends PlainNode {
             return this;
         }
 
+        /** Replaces the monotonic clock, for a benchmark of real processes. */
+        public SamplerBuilder clock(LongSupplier real) {
+            nanos = real;
+            return this;
+        }
+
         public NodeSampler build(PodSource pods) {
-            NodeSampler sampler =
-                    new NodeSampler(posix, files, directories, cgroupfs, procfs, pods, clock::nanos, room);
+            NodeSampler sampler = new NodeSampler(posix, files, directories, cgroupfs, procfs, pods, nanos, room);
             sampler.useWallClock(clock::millis);
             sampler.readCommandLinesOn(Runnable::run);
             return sampler;

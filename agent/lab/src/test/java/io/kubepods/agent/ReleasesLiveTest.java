@@ -175,10 +175,7 @@ class ReleasesLiveTest {
 
     private PlainNode nodeWithOnePod() throws IOException {
         PlainNode node = PlainNode.withKubepods(directory.resolve("node"));
-        Files.writeString(
-                Files.createDirectories(node.procfs.resolve("sys/kernel/random"))
-                        .resolve("boot_id"),
-                "the-boot");
+        node.bootId("the-boot");
         Files.writeString(node.procfs.resolve("meminfo"), "MemTotal: 8000000 kB\nMemAvailable: 6000000 kB\n");
         node.add(PlainNode.uid(1), PlainNode.id(1));
         node.oomKills(PlainNode.uid(1), PlainNode.id(1), 0);

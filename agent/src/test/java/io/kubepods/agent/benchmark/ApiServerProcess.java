@@ -2,10 +2,10 @@ package io.kubepods.agent.benchmark;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.PlainNode;
 import io.kubepods.agent.support.BenchmarkNode;
 import io.kubepods.agent.support.RunningJar;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,10 +18,7 @@ final class ApiServerProcess implements AutoCloseable {
     ApiServerProcess(BenchmarkNode node) throws IOException {
         this.node = node;
         Path directory = node.directory();
-        Files.writeString(
-                Files.createDirectories(directory.resolve("proc/sys/kernel/random"))
-                        .resolve("boot_id"),
-                "benchmark\n");
+        new PlainNode(directory).bootId("benchmark");
         server = new ProcessBuilder(
                         ImageJvm.JAVA,
                         "../deploy/StaticApiServer.java",

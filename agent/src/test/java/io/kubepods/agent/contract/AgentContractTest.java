@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.kubepods.agent.Agent;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.exposition.Family;
-import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.kube.Wait;
 import io.kubepods.agent.metrics.AllFamilies;
 import io.kubepods.agent.metrics.MetricSettings;
+import io.kubepods.agent.support.ConfigBuilder;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.report.AdviceReport;
@@ -128,18 +128,12 @@ class AgentContractTest {
         }
     }
 
-    static Config demo() {
-        return new Config(
-                Path.of("/sys/fs/cgroup"),
-                Path.of("/proc"),
-                Path.of("/dev/kmsg"),
-                null,
-                null,
-                new Config.Web(ListenAddress.parse("127.0.0.1:0"), "/metrics", null, false),
-                Duration.ofMillis(200),
-                null,
-                true,
-                new MetricSettings(Map.of("label_app", "app"), Set.of()));
+    private static Config demo() {
+        return new ConfigBuilder(Path.of("/"))
+                .demo()
+                .interval(Duration.ofMillis(200))
+                .metrics(new MetricSettings(Map.of("label_app", "app"), Set.of()))
+                .build();
     }
 
     private static void read(Agent agent) throws IOException, InterruptedException {

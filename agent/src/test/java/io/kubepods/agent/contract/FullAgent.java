@@ -5,17 +5,14 @@ import static io.kubepods.PlainNode.podPath;
 
 import io.kubepods.PlainNode;
 import io.kubepods.agent.Agent;
-import io.kubepods.agent.cli.Config;
-import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.kube.TestApiServer;
-import io.kubepods.agent.metrics.MetricSettings;
-import io.kubepods.agent.pods.PodWatcher;
+import io.kubepods.agent.support.ConfigBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * An agent with every optional feature: names from a file, an API server, a state file and a kernel log. The node's pods show findings
@@ -81,7 +78,6 @@ final class FullAgent implements AutoCloseable {
     final Agent agent;
     final Path stateFile;
     private final PlainNode node;
-    private final Path kmsg;
 
     /** @param directory must be empty */
     FullAgent(Path directory) throws IOException {
@@ -93,33 +89,20 @@ final class FullAgent implements AutoCloseable {
         node.oomKills(ORDER_API.uid(), ORDER_API.id(), 0);
         node.write(containerPath(ORDER_API.uid(), ORDER_API.id()), "memory.max", "67108864\n");
         leaveFiles(PODS.get(1));
-        kmsg = Files.writeString(directory.resolve("kmsg"), "");
+        Files.writeString(node.kmsg, "");
         stateFile = directory.resolve("state.json");
-        Path pods = Files.writeString(
-                directory.resolve("pods.json"),
-                PODS.stream()
-                        .map(Pod::json)
-                        .collect(Collectors.joining(",", "{\"kind\": \"List\", \"items\": [", "]}")));
+        node.writePods(PODS.stream().map(Pod::json), Instant.now());
         Files.writeString(node.procfs.resolve("meminfo"), "MemTotal: 65536 kB\nMemAvailable: 32768 kB\n");
-        Path bootId = node.procfs.resolve("sys/kernel/random/boot_id"); // a state file is valid for one boot only
-        Files.createDirectories(bootId.getParent());
-        Files.writeString(bootId, "00000000-0000-0000-0000-000000000000\n");
+        node.bootId("00000000-0000-0000-0000-000000000000"); // a state file is valid for one boot only
         Path kubepods = node.cgroupfs.resolve("kubepods.slice");
         Files.createDirectory(kubepods.resolve("memory.max"));
         Files.writeString(kubepods.resolve("memory.current"), "much\n");
         server = new TestApiServer(Files.createDirectory(directory.resolve("serviceaccount")));
-        agent = Agent.start(new Config(
-                node.cgroupfs,
-                node.procfs,
-                kmsg,
-                new Config.PodsList(pods, ""),
-                new Config.Kube(
-                        server.inCluster(), "worker-1", PodWatcher.KubeletAccess.NONE, Duration.ofMinutes(10), true),
-                new Config.Web(ListenAddress.parse("127.0.0.1:0"), "/metrics", null, false),
-                Duration.ofMillis(200),
-                stateFile,
-                false,
-                MetricSettings.DEFAULT));
+        agent = Agent.start(new ConfigBuilder(node.root)
+                .podsFile()
+                .kube(server, Duration.ofMinutes(10))
+                .stateFile(stateFile)
+                .build());
     }
 
     /** An earlier container has left files of 64 MiB in a memory volume. */
@@ -131,7 +114,7 @@ final class FullAgent implements AutoCloseable {
 
     /** The kernel kills a process of the container, which has reached its limit. */
     void oom() throws IOException {
-        Files.writeString(kmsg, OOM);
+        Files.writeString(node.kmsg, OOM);
         node.oomKills(ORDER_API.uid(), ORDER_API.id(), 1);
     }
 

@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.Agent;
 import io.kubepods.agent.StateFile;
-import io.kubepods.agent.cli.Config;
-import io.kubepods.agent.http.ListenAddress;
-import io.kubepods.agent.metrics.MetricSettings;
+import io.kubepods.agent.support.ConfigBuilder;
 import io.kubepods.agent.support.Exposition;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,8 +27,7 @@ class ReleasedStateTest {
 
     ReleasedStateTest(@TempDir Path directory) throws IOException {
         node = PlainNode.withKubepods(directory);
-        Path random = Files.createDirectories(node.procfs.resolve("sys/kernel/random"));
-        Files.writeString(random.resolve("boot_id"), "the-boot");
+        node.bootId("the-boot");
         file = Files.copy(Path.of("src/test/resources/state/493012cb.json"), directory.resolve("state.json"));
         written = JSON.readTree(Files.readString(file));
     }
@@ -62,19 +59,10 @@ class ReleasedStateTest {
 
     @Test
     void anAgentServesEveryRecordAndCount() throws Exception {
-        Config.Web web = new Config.Web(ListenAddress.parse("127.0.0.1:0"), "/metrics", null, false);
-        Path noLog = file.resolveSibling("kmsg");
-        try (Agent agent = Agent.start(new Config(
-                node.cgroupfs,
-                node.procfs,
-                noLog,
-                null,
-                null,
-                web,
-                Duration.ofSeconds(10),
-                file,
-                false,
-                MetricSettings.DEFAULT))) {
+        try (Agent agent = Agent.start(new ConfigBuilder(node.root)
+                .interval(Duration.ofSeconds(10))
+                .stateFile(file)
+                .build())) {
             assertEquals(
                     pods(written.at("/ooms/incidents")), pods(get(agent, "oom").path("incidents")));
             assertEquals(

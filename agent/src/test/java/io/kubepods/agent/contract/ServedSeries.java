@@ -6,11 +6,8 @@ import io.kubepods.agent.kube.Wait;
 import io.kubepods.agent.metrics.AllFamilies;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
+import io.kubepods.agent.support.LocalHttp;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -96,9 +93,6 @@ final class ServedSeries {
     }
 
     private static List<Sample> samples(Agent agent) throws IOException, InterruptedException {
-        URI uri = URI.create("http://127.0.0.1:" + agent.address().getPort() + "/metrics");
-        return Exposition.parse(HttpClient.newHttpClient()
-                .send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
-                .body());
+        return Exposition.parse(LocalHttp.body(agent, "/metrics"));
     }
 }

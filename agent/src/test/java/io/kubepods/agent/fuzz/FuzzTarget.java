@@ -3,9 +3,9 @@ package io.kubepods.agent.fuzz;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kubepods.SimulatedNode;
 import io.kubepods.agent.StateFile;
 import io.kubepods.agent.access.WebSecurity;
-import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.http.HttpServer;
 import io.kubepods.agent.http.ListenAddress;
 import io.kubepods.agent.http.Response;
@@ -31,7 +31,6 @@ import io.kubepods.report.PodReport;
 import io.kubepods.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.termination.Terminations;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -46,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Code that reads untrusted bytes, and the checks that must hold for any input. */
@@ -56,8 +56,7 @@ enum FuzzTarget {
         List<byte[]> seeds() throws IOException {
             List<byte[]> seeds = new ArrayList<>();
             AtomicInteger reads = new AtomicInteger();
-            PosixFiles posix = new PosixFiles();
-            scrape(posix, (file, offset, into) -> {
+            scrape(posix -> (file, offset, into) -> {
                 int length = posix.read(file, offset, into);
                 int read = reads.getAndIncrement();
                 if (length >= 0 && read % 7 == 0) {
@@ -77,8 +76,7 @@ enum FuzzTarget {
             }
             int lie = ((input[0] & 0xff) << 8) | (input[1] & 0xff);
             AtomicInteger reads = new AtomicInteger();
-            PosixFiles posix = new PosixFiles();
-            String text = scrape(posix, (file, offset, into) -> {
+            String text = scrape(posix -> (file, offset, into) -> {
                 int read = reads.getAndIncrement();
                 if (read != lie || input.length - 2 >= into.length) {
                     return posix.read(file, offset, into);
@@ -90,8 +88,10 @@ enum FuzzTarget {
             Exposition.parse(text);
         }
 
-        private String scrape(PosixFiles posix, KernelFiles files) throws IOException {
-            try (NodeSampler sampler = sampler(posix, files, pods())) {
+        private String scrape(Function<PosixFiles, KernelFiles> files) throws IOException {
+            SimulatedNode.SamplerBuilder builder = NODE.samplerBuilder();
+            try (NodeSampler sampler =
+                    builder.files(real -> files.apply(builder.posix)).build(pods())) {
                 sampler.tick();
                 return metrics(sampler);
             }
@@ -122,8 +122,7 @@ enum FuzzTarget {
 
         @Override
         void run(byte[] input) {
-            PosixFiles posix = new PosixFiles();
-            try (NodeSampler sampler = sampler(posix, posix, PodSource.NONE)) {
+            try (NodeSampler sampler = NODE.sampler(PodSource.NONE)) {
                 int[] at = {0};
                 sampler.watch(into -> {
                     if (at[0] >= input.length) {
@@ -217,10 +216,8 @@ enum FuzzTarget {
         @Override
         void run(byte[] input) throws IOException, InterruptedException {
             PodSource pods = ApiResponses.read(input);
-            PosixFiles posix = new PosixFiles();
             Path node = Fixtures.node("kind"); // few cgroups, because reading them takes most of the time
-            try (NodeSampler sampler =
-                    new NodeSampler(posix, posix, node.resolve("sys/fs/cgroup"), node.resolve("proc"), pods, () -> 1)) {
+            try (NodeSampler sampler = new SimulatedNode(node).sampler(pods)) {
                 sampler.tick();
                 Exposition.parse(metrics(sampler));
                 for (Pod pod : pods.all()) {
@@ -247,8 +244,7 @@ enum FuzzTarget {
 
         private byte[] written() throws IOException {
             StateFile file = stateFile();
-            PosixFiles posix = new PosixFiles();
-            try (NodeSampler sampler = sampler(posix, posix, pods())) {
+            try (NodeSampler sampler = NODE.sampler(pods())) {
                 sampler.tick();
                 OomState state = sampler.takeState("b");
                 check(
@@ -278,8 +274,7 @@ enum FuzzTarget {
             if (read.isEmpty()) {
                 return;
             }
-            PosixFiles posix = new PosixFiles();
-            try (NodeSampler sampler = sampler(posix, posix, pods())) {
+            try (NodeSampler sampler = NODE.sampler(pods())) {
                 sampler.restore(read.get().ooms());
                 sampler.terminations(Terminations::log).restore(read.get().terminations(), 0);
                 sampler.tick();
@@ -344,7 +339,7 @@ enum FuzzTarget {
         }
     };
 
-    private static final Path NODE = Fixtures.node("kubeadm");
+    private static final SimulatedNode NODE = new SimulatedNode(Fixtures.node("kubeadm"));
     private static final List<PodSource> PODS = new ArrayList<>();
     private static final List<Path> MADE = new ArrayList<>();
     private static final List<HttpServer> STARTED = new ArrayList<>();
@@ -358,19 +353,13 @@ enum FuzzTarget {
     /** Read only once, because it takes longer than an input. */
     private static synchronized PodSource pods() throws IOException {
         if (PODS.isEmpty()) {
-            PODS.add(new PodsFile(Fixtures.podsFile(NODE), "", Set.of()));
+            PODS.add(Fixtures.pods(NODE.root));
         }
         return PODS.get(0);
     }
 
-    private static NodeSampler sampler(PosixFiles posix, KernelFiles files, PodSource pods) {
-        return new NodeSampler(posix, files, NODE.resolve("sys/fs/cgroup"), NODE.resolve("proc"), pods, () -> 1);
-    }
-
     private static String metrics(NodeSampler sampler) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Format.TEXT.write(new NodeMetrics(sampler), out);
-        return out.toString(UTF_8);
+        return Exposition.text(new NodeMetrics(sampler));
     }
 
     private static List<byte[]> bytes(String... texts) {

@@ -13,6 +13,7 @@ import io.kubepods.agent.cli.Launcher;
 import io.kubepods.agent.cli.LocalNode;
 import io.kubepods.agent.kube.CapturedLog;
 import io.kubepods.agent.logging.Logging;
+import io.kubepods.agent.support.ConfigBuilder;
 import io.kubepods.agent.support.Fixtures;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -172,20 +173,9 @@ class SharedAgentTest {
 
     @Test
     void anAddressWithoutLoopbackIsLogged() throws IOException {
-        Config node = Fixtures.config(NODE);
         Config.Web web = new Config.Web(ListenAddress.parse("127.0.0.2:0"), "/metrics", null, false, true);
         try (CapturedLog log = new CapturedLog(Agent.class)) {
-            agents.add(Agent.start(new Config(
-                    node.cgroupfs(),
-                    node.procfs(),
-                    node.kmsg(),
-                    null,
-                    null,
-                    web,
-                    node.sampleInterval(),
-                    null,
-                    false,
-                    node.metrics())));
+            agents.add(Agent.start(new ConfigBuilder(NODE).web(web).build()));
 
             assertTrue(log.lines().toString().contains("No client can get pages or JSON"), log.lines()::toString);
         }

@@ -1,6 +1,5 @@
 package io.kubepods.agent.metrics;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -8,11 +7,10 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.kubepods.PlainNode;
+import io.kubepods.SimulatedNode;
 import io.kubepods.agent.exposition.Families;
 import io.kubepods.agent.exposition.Family;
-import io.kubepods.agent.exposition.Format;
-import io.kubepods.kernel.PosixFiles;
+import io.kubepods.agent.support.Exposition;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodResources;
 import io.kubepods.kubelet.PodSource;
@@ -20,7 +18,6 @@ import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.Workload;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.sampler.Status;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
@@ -37,8 +34,7 @@ class AgentMetricsTest {
 
     @Test
     void whatIsCountedIsNotCollected() throws IOException {
-        PosixFiles files = new PosixFiles();
-        NodeSampler sampler = new NodeSampler(files, files, directory, directory, PodSource.NONE, System::nanoTime);
+        NodeSampler sampler = new SimulatedNode(directory).sampler(PodSource.NONE);
         AtomicLong count = new AtomicLong();
         List<Family<Status>> more = new Families<Status>("kubepods_agent_")
                 .add("test_errors_total", status -> count.get())
@@ -56,8 +52,7 @@ class AgentMetricsTest {
     /** Micrometer logs a warning for each duplicate metric. */
     @Test
     void nothingIsRegisteredTwice() throws IOException {
-        PosixFiles files = new PosixFiles();
-        NodeSampler sampler = new NodeSampler(files, files, directory, directory, PodSource.NONE, System::nanoTime);
+        NodeSampler sampler = new SimulatedNode(directory).sampler(PodSource.NONE);
         Logger logger = (Logger) LoggerFactory.getLogger("io.micrometer");
         ListAppender<ILoggingEvent> said = new ListAppender<>();
         said.start();
@@ -80,7 +75,7 @@ class AgentMetricsTest {
     @Test
     void podsInAnotherPlaceThanTheirQosClassHasAreCounted() throws IOException {
         String uid = "00000000-0000-0000-0000-000000000001";
-        PlainNode node = PlainNode.withKubepods(directory);
+        SimulatedNode node = SimulatedNode.withKubepods(directory);
         node.add(uid, "1".repeat(64));
         PodSource pods = new PodSource() {
             @Override
@@ -95,8 +90,7 @@ class AgentMetricsTest {
                 return 1;
             }
         };
-        PosixFiles files = new PosixFiles();
-        NodeSampler sampler = new NodeSampler(files, files, node.cgroupfs, node.procfs, pods, System::nanoTime);
+        NodeSampler sampler = node.sampler(pods);
         try (AgentMetrics metrics = new AgentMetrics(sampler, "1", List.of(), Profile.FULL)) {
             sampler.tick();
             assertEquals(
@@ -112,9 +106,7 @@ class AgentMetricsTest {
     }
 
     private static List<String> series(AgentMetrics metrics, String prefix) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Format.TEXT.write(metrics, out);
-        return out.toString(UTF_8)
+        return Exposition.text(metrics)
                 .lines()
                 .filter(line -> !line.startsWith("#") && line.startsWith(prefix))
                 .toList();

@@ -1,20 +1,16 @@
 package io.kubepods.agent.metrics;
 
 import static io.kubepods.PlainNode.containerPath;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.PlainNode;
-import io.kubepods.agent.exposition.Format;
+import io.kubepods.SimulatedNode;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
-import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.oom.OomState;
 import io.kubepods.sampler.NodeSampler;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,16 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Rows of /metrics/cadvisor that no fixture node has. */
 class CadvisorMetricsTest {
-    @TempDir
-    Path directory;
+    private final SimulatedNode node;
 
-    private static NodeSampler sampler(PlainNode node) {
-        return sampler(node, PodSource.NONE);
-    }
-
-    private static NodeSampler sampler(PlainNode node, PodSource pods) {
-        PosixFiles files = new PosixFiles();
-        return new NodeSampler(files, files, node.cgroupfs, node.procfs, pods, System::nanoTime);
+    CadvisorMetricsTest(@TempDir Path directory) {
+        node = SimulatedNode.withKubepods(directory);
     }
 
     private static double value(NodeSampler sampler, String family, String label, String value) throws IOException {
@@ -44,9 +34,7 @@ class CadvisorMetricsTest {
     }
 
     private static double value(CadvisorMetrics metrics, String family, String label, String value) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Format.TEXT.write(metrics, out);
-        return Exposition.parse(out.toString(UTF_8)).stream()
+        return Exposition.scrape(metrics).stream()
                 .filter(sample -> sample.name().equals(family)
                         && value.equals(sample.labels().get(label)))
                 .mapToDouble(Sample::value)
@@ -54,8 +42,8 @@ class CadvisorMetricsTest {
                 .orElseThrow();
     }
 
-    private static double ofRoot(PlainNode node, String family) throws IOException {
-        try (NodeSampler sampler = sampler(node)) {
+    private double ofRoot(String family) throws IOException {
+        try (NodeSampler sampler = node.sampler(PodSource.NONE)) {
             return value(sampler, family, "id", "/");
         }
     }
@@ -63,12 +51,11 @@ class CadvisorMetricsTest {
     /** A pause process or a virtual machine was killed, or a container that is not known. */
     @Test
     void oomsOfNoContainerHaveTheNameOfThePodOnly() throws IOException {
-        PlainNode node = PlainNode.withKubepods(directory);
         String uid = "11111111-2222-3333-4444-555555555555";
         String id = "a".repeat(64);
         node.add(uid, id);
         node.oomKills(uid, id, 0);
-        try (NodeSampler sampler = sampler(node)) {
+        try (NodeSampler sampler = node.sampler(PodSource.NONE)) {
             sampler.tick();
             node.oomKills(uid, id, 2);
             node.write(containerPath(uid, id), "memory.events", "oom 0\noom_kill 0\n");
@@ -80,7 +67,6 @@ class CadvisorMetricsTest {
 
     @Test
     void theOomsOfACrioSandboxHaveItsContainerLabel() throws IOException {
-        PlainNode node = PlainNode.withKubepods(directory);
         String uid = "11111111-2222-3333-4444-555555555555";
         String sandbox = "b".repeat(64);
         node.add(uid, sandbox);
@@ -104,7 +90,7 @@ class CadvisorMetricsTest {
                 return 1;
             }
         };
-        try (NodeSampler sampler = sampler(node, pods)) {
+        try (NodeSampler sampler = node.sampler(pods)) {
             sampler.tick();
             assertEquals(0, value(sampler, "container_oom_events_total", "container", "POD"));
         }
@@ -113,7 +99,6 @@ class CadvisorMetricsTest {
     /** Otherwise, {@code increase()} would miss the OOM that ended the first instance. */
     @Test
     void anOomSeriesKeepsItsNameWhenTheContainerOrTheAgentRestarts() throws IOException {
-        PlainNode node = PlainNode.withKubepods(directory);
         String uid = "11111111-2222-3333-4444-555555555555";
         String first = "a".repeat(64);
         String second = "b".repeat(64);
@@ -133,7 +118,7 @@ class CadvisorMetricsTest {
             }
         };
         OomState state;
-        try (NodeSampler sampler = sampler(node, pods)) {
+        try (NodeSampler sampler = node.sampler(pods)) {
             CadvisorMetrics metrics = new CadvisorMetrics(sampler);
             assertEquals(0, value(metrics, "container_oom_events_total", "name", first));
             node.add("99999999-2222-3333-4444-555555555555", "c".repeat(64)); // changes the list of series
@@ -150,7 +135,7 @@ class CadvisorMetricsTest {
             assertEquals(0, value(metrics, "container_oom_events_total", "name", first));
             state = Objects.requireNonNull(sampler.takeState("boot"));
         }
-        try (NodeSampler sampler = sampler(node, pods)) {
+        try (NodeSampler sampler = node.sampler(pods)) {
             sampler.restore(state);
             sampler.tick();
             assertEquals(0, value(sampler, "container_oom_events_total", "name", first));
@@ -160,12 +145,11 @@ class CadvisorMetricsTest {
     /** The machine's root cgroup has no memory.current. In kind and minikube the visible root is an ordinary cgroup and has one. */
     @Test
     void theRootsUsageIncludesKernelMemoryIfTheKernelSaysIt() throws IOException {
-        PlainNode node = PlainNode.withKubepods(directory);
         Files.writeString(node.cgroupfs.resolve("memory.stat"), "anon 100\nfile 50\nkernel 30\ninactive_file 20\n");
-        assertEquals(150, ofRoot(node, "container_memory_usage_bytes"));
-        assertEquals(130, ofRoot(node, "container_memory_working_set_bytes"));
+        assertEquals(150, ofRoot("container_memory_usage_bytes"));
+        assertEquals(130, ofRoot("container_memory_working_set_bytes"));
         Files.writeString(node.cgroupfs.resolve("memory.current"), "180\n");
-        assertEquals(180, ofRoot(node, "container_memory_usage_bytes"));
-        assertEquals(160, ofRoot(node, "container_memory_working_set_bytes"));
+        assertEquals(180, ofRoot("container_memory_usage_bytes"));
+        assertEquals(160, ofRoot("container_memory_working_set_bytes"));
     }
 }

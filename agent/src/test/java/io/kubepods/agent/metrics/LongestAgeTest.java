@@ -4,21 +4,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.kubepods.Effort;
 import io.kubepods.Seed;
-import io.kubepods.agent.exposition.Format;
-import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.SimulatedNode;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.kernel.Inotify;
 import io.kubepods.kernel.KernelFiles;
-import io.kubepods.kernel.PosixFiles;
 import io.kubepods.node.Extra;
 import io.kubepods.sampler.NodeSampler;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,6 +25,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,8 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * agent must agree with one that has just started and so reads everything.
  */
 class LongestAgeTest {
-    private static final int ROUNDS = 4;
-    private static final long SECOND = 1_000_000_000L;
+    private static final int ROUNDS = Effort.of(1, 4);
 
     /** Files that identify a process, a disk or a running cgroup. */
     private static final Pattern IDENTITY =
@@ -53,7 +52,9 @@ class LongestAgeTest {
     private final Random random = Seed.random(LongestAgeTest.class);
     private final Set<String> seen = new TreeSet<>();
     private final Map<String, String> changed = new HashMap<>();
-    private long now = random.nextLong();
+
+    @SuppressWarnings("NullAway.Init") // each row has its own node
+    private SimulatedNode node;
 
     @ParameterizedTest
     @CsvSource({
@@ -66,9 +67,11 @@ class LongestAgeTest {
         "kubeadm, .*/(io.stat|memory.stat|memory.current|meminfo|net/dev), 1"
     })
     void noValueIsOlder(String name, String files, int longestAgeSeconds) throws IOException {
-        Path node = Fixtures.node(name);
+        node = new SimulatedNode(Fixtures.node(name));
+        node.clock.setNanos(random.nextLong());
+        node.clock.setTime(Instant.parse("2030-01-01T00:00:00Z")); // long after the ends in the fixtures
         Inotify watches = Objects.requireNonNull(Inotify.open().watches());
-        try (NodeSampler running = start(node)) {
+        try (NodeSampler running = start()) {
             running.watch(watches);
             Map<String, Double> before = scrape(running);
             for (int round = 0; round < ROUNDS; round++) {
@@ -79,7 +82,7 @@ class LongestAgeTest {
                     }
                 }
                 run(running, longestAgeSeconds);
-                try (NodeSampler started = start(node)) {
+                try (NodeSampler started = start()) {
                     Map<String, Double> expected = scrape(started);
                     Map<String, Double> actual = scrape(running);
                     if (longestAgeSeconds
@@ -97,12 +100,11 @@ class LongestAgeTest {
         }
     }
 
-    private NodeSampler start(Path node) throws IOException {
-        PosixFiles posix = new PosixFiles();
-        KernelFiles files = (file, offset, into) -> {
+    private NodeSampler start() throws IOException {
+        UnaryOperator<KernelFiles> files = real -> (file, offset, into) -> {
             String text = changed.get(file.toString());
             if (text == null) {
-                int length = posix.read(file, offset, into);
+                int length = real.read(file, offset, into);
                 if (length > 0) {
                     seen.add(file.toString());
                 }
@@ -112,8 +114,7 @@ class LongestAgeTest {
             System.arraycopy(rest, 0, into, 0, rest.length);
             return rest.length;
         };
-        PodsFile pods = new PodsFile(Fixtures.podsFile(node), "", Set.of());
-        return new NodeSampler(posix, files, node.resolve("sys/fs/cgroup"), node.resolve("proc"), pods, () -> now);
+        return node.samplerBuilder().files(files).build(Fixtures.pods(node.root));
     }
 
     private void raiseNumbers(String file) throws IOException {
@@ -129,7 +130,7 @@ class LongestAgeTest {
     /** Ticks, with scrapes at random times. */
     private void run(NodeSampler sampler, int seconds) {
         for (int i = 0; i < seconds; i++) {
-            now += SECOND;
+            node.clock.advanceSeconds(1);
             sampler.tick();
             switch (random.nextInt(30)) {
                 case 0 -> sampler.sample(EnumSet.complementOf(EnumSet.of(Extra.CONNECTIONS)), model -> model);
@@ -140,10 +141,7 @@ class LongestAgeTest {
     }
 
     private static Map<String, Double> scrape(NodeSampler sampler) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Format.TEXT.write(new NodeMetrics(sampler), out);
-        Format.TEXT.write(new CadvisorMetrics(sampler), out);
-        return Exposition.parse(out.toString(UTF_8)).stream()
+        return Exposition.scrape(new NodeMetrics(sampler), new CadvisorMetrics(sampler)).stream()
                 .filter(each -> !HISTORY.matcher(each.name()).matches())
                 .collect(Collectors.toMap(each -> each.name() + each.labels(), Sample::value));
     }

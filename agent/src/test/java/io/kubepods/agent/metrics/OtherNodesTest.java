@@ -5,19 +5,17 @@ import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static io.kubepods.PlainNode.upwards;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
-import io.kubepods.agent.exposition.Format;
+import io.kubepods.SimulatedNode;
 import io.kubepods.agent.pods.PodsFile;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
+import io.kubepods.agent.support.Fixtures;
 import io.kubepods.cgroup.CgroupName;
-import io.kubepods.kernel.PosixFiles;
 import io.kubepods.sampler.NodeSampler;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,22 +43,17 @@ class OtherNodesTest {
     private static final String RECEIVED = "container_network_receive_bytes_total";
     private static final String EMPTY = "populated 0\nfrozen 0\n";
 
-    @TempDir
-    Path directory;
-
-    private PlainNode node;
+    private SimulatedNode node;
     private NodeSampler sampler;
     private PodsFile pods;
-    private long now;
 
     @BeforeEach
-    void makeNode() throws IOException {
-        node = new PlainNode(directory);
+    void makeNode(@TempDir Path directory) throws IOException {
+        node = new SimulatedNode(directory);
         node.network(1, "dev", device("ens5", 7));
         node.writePods(Stream.of(pod("containerd")), Instant.EPOCH);
-        pods = new PodsFile(directory.resolve("pods.json"), "", Set.of());
-        PosixFiles files = new PosixFiles();
-        sampler = new NodeSampler(files, files, node.cgroupfs, node.procfs, pods, () -> now);
+        pods = Fixtures.pods(directory);
+        sampler = node.sampler(pods);
     }
 
     @AfterEach
@@ -90,13 +83,12 @@ class OtherNodesTest {
 
     /** Scrapes after 15 ticks. */
     private Stream<Sample> scrape(String family) throws IOException {
-        for (int i = 0; i < 15; i++) {
-            now += 1_000_000_000L;
-            sampler.tick();
-        }
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Format.TEXT.write(family.startsWith("kubepods") ? new NodeMetrics(sampler) : new CadvisorMetrics(sampler), out);
-        return Exposition.of(Exposition.parse(out.toString(UTF_8)), family).stream();
+        node.ticks(sampler, 15);
+        return Exposition.of(
+                Exposition.scrape(
+                        family.startsWith("kubepods") ? new NodeMetrics(sampler) : new CadvisorMetrics(sampler)),
+                family)
+                .stream();
     }
 
     private Sample one(String family, String label, String value) throws IOException {
@@ -134,7 +126,7 @@ class OtherNodesTest {
         assertEquals(1_024, one("container_ulimits_soft", "container", "api").value());
         node.init(CONTAINER, 200, "java");
         proc("200/limits", "Max open files 524288 524288 files\n");
-        now += 45_000_000_000L;
+        node.clock.advanceSeconds(45);
         assertEquals(524_288, one("container_ulimits_soft", "container", "api").value());
         assertEquals(
                 "java",
@@ -152,7 +144,7 @@ class OtherNodesTest {
         node.write(CONTAINER, "cgroup.procs", "");
         node.init(CONTAINER, 201, "java");
         proc("201/oom_score_adj", "500\n");
-        now += 285_000_000_000L;
+        node.clock.advanceSeconds(285);
         assertEquals(
                 500, one("kubepods_container_oom_score_adj", "container", "api").value());
     }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.kubepods.agent.kube.ApiClient;
 import io.kubepods.agent.kube.ApiException.Reason;
 import io.kubepods.agent.kube.CapturedLog;
 import io.kubepods.agent.kube.TestApiServer;
@@ -18,14 +17,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,32 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
         max = JRE.JAVA_24,
         disabledReason = "on a JDK 25 the test's own HTTPS server does not answer the clients of the next two servers"
                 + " after a stalled response; the reason is not known")
-class ApiServerFaultsTest {
+class ApiServerFaultsTest extends WatcherScenario {
     private static final String BOOKMARK =
             "{\"type\":\"BOOKMARK\",\"object\":{\"kind\":\"Pod\",\"apiVersion\":\"v1\",\"metadata\":{\"resourceVersion\":\"1000\"}}}\n";
-
-    private final AtomicLong now = new AtomicLong();
-    private final RecordedPauses pauses = new RecordedPauses();
-    private final TestApiServer server;
-    private final PodWatcher watcher;
-
-    ApiServerFaultsTest(@TempDir Path directory) throws Exception {
-        server = new TestApiServer(directory);
-        watcher = new PodWatcher(
-                new ApiClient(server.inCluster(), now::get),
-                "worker-1",
-                Set.of(),
-                PodWatcher.KubeletAccess.NONE,
-                Duration.ZERO,
-                now::get);
-        watcher.pause = pauses;
-    }
-
-    @AfterEach
-    void tearDown() {
-        watcher.close();
-        server.close();
-    }
 
     private static Pod pod(String uid) {
         return new PodBuilder()
@@ -69,11 +41,6 @@ class ApiServerFaultsTest {
                 .withName(uid)
                 .endMetadata()
                 .build();
-    }
-
-    private void start() throws Exception {
-        watcher.start();
-        Wait.until("a watch", () -> watcher.isUp() && server.watches() == 1);
     }
 
     private void awaitName(String uid) throws Exception {

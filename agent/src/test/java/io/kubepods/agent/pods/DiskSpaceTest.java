@@ -7,18 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
-import io.kubepods.agent.exposition.Format;
+import io.kubepods.SimulatedNode;
 import io.kubepods.agent.kube.KubernetesJson;
 import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.view.PodSearch;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
-import io.kubepods.kernel.PosixFiles;
 import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.storage.DiskSpace;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,15 +52,14 @@ class DiskSpaceTest {
     private final ApiPods pods = new ApiPods(() -> 0);
     private final Map<String, ObjectNode> objects = new HashMap<>();
     private final SummaryReader reader = new SummaryReader(pods.source());
-    private final PlainNode node;
+    private final SimulatedNode node;
     private final NodeSampler sampler;
     private JsonNode status = file("node.json").path("status");
     private JsonNode config = MissingNode.getInstance();
     private DiskSpace space = DiskSpace.OFF;
-    private Instant now = Instant.parse("2026-12-26T08:00:00Z");
 
     DiskSpaceTest(@TempDir Path directory) throws IOException {
-        node = PlainNode.withKubepods(directory);
+        node = SimulatedNode.withKubepods(directory);
         for (String line : Files.readAllLines(RECORDED.resolve("pods.jsonl"))) {
             ObjectNode pod = yaml(line);
             String id = PlainNode.id(objects.size());
@@ -74,10 +72,8 @@ class DiskSpaceTest {
             pods.put(ApiPods.read(pod.toString()));
             node.add(pod.at("/metadata/uid").asString(), id);
         }
-        PosixFiles posix = new PosixFiles();
-        sampler = new NodeSampler(
-                posix, posix, node.cgroupfs, node.procfs, pods.source(), () -> now.getEpochSecond() * 1_000_000_000L);
-        sampler.useWallClock(() -> now.toEpochMilli());
+        node.clock.advanceTo(Instant.parse("2026-12-26T08:00:00Z"));
+        sampler = node.sampler(pods.source());
         sampler.useDiskSpace(() -> space);
     }
 
@@ -304,7 +300,7 @@ class DiskSpaceTest {
     void anEvictionShowsTheLastUse() throws IOException {
         read(file("minute-3.json"));
         sampler.tick();
-        now = now.plusSeconds(30);
+        node.clock.advanceSeconds(30);
         change(
                 "shared",
                 pod -> pod.withObject("/status")
@@ -315,7 +311,7 @@ class DiskSpaceTest {
                                 "Pod ephemeral local storage usage exceeds the total limit of containers 20Mi. "));
         for (int i = 0; i < 30; i++) {
             sampler.tick();
-            now = now.plusSeconds(1);
+            node.clock.advanceSeconds(1);
         }
         minutes(1, (summary, minute) -> {});
         assertVerdict(
@@ -328,7 +324,9 @@ class DiskSpaceTest {
         byte[] whole = Files.readAllBytes(RECORDED.resolve("minute-3.json"));
         for (int length = 0; length < whole.length - 1; length += 499) {
             ByteArrayInputStream cut = new ByteArrayInputStream(whole, 0, length);
-            assertThrows(IOException.class, () -> reader.read(cut, DiskThresholds.read(status, config), now));
+            assertThrows(
+                    IOException.class,
+                    () -> reader.read(cut, DiskThresholds.read(status, config), node.clock.instant()));
         }
     }
 
@@ -336,17 +334,19 @@ class DiskSpaceTest {
     private void minutes(int count, ObjIntConsumer<ObjectNode> change) throws IOException {
         String last = file("minute-3.json").toString();
         for (int minute = 0; minute < count; minute++) {
-            ObjectNode summary =
-                    yaml(last.replaceAll("\"time\":\"[^\"]*\"", "\"time\":\"" + now.plusSeconds(60) + "\""));
+            ObjectNode summary = yaml(last.replaceAll(
+                    "\"time\":\"[^\"]*\"", "\"time\":\"" + node.clock.instant().plusSeconds(60) + "\""));
             change.accept(summary, minute);
             read(summary);
         }
     }
 
     private void read(JsonNode summary) throws IOException {
-        now = Instant.parse(summary.at("/node/fs/time").asString());
+        node.clock.advanceTo(Instant.parse(summary.at("/node/fs/time").asString()));
         space = reader.read(
-                new ByteArrayInputStream(summary.toString().getBytes(UTF_8)), DiskThresholds.read(status, config), now);
+                new ByteArrayInputStream(summary.toString().getBytes(UTF_8)),
+                DiskThresholds.read(status, config),
+                node.clock.instant());
     }
 
     private void change(String name, Consumer<ObjectNode> change) {
@@ -393,9 +393,7 @@ class DiskSpaceTest {
     }
 
     private String metrics() throws IOException {
-        ByteArrayOutputStream page = new ByteArrayOutputStream();
-        Format.TEXT.write(new NodeMetrics(sampler), page);
-        return page.toString(UTF_8);
+        return Exposition.text(new NodeMetrics(sampler));
     }
 
     private static JsonNode file(String name) {

@@ -2,7 +2,6 @@ package io.kubepods.agent.pods;
 
 import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.podPath;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,18 +10,15 @@ import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.kubepods.LiveHeap;
-import io.kubepods.PlainNode;
 import io.kubepods.Seed;
-import io.kubepods.agent.exposition.Format;
+import io.kubepods.SimulatedNode;
 import io.kubepods.agent.kube.ApiClient;
 import io.kubepods.agent.kube.TestApiServer;
 import io.kubepods.agent.kube.Wait;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
-import io.kubepods.kernel.PosixFiles;
 import io.kubepods.sampler.NodeSampler;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +33,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -51,10 +46,9 @@ class PodChurnTest {
     private static final int PODS = 100;
     private static final List<String> CONTAINERS = List.of("api", "proxy", "log");
 
-    private final AtomicLong now = new AtomicLong();
     private final TestApiServer server;
     private final PodWatcher watcher;
-    private final PlainNode node;
+    private final SimulatedNode node;
     private final NodeSampler sampler;
     private final NodeMetrics metrics;
     private final Random random = Seed.random(getClass());
@@ -110,18 +104,17 @@ class PodChurnTest {
     }
 
     PodChurnTest(@TempDir Path directory) throws IOException {
+        node = SimulatedNode.withKubepods(directory.resolve("node"));
         server = new TestApiServer(Files.createDirectory(directory.resolve("serviceaccount")));
         watcher = new PodWatcher(
-                new ApiClient(server.inCluster(), now::get),
+                new ApiClient(server.inCluster(), node.clock::nanos),
                 "worker-1",
                 Set.of(),
                 PodWatcher.KubeletAccess.NONE,
                 Duration.ZERO,
-                now::get);
+                node.clock::nanos);
         watcher.pause = new RecordedPauses(10_000);
-        node = PlainNode.withKubepods(directory.resolve("node"));
-        PosixFiles files = new PosixFiles();
-        sampler = new NodeSampler(files, files, node.cgroupfs, node.procfs, watcher, now::get);
+        sampler = node.sampler(watcher);
         metrics = new NodeMetrics(sampler);
     }
 
@@ -218,9 +211,7 @@ class PodChurnTest {
     }
 
     private List<Sample> collect() throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Format.TEXT.write(metrics, out);
-        return Exposition.parse(out.toString(UTF_8));
+        return Exposition.scrape(metrics);
     }
 
     /** The expected uid or container id for each name. Several pods or containers may claim the same name. */
@@ -301,7 +292,7 @@ class PodChurnTest {
 
     /** Advances the clock, and sends an event so that the watch does not time out. */
     private void advanceTime(Duration time, LivePod pod) throws Exception {
-        now.addAndGet(time.toNanos());
+        node.clock.advance(time);
         server.put(pod.toApiObject());
         catchUp();
         watcher.refresh();

@@ -18,45 +18,18 @@ import io.kubepods.kubelet.KubeletConfig;
 import io.kubepods.kubelet.NodeStatus;
 import io.kubepods.kubelet.Quantities;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class PodWatcherTest {
+class PodWatcherTest extends WatcherScenario {
     private static final String ID = "1".repeat(64);
-
-    private final AtomicLong now = new AtomicLong();
-    private final RecordedPauses pauses = new RecordedPauses();
-    private final TestApiServer server;
-    private PodWatcher watcher;
-
-    PodWatcherTest(@TempDir Path directory) throws Exception {
-        server = new TestApiServer(directory);
-        watcher = new PodWatcher(
-                new ApiClient(server.inCluster(), now::get),
-                "worker-1",
-                Set.of(),
-                PodWatcher.KubeletAccess.NONE,
-                Duration.ZERO,
-                now::get);
-        watcher.pause = pauses;
-    }
-
-    @AfterEach
-    void tearDown() {
-        watcher.close();
-        server.close();
-    }
 
     private static Pod pod(String uid, String name, String containerId) {
         return new PodBuilder()
@@ -72,11 +45,6 @@ class PodWatcherTest {
                 .endContainerStatus()
                 .endStatus()
                 .build();
-    }
-
-    private void start() throws Exception {
-        watcher.start();
-        Wait.until("a watch", () -> watcher.isUp() && server.watches() == 1);
     }
 
     private void awaitName(String uid, String name) throws Exception {

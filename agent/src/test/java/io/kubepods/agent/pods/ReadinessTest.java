@@ -3,22 +3,17 @@ package io.kubepods.agent.pods;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.PlainNode;
+import io.kubepods.agent.support.PodsFileScenario;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.kernel.PosixFiles;
-import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** From a pod's status to the rows of the node's report. PAST is long ago, and SOON stands for a time that has just begun. */
-class ReadinessTest {
+class ReadinessTest extends PodsFileScenario {
     private static final String UID = "00000000-0000-4000-8000-000000000001";
     private static final String ID = "c".repeat(64);
 
@@ -31,9 +26,7 @@ class ReadinessTest {
             PAST | state: {waiting: {reason: ContainerCreating}}     | a: b                    | app not_running
             SOON | state: {waiting: {reason: ContainerCreating}}     | a: b                    | ''
             """)
-    void rows(String since, String status, String metadata, String expected, @TempDir Path directory)
-            throws IOException {
-        PlainNode node = PlainNode.withKubepods(directory.resolve("node"));
+    void rows(String since, String status, String metadata, String expected) throws IOException {
         node.add(UID, ID);
         boolean runs = status.contains("running");
         if (!runs) {
@@ -49,18 +42,12 @@ class ReadinessTest {
                 """.formatted(UID, metadata, since, runs ? "containerd://" + ID : "", status)
                 .replace("PAST", "'2001-01-01T00:00:00Z'")
                 .replace("SOON", "'2101-01-01T00:00:00Z'");
-        Path list = Files.writeString(
-                directory.resolve("pods.json"),
-                YAMLMapper.shared().readTree(pod).toString());
-        PosixFiles posix = new PosixFiles();
-        try (NodeSampler sampler = new NodeSampler(
-                posix, posix, node.cgroupfs, node.procfs, new PodsFile(list, "", Set.of()), System::nanoTime)) {
-            sampler.tick();
-            String rows = sampler.nodeReport().containers().stream()
-                    .flatMap(row -> Stream.concat(
-                            Stream.of(row.container()), row.problems().stream().map(Problem::id)))
-                    .collect(Collectors.joining(" "));
-            assertEquals(expected, rows);
-        }
+        list(YAMLMapper.shared().readTree(pod).toString());
+        sampler.tick();
+        String rows = sampler.nodeReport().containers().stream()
+                .flatMap(row -> Stream.concat(
+                        Stream.of(row.container()), row.problems().stream().map(Problem::id)))
+                .collect(Collectors.joining(" "));
+        assertEquals(expected, rows);
     }
 }

@@ -1,14 +1,14 @@
 package io.kubepods.agent.stress;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Seed;
-import io.kubepods.agent.exposition.Format;
+import io.kubepods.SimulatedNode;
 import io.kubepods.agent.metrics.CadvisorMetrics;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.kernel.Errno;
 import io.kubepods.kernel.ErrorCounts;
@@ -16,7 +16,6 @@ import io.kubepods.kernel.KernelFile;
 import io.kubepods.kernel.KernelFiles;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.sampler.NodeSampler;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -41,7 +40,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("any-jdk")
 @Tag("stress")
 class ReadFaultsTest {
-    private static final long SECOND = 1_000_000_000L;
     private static final int[] ERRNOS = {
         Errno.EPERM,
         Errno.EIO,
@@ -77,7 +75,8 @@ class ReadFaultsTest {
 
     /** A fixture node. Some of its reads fail, from the second tick to the end of the scrapes. */
     private static final class FaultyNode implements KernelFiles {
-        private final PosixFiles posix = new PosixFiles();
+        private final SimulatedNode node;
+        private final PosixFiles posix;
         private final NodeSampler sampler;
         private final NodeMetrics metrics;
         private final CadvisorMetrics cadvisor;
@@ -85,13 +84,14 @@ class ReadFaultsTest {
         private final List<KernelFile> failed = new ArrayList<>();
         private boolean mayFail;
         private int reads;
-        private long now = SECOND;
 
         /** @param errnoOfRead the errno for each read, by its number; 0 for success */
-        FaultyNode(Path node, PodsFile pods, IntUnaryOperator errnoOfRead) {
+        FaultyNode(Path root, PodsFile pods, IntUnaryOperator errnoOfRead) {
             this.errnoOfRead = errnoOfRead;
-            sampler =
-                    new NodeSampler(posix, this, node.resolve("sys/fs/cgroup"), node.resolve("proc"), pods, () -> now);
+            node = new SimulatedNode(root);
+            SimulatedNode.SamplerBuilder builder = node.samplerBuilder();
+            posix = builder.posix;
+            sampler = builder.files(real -> this).build(pods);
             metrics = new NodeMetrics(sampler);
             cadvisor = new CadvisorMetrics(sampler, InstantSource.fixed(Instant.EPOCH));
         }
@@ -108,12 +108,8 @@ class ReadFaultsTest {
         }
 
         private String second() throws IOException {
-            now += SECOND;
-            sampler.tick();
-            ByteArrayOutputStream out = new ByteArrayOutputStream();
-            Format.TEXT.write(metrics, out);
-            Format.TEXT.write(cadvisor, out);
-            return out.toString(UTF_8);
+            node.ticks(sampler, 1);
+            return Exposition.text(metrics, cadvisor);
         }
 
         Outcome run() throws IOException {
@@ -157,7 +153,7 @@ class ReadFaultsTest {
     @CsvSource({"kubeadm, 13", "crio-crun, 5", "worked-examples, 24"})
     void everyReadFailsOnce(String name, int errno) throws IOException {
         Path node = Fixtures.node(name);
-        PodsFile pods = new PodsFile(Fixtures.podsFile(node), "", Set.of());
+        PodsFile pods = Fixtures.pods(node);
         Outcome whole = new FaultyNode(node, pods, read -> 0).run();
         assertTrue(whole.reads() > 300, () -> whole.reads() + " reads");
         assertEquals(Map.of(), whole.errors());
@@ -181,7 +177,7 @@ class ReadFaultsTest {
     @Test
     void everyFileIsMissingOnce() throws IOException {
         Path node = Fixtures.node("kubeadm");
-        PodsFile pods = new PodsFile(Fixtures.podsFile(node), "", Set.of());
+        PodsFile pods = Fixtures.pods(node);
         Outcome whole = new FaultyNode(node, pods, read -> 0).run();
         for (int i = 0; i < whole.reads(); i++) {
             int at = i;
@@ -198,7 +194,7 @@ class ReadFaultsTest {
     void manyReadsFailAtOnce() throws IOException {
         Random random = Seed.random(getClass());
         Path node = Fixtures.node("crio-crun");
-        PodsFile pods = new PodsFile(Fixtures.podsFile(node), "", Set.of());
+        PodsFile pods = Fixtures.pods(node);
         Outcome whole = new FaultyNode(node, pods, read -> 0).run();
         for (int i = 0; i < 300; i++) {
             int percent = 1 + random.nextInt(60);

@@ -7,12 +7,11 @@ import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.exposition.MetricSource;
 import io.kubepods.agent.logging.Logging;
 import io.kubepods.agent.metrics.CadvisorMetrics;
-import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.support.ConfigBuilder;
 import io.kubepods.agent.support.DayNode;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
-import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.sampler.Status;
 import java.io.IOException;
@@ -63,18 +62,10 @@ final class SimulatedDay implements AutoCloseable {
         node = new DayNode(root);
         Files.createDirectory(root.resolve("state"));
         fullDisk = root.resolve("state/ooms.json.new");
-        Config plain = Fixtures.config(root);
-        config = new Config(
-                plain.cgroupfs(),
-                plain.procfs(),
-                plain.kmsg(),
-                plain.podsFile(),
-                null,
-                plain.web(),
-                plain.sampleInterval(),
-                root.resolve("state/ooms.json"),
-                false,
-                MetricSettings.DEFAULT);
+        config = new ConfigBuilder(root)
+                .podsFile()
+                .stateFile(root.resolve("state/ooms.json"))
+                .build();
         for (int i = 0; i < PODS; i++) {
             node.add("app-" + i, i < 3);
         }

@@ -22,7 +22,6 @@ public final class DayNode {
     public long kills;
 
     public long incidents;
-    private final Path root;
     private final PlainNode files;
     private int lastNumber;
     private int lastPid = FIRST_PID;
@@ -65,12 +64,10 @@ public final class DayNode {
     }
 
     public DayNode(Path root) throws IOException {
-        this.root = root;
         files = new PlainNode(root);
         Files.createDirectories(root.resolve("proc/1"));
-        Files.createDirectories(root.resolve("proc/sys/kernel/random"));
-        Files.writeString(root.resolve("proc/sys/kernel/random/boot_id"), "boot\n");
-        Files.writeString(root.resolve("kmsg"), "");
+        files.bootId("boot");
+        Files.writeString(files.kmsg, "");
         cgroup(PlainNode.KUBEPODS);
         QOS_CLASSES.forEach(qos -> cgroup(PlainNode.BURSTABLE.replace("burstable", qos)));
     }
@@ -120,7 +117,7 @@ public final class DayNode {
         container.busySeconds = 0;
         do {
             lastPid = lastPid == LAST_PID ? FIRST_PID : lastPid + 1;
-        } while (Files.exists(root.resolve("proc/" + lastPid)));
+        } while (Files.exists(files.procfs.resolve(Integer.toString(lastPid))));
         container.pid = lastPid;
         String command = container.name.isEmpty() ? "pause" : "server";
         files.process(container.cgroup, lastPid, new PlainNode.ProcessFiles(command, 1, lastPid + "\t1", lastNumber));
@@ -188,12 +185,12 @@ public final class DayNode {
                 file-rss:1kB, shmem-rss:384kB, UID:7 pgtables:104kB oom_score_adj:985
                 """.formatted(lastRecord, lastRecord + 1, lastRecord + 2, limit, victim, pid);
         lastRecord += 3;
-        Files.writeString(root.resolve("kmsg"), text, StandardOpenOption.APPEND);
+        Files.writeString(files.kmsg, text, StandardOpenOption.APPEND);
     }
 
     /** The part of the kernel log that an agent reads at its start. */
     public void forgetLog() throws IOException {
-        Files.writeString(root.resolve("kmsg"), "");
+        Files.writeString(files.kmsg, "");
     }
 
     /** A pod and its containers use CPU for this many seconds. */

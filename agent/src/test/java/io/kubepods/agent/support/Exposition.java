@@ -1,5 +1,11 @@
 package io.kubepods.agent.support;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.kubepods.agent.exposition.Format;
+import io.kubepods.agent.exposition.MetricSource;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -53,6 +59,19 @@ public final class Exposition {
             exposition.line(line);
         }
         return List.copyOf(exposition.samples);
+    }
+
+    /** Returns what the sources write in the text format. */
+    public static String text(MetricSource... sources) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        for (MetricSource source : sources) {
+            Format.TEXT.write(source, out);
+        }
+        return out.toString(UTF_8);
+    }
+
+    public static List<Sample> scrape(MetricSource... sources) throws IOException {
+        return parse(text(sources));
     }
 
     /** The samples with this name. */

@@ -5,15 +5,14 @@ import io.kubepods.NodeArchive;
 import io.kubepods.PlainNode;
 import io.kubepods.Repository;
 import io.kubepods.agent.cli.Config;
-import io.kubepods.agent.http.ListenAddress;
-import io.kubepods.agent.metrics.MetricSettings;
+import io.kubepods.agent.pods.PodsFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -60,31 +59,15 @@ public final class Fixtures {
         return Files.exists(yaml) ? yaml : node.resolve("pods.json");
     }
 
+    public static PodsFile pods(Path node) throws IOException {
+        return new PodsFile(podsFile(node), "", Set.of());
+    }
+
     public static Config config(Path node) {
-        return new Config(
-                node.resolve("sys/fs/cgroup"),
-                node.resolve("proc"),
-                node.resolve("kmsg"),
-                new Config.PodsList(podsFile(node), ""),
-                null,
-                new Config.Web(ListenAddress.parse("127.0.0.1:0"), "/metrics", null, false),
-                Duration.ofSeconds(1),
-                null,
-                false,
-                MetricSettings.DEFAULT);
+        return new ConfigBuilder(node).podsFile().build();
     }
 
     public static Config demoConfig() {
-        return new Config(
-                Path.of("/"),
-                Path.of("/"),
-                Path.of("/"),
-                null,
-                null,
-                new Config.Web(ListenAddress.parse("127.0.0.1:0"), "/metrics", null, false),
-                Duration.ofSeconds(1),
-                null,
-                true,
-                MetricSettings.DEFAULT);
+        return new ConfigBuilder(Path.of("/")).demo().build();
     }
 }

@@ -8,6 +8,7 @@ import io.kubepods.sampler.NodeSampler;
 import io.kubepods.storage.DiskSpace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,6 +82,16 @@ public final class SimulatedAgent implements AutoCloseable {
         running().monitor.closeWithoutSaving();
         sampler().close();
         run = null;
+    }
+
+    /** Deletes the state file and the histories of memory beside it. */
+    public void deleteState() {
+        try {
+            Files.deleteIfExists(stateFile);
+            Files.deleteIfExists(Path.of(stateFile + ".growth"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public void restart() {

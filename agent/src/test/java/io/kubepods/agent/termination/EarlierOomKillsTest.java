@@ -36,7 +36,7 @@ class EarlierOomKillsTest extends EndsNode {
                 "",
                 ALWAYS,
                 exit(1, code, "Error").replace("{name: main,", "{name: main, restartCount: " + restarts + ",")));
-        second += 5;
+        node.clock.advanceSeconds(5);
     }
 
     private void watchLog(int container, long atSecond, boolean isGroupKill) {
@@ -68,7 +68,7 @@ class EarlierOomKillsTest extends EndsNode {
     @ParameterizedTest
     @CsvSource({"1, 0, false, oom", "1, 18, true, oom", "1, 18, false, killed", "9, 0, true, killed"})
     void theKernelLogNamesTheContainer(int logged, int secondsBefore, boolean isGroupKill, String cause) {
-        long killedAt = second - secondsBefore;
+        long killedAt = nanos() / 1_000_000_000 - secondsBefore;
         node.remove(podPath(1));
         startAfterEnd(137, 3);
         watchLog(logged, killedAt, isGroupKill);

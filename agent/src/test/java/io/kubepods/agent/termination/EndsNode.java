@@ -6,110 +6,37 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.InMemory;
-import io.kubepods.PlainNode;
-import io.kubepods.agent.StateFile;
 import io.kubepods.agent.pods.ApiPods;
 import io.kubepods.agent.view.TopText;
-import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.reporter.IncidentReporter;
-import io.kubepods.sampler.NodeSampler;
 import io.kubepods.termination.EndedContainer;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCount;
-import io.kubepods.termination.TerminationLog;
-import io.kubepods.termination.Terminations;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Pods as the API sends them and the kernel's files in, verdicts out. Pod N has the container main with the id N, and pod 1 runs at first. In
  * the YAML, NOW-5 stands for the time five seconds ago, and ID7 for the container id 7.
  */
 @Tag("any-jdk")
-abstract class EndsNode {
+abstract class EndsNode extends AgentOnNode {
     static final String ALWAYS = "restartPolicy: Always";
     static final String DELETED = "deletionTimestamp: NOW";
     static final String LOW_MEMORY =
             "The node was low on resource: memory. Threshold quantity: 100Mi, available: 51200Ki. ";
     static final String EVICTED = "phase: Failed, reason: Evicted, message: '" + LOW_MEMORY + "'";
 
-    private static final Instant START = Instant.parse("2026-03-01T10:00:00Z");
     private static final Pattern TIME = Pattern.compile("NOW([+-]\\d+)?");
     private static final Pattern ID = Pattern.compile("ID(\\d+)");
 
-    final ApiPods pods = new ApiPods(this::nanos);
-    Path stateFile;
-    PlainNode node;
-    NodeSampler sampler;
-    long second;
-
     @BeforeEach
-    void start(@TempDir(factory = InMemory.class) Path directory) throws IOException {
-        node = PlainNode.withKubepods(directory);
-        stateFile = directory.resolve("state.json");
-        Files.writeString(
-                Files.createDirectories(node.procfs.resolve("sys/kernel/random"))
-                        .resolve("boot_id"),
-                "boot");
-        sampler = newSampler();
+    void runFirstPod() {
         run(1);
         ticks(20);
-    }
-
-    @AfterEach
-    void close() {
-        sampler.close();
-    }
-
-    private NodeSampler newSampler() {
-        PosixFiles posix = new PosixFiles();
-        NodeSampler created = new NodeSampler(posix, posix, node.cgroupfs, node.procfs, pods.source(), this::nanos);
-        created.useWallClock(() -> now().toEpochMilli());
-        return created;
-    }
-
-    long nanos() {
-        return second * 1_000_000_000L;
-    }
-
-    Instant now() {
-        return START.plusSeconds(second);
-    }
-
-    void ticks(int count) {
-        for (int i = 0; i < count; i++) {
-            second++;
-            pods.expire();
-            sampler.tick();
-        }
-    }
-
-    /** Replaces the agent by one that has no saved state and has not ticked yet. */
-    void installAgent() {
-        sampler.close();
-        sampler = newSampler();
-    }
-
-    void restartAgent() throws IOException {
-        StateFile file = StateFile.open(stateFile, node.procfs);
-        sampler.markStateUnsaved();
-        file.write(new StateFile.State(Objects.requireNonNull(sampler.takeState("boot")), log().save()), 0);
-        installAgent();
-        StateFile.State saved = file.read().orElseThrow();
-        sampler.restore(saved.ooms());
-        log().restore(saved.terminations(), nanos());
-        ticks(15);
     }
 
     void run(int pod) {
@@ -184,10 +111,6 @@ abstract class EndsNode {
     static String target(String reason) {
         return "conditions: [{type: DisruptionTarget, status: 'True', reason: " + reason
                 + ", lastTransitionTime: NOW}], ";
-    }
-
-    TerminationLog log() {
-        return sampler.terminations(Terminations::log);
     }
 
     Termination last() {

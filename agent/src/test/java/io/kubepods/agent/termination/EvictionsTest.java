@@ -70,6 +70,8 @@ class EvictionsTest extends EndsNode {
     void anEvictionNamesThoseThatGrewAndOutlivesThePodByAnHour() throws IOException {
         node.write(PlainNode.KUBEPODS, "memory.max", (610 << 20) + "\n");
         run(2);
+        node.write(containerPath(1, 1), "memory.max", "max\n"); // as in the spec
+        node.write(containerPath(2, 2), "memory.max", "max\n");
         use(100, "system.slice", "system.slice/backup.service", "system.slice/calm.service");
         ticks(320);
         for (int i = 1; i <= 40; i++) {
@@ -95,10 +97,10 @@ class EvictionsTest extends EndsNode {
         assertEquals(1, log().counts().evictions().get(0).count());
 
         pods.remove(evicted);
-        second += 3_500;
+        node.clock.advanceSeconds(3_500);
         ticks(1);
         assertHas("shop/p2 grew", ExplainText.of(PodSearch.explain(sampler, "shop/p1"), ProblemText.MAX_COLUMNS));
-        second += 200;
+        node.clock.advanceSeconds(200);
         ticks(1);
         assertEquals("", causes());
         assertEquals(0, counted());

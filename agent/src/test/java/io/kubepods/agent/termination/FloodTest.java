@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.InMemory;
 import io.kubepods.Seed;
 import io.kubepods.agent.http.HttpServer;
 import io.kubepods.agent.http.ListenAddress;
@@ -15,7 +14,6 @@ import io.kubepods.agent.view.Routes;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.Terminations;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -23,42 +21,27 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The namespace ci has more abnormal ends than the agent keeps. */
 @Tag("any-jdk")
 @Tag("stress")
-class FloodTest {
-    private final Path directory;
-    private final TenantNode node;
-
-    FloodTest(@TempDir(factory = InMemory.class) Path directory) throws IOException {
-        this.directory = directory;
-        node = new TenantNode(directory);
-    }
-
-    @AfterEach
-    void close() {
-        node.close();
-    }
-
+class FloodTest extends TenantNode {
     private List<TenantPod> runInCi(String name, int count) {
         List<TenantPod> pods = IntStream.range(0, count)
-                .mapToObj(i -> node.run("ci", name + "-" + i))
+                .mapToObj(i -> run("ci", name + "-" + i))
                 .toList();
-        node.ticks(2);
+        ticks(2);
         return pods;
     }
 
     private void killInLoop(List<TenantPod> pods, int times) {
         for (int i = 0; i < times; i++) {
             pods.forEach(TenantPod::oom);
-            node.ticks(4);
+            ticks(4);
             pods.forEach(pod -> pod.crash(137));
-            node.ticks(2);
+            ticks(2);
         }
     }
 
@@ -66,12 +49,12 @@ class FloodTest {
         for (int first = 0; first < count; first += 50) {
             runInCi(name + first, Math.min(50, count - first)).forEach(job -> job.finish(1));
         }
-        node.ticks(15);
+        ticks(15);
     }
 
     private void ask(Consumer<SimulatedCluster> questions) throws Exception {
-        Routes routes = new Routes(node.sampler, "oak", "1", "/metrics");
-        try (SimulatedCluster cluster = new SimulatedCluster(directory);
+        Routes routes = new Routes(sampler, "oak", "1", "/metrics");
+        try (SimulatedCluster cluster = new SimulatedCluster(node.root);
                 HttpServer agent =
                         HttpServer.start(new ListenAddress("127.0.0.1", 0), routes.byPath(), ServerSecurity.NONE)) {
             cluster.addAgent("oak", agent.address().getPort(), "HTTP");
@@ -83,12 +66,12 @@ class FloodTest {
 
     @Test
     void thePluginFindsAnotherNamespacesOomKill() throws Exception {
-        TenantPod db = node.run("bank", "db");
-        node.ticks(2);
+        TenantPod db = run("bank", "db");
+        ticks(2);
         db.oom();
-        node.ticks(4);
+        ticks(4);
         db.finish(137);
-        node.ticks(2);
+        ticks(2);
         db.delete();
         killInLoop(runInCi("build", 26), 5);
         ask(cluster -> {
@@ -103,15 +86,15 @@ class FloodTest {
 
     @Test
     void explainSaysThatARecordWasDroppedAlsoAfterARestart() throws Exception {
-        TenantPod running = node.run("ci", "running");
-        TenantPod gone = node.run("ci", "gone");
-        node.run("ci", "healthy");
-        node.ticks(2);
+        TenantPod running = run("ci", "running");
+        TenantPod gone = run("ci", "gone");
+        run("ci", "healthy");
+        ticks(2);
         running.crash(1);
         gone.finish(1);
-        node.ticks(10);
+        ticks(10);
         failJobs("job", 150);
-        node.restartAgent();
+        restartAgent();
         ask(cluster -> {
             cluster.run("explain running -n ci")
                     .exits(2)
@@ -126,36 +109,34 @@ class FloodTest {
 
     @Test
     void aFloodDoesNotHideAnEndThatTheAgentFindsLate() throws IOException {
-        TenantPod db = node.run("bank", "db");
-        node.ticks(2);
+        TenantPod db = run("bank", "db");
+        ticks(2);
         runInCi("job", 150).forEach(job -> job.finish(1));
-        node.ticks(6);
-        node.stopAgent();
-        node.setClock(Duration.ofSeconds(-11)); // the status arrives late
+        ticks(6);
+        stopAgent();
+        setClock(Duration.ofSeconds(-11)); // the status arrives late
         db.crash(1);
-        node.setClock(Duration.ofSeconds(11));
-        node.startAgent();
-        assertEquals(1, node.ends("bank").size());
-        assertEquals(List.of(1L, 150L), List.of(node.counted("bank"), node.counted("ci")));
+        setClock(Duration.ofSeconds(11));
+        resumeAgent();
+        assertEquals(1, ends("bank").size());
+        assertEquals(List.of(1L, 150L), List.of(counted("bank"), counted("ci")));
     }
 
     @Test
     void seriesAndLogLinesSurviveAFlood() {
-        TenantPod db = node.run("bank", "db");
-        node.ticks(2);
+        TenantPod db = run("bank", "db");
+        ticks(2);
         db.evict();
-        node.ticks(15);
+        ticks(15);
         failJobs("job", 550);
-        assertEquals(1, node.counted("bank"));
-        assertEquals(1, node.log().counts().evictions().size());
-        assertEquals(
-                List.of(551L - 128, 552L - 500),
-                List.of(node.log().gaps().dropped(), node.log().droppedCounts()));
-        TenantPod api = node.run("shop", "api");
-        node.ticks(2);
+        assertEquals(1, counted("bank"));
+        assertEquals(1, log().counts().evictions().size());
+        assertEquals(List.of(551L - 128, 552L - 500), List.of(log().gaps().dropped(), log().droppedCounts()));
+        TenantPod api = run("shop", "api");
+        ticks(2);
         api.crash(1);
-        node.ticks(15);
-        List<String> news = node.sampler.terminations(Terminations::drainNews).stream()
+        ticks(15);
+        List<String> news = sampler.terminations(Terminations::drainNews).stream()
                 .map(Termination::pod)
                 .toList();
         assertTrue(news.containsAll(List.of("db", "api")), news::toString);
@@ -163,22 +144,22 @@ class FloodTest {
 
     @Test
     void theLastValuesOfAContainerSurviveAFlood() {
-        TenantPod db = node.run("bank", "db");
-        node.ticks(2);
+        TenantPod db = run("bank", "db");
+        ticks(2);
         List<TenantPod> jobs = runInCi("job", 300);
         db.finish(1);
-        node.ticks(1);
+        ticks(1);
         jobs.forEach(job -> job.finish(0));
-        node.ticks(15);
-        assertFalse(node.ends("bank").get(0).history().isEmpty());
+        ticks(15);
+        assertFalse(ends("bank").get(0).history().isEmpty());
     }
 
     @Test
     void aJobThatCompletesLeavesNothingToSave() {
-        node.log().save();
+        log().save();
         runInCi("job", 3).forEach(job -> job.finish(0).delete());
-        node.ticks(40);
-        assertFalse(node.log().isUnsaved());
+        ticks(40);
+        assertFalse(log().isUnsaved());
     }
 
     @Test
@@ -192,7 +173,7 @@ class FloodTest {
             for (int i = random.nextInt(5); i >= 0; i--) {
                 String namespace = "team-" + random.nextInt(12);
                 String name = "app-" + round + "-" + i;
-                if (endSomehow(node.run(namespace, name), random)) {
+                if (endSomehow(run(namespace, name), random)) {
                     lastOom.put(namespace, name);
                 }
                 lastEnd.put(namespace, name);
@@ -201,36 +182,33 @@ class FloodTest {
             killInLoop(replicas, 1 + random.nextInt(2));
             failJobs("job-" + round + "-", 40 + random.nextInt(40));
             if (round == 9 || random.nextInt(4) == 0) {
-                node.restartAgent();
+                restartAgent();
             }
             lastEnd.forEach((namespace, pod) -> {
                 assertEquals(
                         List.of(pod),
-                        node.ends(namespace).stream()
-                                .limit(1)
-                                .map(Termination::pod)
-                                .toList());
-                assertEquals(ends.get(namespace), node.counted(namespace), namespace);
+                        ends(namespace).stream().limit(1).map(Termination::pod).toList());
+                assertEquals(ends.get(namespace), counted(namespace), namespace);
             });
-            lastOom.forEach((namespace, pod) -> assertTrue(
-                    node.sampler.ooms().stream().anyMatch(oom -> oom.pod().equals(pod)), pod));
+            lastOom.forEach((namespace, pod) ->
+                    assertTrue(sampler.ooms().stream().anyMatch(oom -> oom.pod().equals(pod)), pod));
         }
     }
 
     /** Returns true for an OOM kill. */
     private boolean endSomehow(TenantPod pod, Random random) {
-        node.ticks(2);
+        ticks(2);
         int kind = random.nextInt(3);
         switch (kind) {
             case 0 -> {
                 pod.oom();
-                node.ticks(4);
+                ticks(4);
                 pod.finish(137);
             }
             case 1 -> pod.finish(1);
             default -> pod.evict();
         }
-        node.ticks(1);
+        ticks(1);
         if (random.nextBoolean()) {
             pod.delete();
         }

@@ -31,7 +31,7 @@ class JobChurnTest extends EndsNode {
                         "",
                         "phase: " + (job % 2 == 0 ? "Succeeded, " : "Failed, ") + exit(job, job % 2, "Error")));
             }
-            second += 10;
+            node.clock.advanceSeconds(10);
             ticks(1);
             heapAfterFirst = first == 5_100 ? LiveHeap.bytes() : heapAfterFirst;
         }

@@ -40,7 +40,7 @@ class KillersTest extends EndsNode {
     }
 
     private void print(int priority, String text) {
-        kernelLog.add(priority + "," + second + "," + second * 1_000_000 + ",-;" + text + "\n");
+        kernelLog.add(priority + "," + nanos() / 1_000_000_000 + "," + nanos() / 1_000 + ",-;" + text + "\n");
     }
 
     private String verdictAfter(int code) {
@@ -96,7 +96,7 @@ class KillersTest extends EndsNode {
         print(12, TALOS.formatted(uid(1)));
         node.remove(containerPath(1, 1));
         pods.put(pod(1, "", SPEC, exit(1, 137, "Error, startedAt: NOW-100")));
-        second += 50;
+        node.clock.advanceSeconds(50);
         installAgent();
         watchLog();
         ticks(14);

@@ -8,15 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kubepods.PlainNode;
-import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.PodSearch;
 import io.kubepods.growth.FloorHistories;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
@@ -178,7 +176,7 @@ class LeaksTest extends EndsNode {
     }
 
     private void skip() {
-        second += 4;
+        node.clock.advanceSeconds(4);
         ticks(1);
     }
 
@@ -196,9 +194,7 @@ class LeaksTest extends EndsNode {
     }
 
     private String series(String name) throws IOException {
-        ByteArrayOutputStream page = new ByteArrayOutputStream();
-        Format.TEXT.write(new NodeMetrics(sampler, MetricSettings.DEFAULT), page);
-        return page.toString(StandardCharsets.UTF_8)
+        return Exposition.text(new NodeMetrics(sampler, MetricSettings.DEFAULT))
                 .lines()
                 .filter(line -> line.startsWith(name))
                 .collect(Collectors.joining("\n"));

@@ -139,7 +139,7 @@ class ProblemSeriesTest extends EndsNode {
 
     /** Returns the label values of each series. */
     private List<String> scrapeAfter(int seconds) throws IOException {
-        second += seconds - 1;
+        node.clock.advanceSeconds(seconds - 1);
         ticks(1);
         return ServedCounters.problems(sampler).stream()
                 .map(each -> String.join(" ", new TreeMap<>(each.labels()).values()))

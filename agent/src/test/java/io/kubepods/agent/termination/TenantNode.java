@@ -6,35 +6,18 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 
 import io.kubepods.PlainNode;
-import io.kubepods.agent.StateFile;
 import io.kubepods.agent.pods.ApiPods;
-import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.Pod;
-import io.kubepods.sampler.NodeSampler;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCount;
-import io.kubepods.termination.TerminationLog;
-import io.kubepods.termination.Terminations;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
 
-/** A node with pods of several namespaces, whose agent can be restarted and whose wall clock can be set. */
-final class TenantNode implements AutoCloseable {
-    final Path stateFile;
-    NodeSampler sampler;
-
-    private final PlainNode files;
-    private final ApiPods pods = new ApiPods(this::nanos);
-    /** The plugin looks back an hour from the real time. */
-    private Instant start = Instant.now().minusSeconds(1_800).truncatedTo(ChronoUnit.SECONDS);
-
-    private long second;
+/** A node with pods of several namespaces, whose wall clock can be set. */
+abstract class TenantNode extends AgentOnNode {
     private int ids;
 
     /** A pod with the container main. */
@@ -53,36 +36,36 @@ final class TenantNode implements AutoCloseable {
 
         private void run() {
             container = ++ids;
-            files.add(uid(number), id(container));
-            files.writeEvents(podPath(number));
-            files.writeEvents(containerPath(number, container));
-            files.write(containerPath(number, container), "memory.max", (1 << 30) + "\n");
+            node.add(uid(number), id(container));
+            node.writeEvents(podPath(number));
+            node.writeEvents(containerPath(number, container));
+            node.write(containerPath(number, container), "memory.max", (1 << 30) + "\n");
             show("", "running: {}");
         }
 
         /** Kills one process. The container survives. */
         TenantPod oom() {
-            files.count(containerPath(number, container), PlainNode.Event.OOM, 1);
-            files.count(containerPath(number, container), PlainNode.Event.OOM_KILL, 1);
+            node.count(containerPath(number, container), PlainNode.Event.OOM, 1);
+            node.count(containerPath(number, container), PlainNode.Event.OOM_KILL, 1);
             return this;
         }
 
         /** Ends the container and starts the next instance. */
         void crash(int code) {
-            files.remove(containerPath(number, container));
+            node.remove(containerPath(number, container));
             lastState = terminated(code);
             run();
         }
 
         /** Ends the container and the pod. */
         TenantPod finish(int code) {
-            files.remove(podPath(number));
+            node.remove(podPath(number));
             show(code == 0 ? "phase: Succeeded," : "phase: Failed,", terminated(code));
             return this;
         }
 
         void evict() {
-            files.remove(podPath(number));
+            node.remove(podPath(number));
             show("phase: Failed, reason: Evicted, message: 'The node was low on resource: memory.',", terminated(137));
         }
 
@@ -109,35 +92,17 @@ final class TenantNode implements AutoCloseable {
         }
     }
 
-    TenantNode(Path directory) throws IOException {
-        files = PlainNode.withKubepods(directory);
-        stateFile = directory.resolve("state.json");
-        Files.writeString(
-                Files.createDirectories(files.procfs.resolve("sys/kernel/random"))
-                        .resolve("boot_id"),
-                "boot");
-        sampler = newSampler();
+    @BeforeEach
+    void runFirstPod() {
+        node.clock.setTime(Instant.now()
+                .minusSeconds(1_800)
+                .truncatedTo(ChronoUnit.SECONDS)); // the plugin looks back an hour from the real time
         run("kube-system", "proxy");
         ticks(3);
     }
 
-    private NodeSampler newSampler() {
-        PosixFiles posix = new PosixFiles();
-        NodeSampler created = new NodeSampler(posix, posix, files.cgroupfs, files.procfs, pods.source(), this::nanos);
-        created.useWallClock(() -> now().toEpochMilli());
-        return created;
-    }
-
-    private long nanos() {
-        return second * 1_000_000_000L;
-    }
-
-    Instant now() {
-        return start.plusSeconds(second);
-    }
-
     void setClock(Duration by) {
-        start = start.plus(by);
+        node.clock.setTime(now().plus(by));
     }
 
     TenantPod run(String namespace, String name) {
@@ -146,37 +111,27 @@ final class TenantNode implements AutoCloseable {
         return pod;
     }
 
-    void ticks(int count) {
-        for (int i = 0; i < count; i++) {
-            second++;
-            pods.expire();
-            sampler.tick();
-        }
+    /** Ticks only the sampler. The monitor would write the state file in nearly every tick of a flood, and take the news. */
+    @Override
+    void tick() {
+        sampler.tick();
     }
 
-    void stopAgent() throws IOException {
-        sampler.markStateUnsaved();
-        StateFile.State state = new StateFile.State(Objects.requireNonNull(sampler.takeState("boot")), log().save());
-        StateFile.open(stateFile, files.procfs).write(state, 0);
-        sampler.close();
-        second += 5;
+    void stopAgent() {
+        agent.tick();
+        agent.stop();
+        node.clock.advanceSeconds(5);
     }
 
-    void startAgent() throws IOException {
-        sampler = newSampler();
-        StateFile.State saved = StateFile.open(stateFile, files.procfs).read().orElseThrow();
-        sampler.restore(saved.ooms());
-        log().restore(saved.terminations(), nanos());
+    void resumeAgent() {
+        startAgent();
         ticks(15);
     }
 
-    void restartAgent() throws IOException {
+    @Override
+    void restartAgent() {
         stopAgent();
-        startAgent();
-    }
-
-    TerminationLog log() {
-        return sampler.terminations(Terminations::log);
+        resumeAgent();
     }
 
     /** The newest first. */
@@ -191,10 +146,5 @@ final class TenantNode implements AutoCloseable {
                 .filter(count -> count.key().namespace().equals(namespace))
                 .mapToLong(TerminationCount::count)
                 .sum();
-    }
-
-    @Override
-    public void close() {
-        sampler.close();
     }
 }

@@ -8,17 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
-import io.kubepods.agent.events.VerdictEvents;
 import io.kubepods.agent.pods.ApiPods;
 import io.kubepods.agent.pods.PodEvents.PodEvent;
 import io.kubepods.growth.FloorHistories;
-import io.kubepods.storage.DiskSpace;
-import io.kubepods.termination.Terminations;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,26 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class VerdictEventsTest extends EndsNode {
     private static final String SLOW_DELETION = "deletionTimestamp: NOW, deletionGracePeriodSeconds: 30";
 
-    private final List<PodEvent> events = new ArrayList<>();
-    private @Nullable VerdictEvents verdicts;
     private double mebibytes = 36;
-
-    @Override
-    void ticks(int count) {
-        if (verdicts == null) {
-            verdicts = new VerdictEvents(sampler, () -> DiskSpace.OFF, events::add);
-        }
-        for (int i = 0; i < count; i++) {
-            super.ticks(1);
-            verdicts.tick(sampler.terminations(Terminations::drainNews), nanos());
-        }
-    }
-
-    @Override
-    void installAgent() {
-        super.installAgent();
-        verdicts = null;
-    }
 
     @Test
     void aLeakAndItsKillHaveOneEventEach() throws IOException {
@@ -70,14 +46,16 @@ class VerdictEventsTest extends EndsNode {
     @Test
     void aLeakKeepsItsIdentityAfterARestartAndIsRepeatedBeforeItsEventExpires() {
         grow(1, 200);
-        int before = events.size();
+        int before = agent.events.size();
         FloorHistories.State saved = sampler.floors();
         installAgent();
         sampler.restore(saved);
         grow(1, 2);
-        assertEquals(before + 1, events.size());
-        assertEquals(events.get(before - 1).identity(), events.get(before).identity());
-        assertNotEquals(events.get(0).identity(), events.get(before).identity());
+        assertEquals(before + 1, agent.events.size());
+        assertEquals(
+                agent.events.get(before - 1).identity(),
+                agent.events.get(before).identity());
+        assertNotEquals(agent.events.get(0).identity(), agent.events.get(before).identity());
     }
 
     @Test
@@ -139,7 +117,7 @@ class VerdictEventsTest extends EndsNode {
         installAgent();
         ticks(30);
         assertEquals("evicted", causes());
-        assertEquals(1, events.size());
+        assertEquals(1, agent.events.size());
     }
 
     @Test
@@ -181,16 +159,16 @@ class VerdictEventsTest extends EndsNode {
                 node.write(cgroup, "memory.current", anon + "\n");
                 node.write(cgroup, "memory.stat", "anon " + anon + "\ninactive_file 0\nactive_file 0\n");
             }
-            second += 4;
+            node.clock.advanceSeconds(4);
             ticks(1);
         }
     }
 
     private String reasons() {
-        return events.stream().map(PodEvent::reason).collect(Collectors.joining(" "));
+        return agent.events.stream().map(PodEvent::reason).collect(Collectors.joining(" "));
     }
 
     private String message(int index) {
-        return events.get(index).message();
+        return agent.events.get(index).message();
     }
 }

@@ -10,18 +10,16 @@ import io.kubepods.Seed;
 import io.kubepods.advice.AdviceSettings;
 import io.kubepods.agent.contract.Contract;
 import io.kubepods.agent.contract.JsonFields;
-import io.kubepods.agent.pods.PodsFile;
-import io.kubepods.kernel.PosixFiles;
+import io.kubepods.agent.support.PodsFileScenario;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.PodReport;
-import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,47 +30,43 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Recommended requests and limits as people see them. */
 @Tag("any-jdk")
-class AdviceApiTest {
+class AdviceApiTest extends PodsFileScenario {
     private static final String UID = "00000000-0000-4000-8000-000000000001";
     private static final String API = "a".repeat(64);
     private static final String LOG = "b".repeat(64);
     private static final long MIB = 1L << 20;
     private static final long SECOND = 1_000_000_000L;
 
-    private final AtomicLong now = new AtomicLong();
-    private final PlainNode node;
-    private final Path list;
-    private final PodsFile pods;
-    private final NodeSampler sampler;
-
-    AdviceApiTest(@TempDir Path directory) throws IOException {
-        node = PlainNode.withKubepods(directory.resolve("node"));
+    @BeforeEach
+    void addPods() throws IOException {
         node.add(UID, API);
         node.add(UID, LOG);
-        list = Files.writeString(directory.resolve("pods.json"), """
-            {"apiVersion": "v1", "kind": "List", "items": [
+        list("""
             {"kind": "Node", "metadata": {"name": "oak-1"}, "status": {"allocatable": {"cpu": "4", "memory": "4Gi"}}},
             {"kind": "Pod", "metadata": {"namespace": "shop", "name": "order-0", "uid": "%s"},
              "spec": {"containers": [
                {"name": "api", "resources": {"requests": {"cpu": "2", "memory": "2Gi"}, "limits": {"cpu": "2", "memory": "2Gi"}}},
                {"name": "log", "resources": {"requests": {"cpu": "50m", "memory": "64Mi"}, "limits": {"memory": "64Mi"}}}]},
              "status": {"containerStatuses": [
-               {"name": "api", "containerID": "containerd://%s"}, {"name": "log", "containerID": "containerd://%s"}]}}]}
+               {"name": "api", "containerID": "containerd://%s"}, {"name": "log", "containerID": "containerd://%s"}]}}
             """.formatted(UID, API, LOG));
-        pods = new PodsFile(list, "", Set.of());
-        PosixFiles posix = new PosixFiles();
-        sampler = new NodeSampler(posix, posix, node.cgroupfs, node.procfs, pods, now::get);
-        sampler.readCommandLinesOn(Runnable::run);
     }
 
     /** Lets the containers run. Each uses the same CPU and memory all the time. */
     private void run(int seconds) throws IOException {
         long sampleDue = 0;
         for (int period = 0; period <= 10 * seconds; period++) {
-            use(API, 50_000L * period, 300 * MIB, 200 * MIB);
-            use(LOG, 2_000L * period, 90 * MIB, 0);
-            if (now.get() >= sampleDue) {
-                sampleDue = now.get() + sampler.samplePeriods();
+            if (node.clock.nanos() % (10 * SECOND) == 0) {
+                useMemory(API, 300 * MIB, 200 * MIB);
+                useMemory(LOG, 90 * MIB, 0);
+            }
+            boolean isSampled = node.clock.nanos() >= sampleDue;
+            if (isSampled || period % 10 == 0) {
+                useCpu(API, 50_000L * period);
+                useCpu(LOG, 2_000L * period);
+            }
+            if (isSampled) {
+                sampleDue = node.clock.nanos() + sampler.samplePeriods();
             }
             if (period % 10 == 0) {
                 sampler.tick();
@@ -80,18 +74,18 @@ class AdviceApiTest {
             if (period % 150 == 0) {
                 sampler.sample(model -> 0);
             }
-            now.addAndGet(SECOND / 10);
+            node.clock.advanceNanos(SECOND / 10);
         }
     }
 
-    private void use(String container, long cpuMicros, long anon, long cache) throws IOException {
+    private void useCpu(String container, long cpuMicros) {
         node.write(
                 containerPath(UID, container),
                 "cpu.stat",
                 "usage_usec " + cpuMicros + "\nuser_usec 0\nsystem_usec 0\n");
-        if (now.get() % (10 * SECOND) != 0) {
-            return;
-        }
+    }
+
+    private void useMemory(String container, long anon, long cache) {
         node.write(containerPath(UID, container), "memory.current", anon + cache + "\n");
         node.write(containerPath(UID, container), "memory.peak", anon + cache + "\n");
         node.write(
@@ -106,12 +100,6 @@ class AdviceApiTest {
         run(10);
         node.oomKills(UID, LOG, 1);
         run(10);
-    }
-
-    private void changePods(String from, String to) throws IOException {
-        assertTrue(Files.readString(list).contains(from), from);
-        Files.writeString(list, Files.readString(list).replace(from, to));
-        pods.refresh();
     }
 
     private String advice() {
@@ -304,7 +292,7 @@ class AdviceApiTest {
         sampler.tick();
         assertHas("shop/order-0/api, observed for 1 minute\n", advice());
         assertEquals(464.0 * MIB, gauge("api", "memory_recommended_limit_bytes"));
-        now.addAndGet(3_700 * SECOND);
+        node.clock.advanceNanos(3_700 * SECOND);
         assertEquals(Map.of(), RandomAdvice.gauges(sampler));
     }
 

@@ -1,53 +1,26 @@
 package io.kubepods.agent.view;
 
+import static io.kubepods.PlainNode.id;
+import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kubepods.PlainNode;
-import io.kubepods.agent.pods.PodsFile;
-import io.kubepods.kernel.PosixFiles;
-import io.kubepods.sampler.NodeSampler;
+import io.kubepods.agent.support.PodsFileScenario;
 import io.kubepods.termination.Terminations;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What pods that come and go leave in the recommendations. Memory is in MiB. */
-class AdviceOfRunsTest {
+class AdviceOfRunsTest extends PodsFileScenario {
     private static final long MIB = 1 << 20;
-
-    private final AtomicLong now = new AtomicLong();
-    private final PlainNode node;
-    private final Path list;
-    private final PodsFile source;
-    private final NodeSampler sampler;
-
-    AdviceOfRunsTest(@TempDir Path directory) throws IOException {
-        node = PlainNode.withKubepods(directory.resolve("node"));
-        list = Files.writeString(directory.resolve("pods.json"), "{\"kind\": \"List\", \"items\": []}");
-        source = new PodsFile(list, "", Set.of());
-        PosixFiles posix = new PosixFiles();
-        sampler = new NodeSampler(posix, posix, node.cgroupfs, node.procfs, source, now::get);
-    }
-
-    private static String uid(int pod) {
-        return "00000000-0000-4000-8000-00000000000" + pod;
-    }
-
-    private static String id(int pod) {
-        return Integer.toString(pod).repeat(64);
-    }
 
     private static String pod(int pod, String kind, int memory, String failure) {
         String state = failure.isEmpty() ? "" : "\"terminated\": {\"exitCode\": 137, \"reason\": \"" + failure + "\"}";
@@ -60,11 +33,8 @@ class AdviceOfRunsTest {
     }
 
     private void pods(String pods) throws IOException {
-        Files.writeString(list, """
-            {"kind": "List", "items": [%s
-             {"kind": "Node", "metadata": {"name": "oak"}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi"}}}]}
-            """.formatted(pods));
-        source.refresh();
+        list(pods + """
+            {"kind": "Node", "metadata": {"name": "oak"}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi"}}}""");
     }
 
     private void start(int pod) throws IOException {
@@ -77,14 +47,7 @@ class AdviceOfRunsTest {
         node.write(path, "memory.current", (anon + cache) * MIB + "\n");
         node.write(path, "memory.peak", peak * MIB + "\n");
         node.write(path, "memory.stat", "active_file 0\ninactive_file " + cache * MIB + "\n");
-        pass(seconds);
-    }
-
-    private void pass(int seconds) {
-        for (int i = 0; i < seconds; i++) {
-            now.addAndGet(1_000_000_000L);
-            sampler.tick();
-        }
+        ticks(seconds);
     }
 
     private void end(int pod) throws IOException {
@@ -158,7 +121,7 @@ class AdviceOfRunsTest {
         use(1, 1, anon, hot, anon + hot);
         String container = PlainNode.containerPath(uid(1), id(1));
         node.write(container, "memory.stat", "inactive_file 0\nactive_file " + hot * MIB + "\n");
-        pass(610);
+        ticks(610);
         assertEquals(
                 expected,
                 sampler.adviceReport().containers().get(0).podSettings().stream()
@@ -226,9 +189,9 @@ class AdviceOfRunsTest {
         pods(pod(1, kind, 2048, failure));
         run(1, 60, 200);
         pods("");
-        now.addAndGet(Duration.ofMinutes(minutes - 1).toNanos());
+        node.clock.advance(Duration.ofMinutes(minutes - 1));
         assertEquals(failure.isEmpty() ? 232 : 2560, limit(1));
-        now.addAndGet(Duration.ofMinutes(2).toNanos());
+        node.clock.advance(Duration.ofMinutes(2));
         assertEquals(Map.of(), RandomAdvice.gauges(sampler));
     }
 
@@ -242,7 +205,7 @@ class AdviceOfRunsTest {
     @ParameterizedTest
     @CsvSource({"oak, 7168, 1", "elm, NaN, 0"})
     void aKillOnAnotherNodeIsNotReportedHere(String nodeName, double expected, int terminations) throws IOException {
-        sampler.useWallClock(() -> Instant.parse("2026-03-01T10:00:00Z").toEpochMilli());
+        node.clock.setTime(Instant.parse("2026-03-01T10:00:00Z"));
         String killed =
                 pod(1, "Job", 5900, "OOMKilled").replace("137", "137, \"finishedAt\": \"2026-03-01T10:00:00Z\"");
         pods(on(nodeName, killed) + on("oak", pod(2, "DaemonSet", 500, "")));

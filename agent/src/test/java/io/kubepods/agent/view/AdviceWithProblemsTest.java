@@ -8,42 +8,29 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kubepods.PlainNode;
 import io.kubepods.advice.Basis;
 import io.kubepods.advice.Basis.Kind;
-import io.kubepods.agent.pods.PodsFile;
-import io.kubepods.kernel.PosixFiles;
+import io.kubepods.agent.support.PodsFileScenario;
 import io.kubepods.report.AdviceReport;
-import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Two containers use 100Mi of 1Gi. The pod of one is almost full, because of files in a memory volume. */
-class AdviceWithProblemsTest {
+class AdviceWithProblemsTest extends PodsFileScenario {
     private static final long MIB = 1 << 20;
     private static final List<String> PODS = List.of("full", "healthy");
 
-    private final AtomicLong now = new AtomicLong();
-    private final NodeSampler sampler;
-
-    AdviceWithProblemsTest(@TempDir Path directory) throws IOException {
-        PlainNode node = PlainNode.withKubepods(directory);
-        node.writePods(Stream.of(0, 1).map(AdviceWithProblemsTest::pod), Instant.EPOCH);
+    @BeforeEach
+    void addPods() throws IOException {
         for (int i = 0; i < PODS.size(); i++) {
             node.add(PlainNode.uid(i), PlainNode.id(i));
-            use(node, PlainNode.containerPath(PlainNode.uid(i), PlainNode.id(i)), 0);
-            use(node, PlainNode.podPath(i), i == 0 ? 900 * MIB : 0);
+            use(PlainNode.containerPath(PlainNode.uid(i), PlainNode.id(i)), 0);
+            use(PlainNode.podPath(i), i == 0 ? 900 * MIB : 0);
         }
-        PosixFiles files = new PosixFiles();
-        PodsFile pods = new PodsFile(directory.resolve("pods.json"), "", Set.of());
-        sampler = new NodeSampler(files, files, node.cgroupfs, node.procfs, pods, now::get);
+        list(pod(0), pod(1));
     }
 
     private static String pod(int number) {
@@ -54,7 +41,7 @@ class AdviceWithProblemsTest {
                 """.formatted(PODS.get(number), PlainNode.uid(number), PlainNode.id(number));
     }
 
-    private static void use(PlainNode node, String cgroup, long files) {
+    private void use(String cgroup, long files) {
         long anon = 100 * MIB;
         node.write(cgroup, "memory.max", 1_024 * MIB + "\n");
         node.write(cgroup, "memory.current", anon + files + "\n");
@@ -65,16 +52,11 @@ class AdviceWithProblemsTest {
                 "anon " + anon + "\nfile " + files + "\nshmem " + files + "\ninactive_file 0\nactive_file 0\n");
     }
 
-    @AfterEach
-    void close() {
-        sampler.close();
-    }
-
     private void run(int seconds) {
         for (int i = 0; i < seconds; i++) {
             sampler.samplePeriods();
             sampler.tick();
-            now.addAndGet(1_000_000_000L);
+            node.clock.advanceSeconds(1);
         }
     }
 

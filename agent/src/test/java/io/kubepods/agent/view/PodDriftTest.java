@@ -3,10 +3,9 @@ package io.kubepods.agent.view;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.SimulatedNode;
 import io.kubepods.agent.http.Request;
-import io.kubepods.agent.pods.PodsFile;
 import io.kubepods.agent.support.Fixtures;
-import io.kubepods.kernel.PosixFiles;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.TerminationReport;
 import io.kubepods.sampler.NodeSampler;
@@ -14,8 +13,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,16 +24,10 @@ class PodDriftTest {
     private static final Path NODE = Fixtures.node("worked-examples");
 
     private static NodeReport node() throws IOException {
-        PosixFiles posix = new PosixFiles();
-        AtomicLong now = new AtomicLong();
-        try (NodeSampler sampler = new NodeSampler(
-                posix,
-                posix,
-                NODE.resolve("sys/fs/cgroup"),
-                NODE.resolve("proc"),
-                new PodsFile(NODE.resolve("pods.json"), "", Set.of()),
-                () -> now.addAndGet(100_000_000_000L))) {
-            sampler.nodeReport(); // a second read confirms the difference
+        SimulatedNode node = new SimulatedNode(NODE);
+        try (NodeSampler sampler = node.sampler(Fixtures.pods(NODE))) {
+            sampler.nodeReport();
+            node.clock.advanceSeconds(100); // a second read confirms the difference
             return sampler.nodeReport();
         }
     }

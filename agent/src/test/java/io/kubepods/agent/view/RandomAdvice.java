@@ -3,18 +3,17 @@ package io.kubepods.agent.view;
 import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.uid;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
+import io.kubepods.SimulatedClock;
+import io.kubepods.SimulatedNode;
 import io.kubepods.advice.Resource;
 import io.kubepods.advice.ResourceSetting;
-import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.pods.PodsFile;
 import io.kubepods.agent.support.Exposition;
-import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.PodResources;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.QosClass;
@@ -24,7 +23,6 @@ import io.kubepods.kubelet.Resources;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -60,14 +57,14 @@ public final class RandomAdvice {
 
     private final Random random;
     private final Path directory;
-    private final PlainNode node;
+    private final SimulatedNode node;
     private final List<Load> loads = new ArrayList<>();
     private final List<String> killed = new ArrayList<>();
 
     private RandomAdvice(Path directory, Random random) {
         this.random = random;
         this.directory = directory;
-        node = PlainNode.withKubepods(directory);
+        node = SimulatedNode.withKubepods(directory);
     }
 
     public static List<Pasted> checkedPods(Path directory, Random random) throws IOException {
@@ -76,10 +73,8 @@ public final class RandomAdvice {
 
     /** The advice in /metrics, by {@code pod/container/name}. */
     static Map<String, Double> gauges(NodeSampler sampler) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Format.TEXT.write(new NodeMetrics(sampler), out);
         Map<String, Double> gauges = new HashMap<>();
-        for (Exposition.Sample each : Exposition.parse(out.toString(UTF_8))) {
+        for (Exposition.Sample each : Exposition.scrape(new NodeMetrics(sampler))) {
             if (each.name().contains("_recommend")) {
                 String name = each.labels().getOrDefault("setting", each.name().replaceFirst("kubepods_[a-z]+_", ""));
                 gauges.put(
@@ -95,9 +90,7 @@ public final class RandomAdvice {
         for (int i = 0; i < PODS; i++) {
             pods.add(pod(i));
         }
-        AtomicLong now = new AtomicLong();
-        PosixFiles posix = new PosixFiles();
-        try (NodeSampler sampler = new NodeSampler(posix, posix, node.cgroupfs, node.procfs, read(pods), now::get)) {
+        try (NodeSampler sampler = node.sampler(read(pods))) {
             loads.stream().filter(load -> random.nextBoolean()).forEach(load -> node.cgroup(load.path));
             sampler.tick(); // it sees the start of the others
             loads.forEach(load -> node.cgroup(load.path));
@@ -105,7 +98,7 @@ public final class RandomAdvice {
                 for (Load load : loads) {
                     write(load, second);
                 }
-                now.set(second * 1_000_000_000L);
+                node.clock.advanceTo(SimulatedClock.START.plusSeconds(second));
                 sampler.tick();
                 sampler.sample(model -> 0);
             }

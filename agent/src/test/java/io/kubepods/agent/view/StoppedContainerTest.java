@@ -5,67 +5,43 @@ import static io.kubepods.PlainNode.podPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.PlainNode;
 import io.kubepods.agent.http.Response;
-import io.kubepods.agent.pods.PodsFile;
-import io.kubepods.kernel.PosixFiles;
+import io.kubepods.agent.support.PodsFileScenario;
 import io.kubepods.report.PodReport;
-import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.StreamSupport;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** A container in CrashLoopBackOff after an OOM kill: its cgroup is gone, but people look for it. */
 @Tag("any-jdk")
-class StoppedContainerTest {
+class StoppedContainerTest extends PodsFileScenario {
     private static final String UID = "00000000-0000-4000-8000-000000000001";
     private static final String CACHE = "c".repeat(64);
     private static final String LOG = "d".repeat(64);
 
-    private final AtomicLong now = new AtomicLong();
-    private final PlainNode node;
-    private final Path list;
-    private final PodsFile pods;
-    private final NodeSampler sampler;
-
-    StoppedContainerTest(@TempDir Path directory) throws IOException {
-        node = PlainNode.withKubepods(directory.resolve("node"));
+    @BeforeEach
+    void addPods() throws IOException {
         node.add(UID, CACHE);
         node.add(UID, LOG);
         node.oomKills(UID, LOG, 0);
         node.oomKills(UID, CACHE, 0);
-        list = Files.writeString(directory.resolve("pods.json"), """
+        list("""
             {"apiVersion": "v1", "kind": "Pod", "metadata": {"namespace": "shop", "name": "cache-0", "uid": "%s"},
              "spec": {"containers": [{"name": "cache"}, {"name": "log"}]},
              "status": {"containerStatuses": [
                {"name": "cache", "containerID": "containerd://%s", "restartCount": 3},
                {"name": "log", "containerID": "containerd://%s", "restartCount": 1}]}}
             """.formatted(UID, CACHE, LOG));
-        pods = new PodsFile(list, "", Set.of());
-        PosixFiles posix = new PosixFiles();
-        sampler = new NodeSampler(posix, posix, node.cgroupfs, node.procfs, pods, () -> now.addAndGet(1_000_000_000L));
-        sampler.tick();
+        ticks(1);
         node.oomKills(UID, CACHE, 1);
-        for (int i = 0; i < 5; i++) {
-            sampler.tick();
-        }
+        ticks(5);
         node.remove(containerPath(UID, CACHE));
-        sampler.tick();
-    }
-
-    @AfterEach
-    void close() {
-        sampler.close();
+        ticks(1);
     }
 
     private List<String> top() {
@@ -85,7 +61,7 @@ class StoppedContainerTest {
     void comesFirst() {
         assertEquals(
                 List.of(
-                        "cache false 1 [\"not running\",\"OOM-killed at its memory limit (0 s ago)\"]",
+                        "cache false 1 [\"not running\",\"OOM-killed at its memory limit (5 s ago)\"]",
                         "log true 0 []"),
                 top());
     }
@@ -93,16 +69,13 @@ class StoppedContainerTest {
     @Test
     void comesAfterAContainerWithMoreOoms() throws IOException {
         node.oomKills(UID, LOG, 2);
-        for (int i = 0; i < 5; i++) {
-            sampler.tick();
-        }
+        ticks(5);
         assertTrue(top().get(0).startsWith("log true 2 "), top().toString());
     }
 
     @Test
     void disappearsWithItsPod() throws IOException {
-        Files.writeString(list, "{\"kind\": \"List\", \"items\": []}");
-        pods.refresh();
+        list();
         assertEquals(1, top().size());
     }
 
@@ -119,7 +92,7 @@ class StoppedContainerTest {
     @Test
     void staysOnThePageIfThePodHasNoCgroup() throws Exception {
         node.remove(podPath(UID));
-        sampler.tick();
+        ticks(1);
         String page = page();
         assertTrue(page.startsWith("200"), page);
         assertTrue(page.contains("<p>This pod is not running.</p>"), page);

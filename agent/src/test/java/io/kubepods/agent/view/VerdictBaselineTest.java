@@ -34,19 +34,7 @@ class VerdictBaselineTest {
 
     @Test
     void demo() throws IOException {
-        Config files = Fixtures.config(Fixtures.nodes().get(0));
-        Config demo = new Config(
-                files.cgroupfs(),
-                files.procfs(),
-                files.kmsg(),
-                null,
-                null,
-                files.web(),
-                files.sampleInterval(),
-                null,
-                true,
-                files.metrics());
-        GoldenFile.check(FILES.resolve("demo.txt"), verdicts(demo, 70));
+        GoldenFile.check(FILES.resolve("demo.txt"), verdicts(Fixtures.demoConfig(), 70));
     }
 
     @Test

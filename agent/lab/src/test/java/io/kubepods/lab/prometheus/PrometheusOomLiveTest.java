@@ -7,11 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.kubepods.agent.Node;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.exposition.Format;
-import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.support.ConfigBuilder;
 import io.kubepods.agent.support.DayNode;
 import io.kubepods.agent.support.Exposition.Sample;
-import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.dashboards.Dashboard;
 import java.io.IOException;
@@ -59,18 +58,10 @@ class PrometheusOomLiveTest {
     void start() throws IOException {
         node = new DayNode(directory);
         writePods();
-        Config plain = Fixtures.config(directory);
-        config = new Config(
-                plain.cgroupfs(),
-                plain.procfs(),
-                plain.kmsg(),
-                plain.podsFile(),
-                null,
-                plain.web(),
-                plain.sampleInterval(),
-                directory.resolve("state.json"),
-                false,
-                MetricSettings.DEFAULT);
+        config = new ConfigBuilder(directory)
+                .podsFile()
+                .stateFile(directory.resolve("state.json"))
+                .build();
         agent = new Node(config, () -> now);
     }
 

@@ -14,7 +14,7 @@ import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.Profile;
-import io.kubepods.agent.support.Fixtures;
+import io.kubepods.agent.support.ConfigBuilder;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodPriority;
 import io.kubepods.sampler.NodeSampler;
@@ -75,26 +75,14 @@ final class TroubledNodes {
 
         Agent(String instance, String profile) throws IOException {
             this.instance = instance;
-            Config files = Fixtures.config(directory.resolve(instance));
-            Files.writeString(
-                    Files.createDirectories(files.procfs().resolve("sys/kernel/random"))
-                            .resolve("boot_id"),
-                    "1\n");
-            config = new Config(
-                    files.cgroupfs(),
-                    files.procfs(),
-                    files.kmsg(),
-                    files.podsFile(),
-                    null,
-                    files.web(),
-                    files.sampleInterval(),
-                    directory.resolve(instance + "-" + profile + ".json"),
-                    false,
-                    new MetricSettings(
-                            Map.of(),
-                            Profile.of(profile, List.of()),
-                            Set.of(),
-                            files.metrics().advice()));
+            PlainNode files = new PlainNode(directory.resolve(instance));
+            files.bootId("1");
+            config = new ConfigBuilder(files.root)
+                    .podsFile()
+                    .stateFile(directory.resolve(instance + "-" + profile + ".json"))
+                    .metrics(new MetricSettings(
+                            Map.of(), Profile.of(profile, List.of()), Set.of(), MetricSettings.DEFAULT.advice()))
+                    .build();
             node = open(config);
         }
 
