@@ -1,5 +1,8 @@
 package io.kubepods;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kubepods.kernel.PosixFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,6 +13,12 @@ import java.util.stream.Stream;
 /** The open file descriptors of this process, from /proc/self/fd. */
 public final class OpenDescriptors {
     private OpenDescriptors() {}
+
+    /** Checks both the agent's own count and the kernel's. */
+    public static void assertNone(PosixFiles posix, Path directory) {
+        assertEquals(0, posix.keptFiles() + posix.keptDirectories());
+        assertEquals(0, under(directory));
+    }
 
     /** Counts those for {@code directory} and everything below it, including deleted files. */
     public static long under(Path directory) {

@@ -1,5 +1,6 @@
 package io.kubepods.agent;
 
+import static io.kubepods.agent.support.Exposition.written;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,7 +18,6 @@ import io.kubepods.agent.support.LocalHttp;
 import io.kubepods.agent.support.OpenMetrics;
 import io.kubepods.agent.support.ProtobufExposition;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Instant;
@@ -61,12 +61,6 @@ class FormatTest {
                 assertEquals(text, protobuf);
             }
         }
-    }
-
-    private static byte[] written(Format format, MetricSource metrics) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        format.write(metrics, out);
-        return out.toByteArray();
     }
 
     @Test

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.kube.CapturedLog;
 import io.kubepods.agent.kube.TestApiServer;
@@ -52,19 +51,7 @@ class KubeTest {
     }
 
     private static Pod pod(int number) {
-        return new PodBuilder()
-                .withNewMetadata()
-                .withUid(uid(number))
-                .withNamespace("shop")
-                .withName("api-" + number)
-                .endMetadata()
-                .withNewStatus()
-                .addNewContainerStatus()
-                .withName("api")
-                .withContainerID("containerd://" + id(number))
-                .endContainerStatus()
-                .endStatus()
-                .build();
+        return TestApiServer.pod(uid(number), "api-" + number, id(number));
     }
 
     private Agent start(Duration syncTimeout) throws IOException {

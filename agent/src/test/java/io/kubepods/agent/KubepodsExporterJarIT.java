@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.exposition.Family;
 import io.kubepods.agent.kube.KubeconfigFile;
@@ -219,19 +218,7 @@ class KubepodsExporterJarIT {
         PlainNode node = nodeWithOneContainer(directory);
         Path account = Files.createDirectory(directory.resolve("serviceaccount"));
         try (TestApiServer server = new TestApiServer(account)) {
-            server.put(new PodBuilder()
-                    .withNewMetadata()
-                    .withNamespace("shop")
-                    .withName("api-1")
-                    .withUid(UID)
-                    .endMetadata()
-                    .withNewStatus()
-                    .addNewContainerStatus()
-                    .withName("api")
-                    .withContainerID("containerd://" + ID)
-                    .endContainerStatus()
-                    .endStatus()
-                    .build());
+            server.put(TestApiServer.pod(UID, "api-1", ID));
             String address =
                     "\"https://127.0.0.1:" + server.port() + "\", certificate-authority: " + account.resolve("ca.crt");
             String user = "{name: u, user: {tokenFile: " + account.resolve("token") + "}}";

@@ -2,7 +2,6 @@ package io.kubepods.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.kube.ChartRules;
@@ -78,19 +77,7 @@ class RbacTest {
 
     private TestApiServer server() throws IOException {
         TestApiServer server = new TestApiServer(Files.createDirectory(directory.resolve("serviceaccount")));
-        server.put(new PodBuilder()
-                .withNewMetadata()
-                .withUid(UID)
-                .withNamespace("shop")
-                .withName("api-1")
-                .endMetadata()
-                .withNewStatus()
-                .addNewContainerStatus()
-                .withName("api")
-                .withContainerID("containerd://" + ID)
-                .endContainerStatus()
-                .endStatus()
-                .build());
+        server.put(TestApiServer.pod(UID, "api-1", ID));
         return server;
     }
 

@@ -88,8 +88,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
         assertEquals(0, tree.kubepodsTrees());
         assertEquals(0, tree.unknown());
         tree.root().close(posix);
-        assertEquals(0, posix.keptFiles() + posix.keptDirectories());
-        assertEquals(0, OpenDescriptors.under(directory));
+        OpenDescriptors.assertNone(posix, directory);
     }
 
     @Override

@@ -97,8 +97,7 @@ class PosixDirectoriesTest {
         assertEquals(-Errno.ENOTDIR, posix.list(file, each));
         posix.close(file);
         assertEquals(List.of(), found);
-        assertEquals(0, posix.keptFiles() + posix.keptDirectories());
-        assertEquals(0, OpenDescriptors.under(directory));
+        OpenDescriptors.assertNone(posix, directory);
     }
 
     @Test
@@ -107,8 +106,7 @@ class PosixDirectoriesTest {
         Files.createDirectory(directory.resolve("a/b"));
         KernelDirectory passing = new KernelDirectory(directory).passing("a");
         assertEquals(Set.of("b"), list(posix, passing).keySet());
-        assertEquals(0, posix.keptFiles() + posix.keptDirectories());
-        assertEquals(0, OpenDescriptors.under(directory));
+        OpenDescriptors.assertNone(posix, directory);
     }
 
     @Test

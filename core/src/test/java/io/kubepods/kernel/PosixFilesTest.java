@@ -27,6 +27,7 @@ class PosixFilesTest {
     @TempDir
     Path directory;
 
+    private PosixFiles posix = new PosixFiles(PLENTY);
     private final byte[] text = new byte[64 * 1024];
 
     private KernelFile file(String name, Use use) {
@@ -38,7 +39,7 @@ class PosixFilesTest {
         return file(name, use);
     }
 
-    private String read(PosixFiles posix, KernelFile file) {
+    private String read(KernelFile file) {
         int length = posix.read(file, 0, text);
         return length < 0 ? Errno.name(-length) : new String(text, 0, length, UTF_8);
     }
@@ -46,52 +47,47 @@ class PosixFilesTest {
     @ParameterizedTest
     @EnumSource
     void everyUseReadsWhatTheFileSaysNow(Use use) throws IOException {
-        PosixFiles posix = new PosixFiles(PLENTY);
         KernelFile file = written("cpu.stat", "first\n", use);
-        assertEquals("first\n", read(posix, file));
+        assertEquals("first\n", read(file));
         Files.writeString(directory.resolve("cpu.stat"), "then something longer\n");
-        assertEquals("then something longer\n", read(posix, file));
+        assertEquals("then something longer\n", read(file));
         Files.writeString(directory.resolve("cpu.stat"), "");
-        assertEquals("", read(posix, file));
+        assertEquals("", read(file));
         posix.close(file);
-        assertEquals(0, posix.keptFiles() + posix.keptDirectories());
-        assertEquals(0, OpenDescriptors.under(directory));
+        OpenDescriptors.assertNone(posix, directory);
     }
 
     @Test
     void aDescriptorIsOpenedOnceAndKept() throws IOException {
-        PosixFiles posix = new PosixFiles(PLENTY);
         KernelFile file = written("cpu.stat", "old\n", Use.EVERY_TICK);
         assertFalse(file.isKept());
-        read(posix, file);
+        read(file);
         assertTrue(file.isKept());
         int descriptor = file.descriptor;
         // The open descriptor does not see a new file with the same name. On cgroup2 it would return ENODEV.
         Files.delete(directory.resolve("cpu.stat"));
         Files.writeString(directory.resolve("cpu.stat"), "new\n");
-        assertEquals("old\n", read(posix, file));
+        assertEquals("old\n", read(file));
         assertEquals(descriptor, file.descriptor);
         assertEquals(1, posix.keptFiles() + posix.keptDirectories());
         assertEquals(1, OpenDescriptors.under(directory));
 
         posix.close(file);
         assertFalse(file.isKept());
-        assertEquals("new\n", read(posix, file));
+        assertEquals("new\n", read(file));
         posix.close(file);
         posix.close(file);
-        assertEquals(0, posix.keptFiles() + posix.keptDirectories());
-        assertEquals(0, OpenDescriptors.under(directory));
+        OpenDescriptors.assertNone(posix, directory);
     }
 
     /** Another process may get the same pid. */
     @Test
     void aBoundDirectoryIsNotAnotherOfItsName() throws IOException {
-        PosixFiles posix = new PosixFiles(PLENTY);
         Path process = Files.createDirectory(directory.resolve("200"));
         Files.writeString(process.resolve("stat"), "old\n");
         KernelDirectory bound = KernelDirectory.bound(process);
         assertFalse(bound.isKept());
-        assertEquals("old\n", read(posix, new KernelFile(bound, new KernelFile.Name("stat"), Use.RARELY)));
+        assertEquals("old\n", read(new KernelFile(bound, new KernelFile.Name("stat"), Use.RARELY)));
         assertTrue(bound.isKept());
         Files.delete(process.resolve("stat"));
         Files.delete(process);
@@ -106,40 +102,35 @@ class PosixFilesTest {
 
     @Test
     void whatIsReadAtEveryScrapeIsKeptOnceItIsClearThatItIs() throws IOException {
-        PosixFiles posix = new PosixFiles(PLENTY);
         KernelFile file = written("memory.current", "1\n", Use.EVERY_SCRAPE);
         for (int i = 0; i < 5; i++) {
-            read(posix, file);
+            read(file);
             assertFalse(file.isKept());
         }
-        read(posix, file);
+        read(file);
         assertTrue(file.isKept());
         posix.close(file);
     }
 
     @Test
     void aFileReadOnceIsNotKept() throws IOException {
-        PosixFiles posix = new PosixFiles(PLENTY);
         KernelFile file = written("status", "x\n", Use.RARELY);
-        assertEquals("x\n", read(posix, file));
+        assertEquals("x\n", read(file));
         assertFalse(file.isKept());
-        assertEquals(0, posix.keptFiles() + posix.keptDirectories());
-        assertEquals(0, OpenDescriptors.under(directory));
+        OpenDescriptors.assertNone(posix, directory);
     }
 
     @Test
     void errnos() throws IOException {
-        PosixFiles posix = new PosixFiles(PLENTY);
         written("plain", "x\n", Use.RARELY);
         Files.createDirectory(directory.resolve("sub"));
         Files.createSymbolicLink(directory.resolve("loop"), Path.of("loop"));
-        assertEquals("ENOENT", read(posix, file("absent", Use.EVERY_TICK)));
-        assertEquals("ENOTDIR", read(posix, file("plain/below", Use.EVERY_TICK)));
-        assertEquals("EISDIR", read(posix, file("sub", Use.EVERY_TICK)));
-        assertEquals("ELOOP", read(posix, file("loop", Use.EVERY_TICK)));
-        assertEquals("errno 36", read(posix, file("n".repeat(300), Use.EVERY_TICK)));
-        assertEquals(0, posix.keptFiles() + posix.keptDirectories());
-        assertEquals(0, OpenDescriptors.under(directory));
+        assertEquals("ENOENT", read(file("absent", Use.EVERY_TICK)));
+        assertEquals("ENOTDIR", read(file("plain/below", Use.EVERY_TICK)));
+        assertEquals("EISDIR", read(file("sub", Use.EVERY_TICK)));
+        assertEquals("ELOOP", read(file("loop", Use.EVERY_TICK)));
+        assertEquals("errno 36", read(file("n".repeat(300), Use.EVERY_TICK)));
+        OpenDescriptors.assertNone(posix, directory);
     }
 
     @Test
@@ -148,12 +139,11 @@ class PosixFilesTest {
         Files.setPosixFilePermissions(
                 directory.resolve("memory.reclaim"), PosixFilePermissions.fromString("-w-------"));
         assumeFalse(Files.isReadable(directory.resolve("memory.reclaim")), "root reads anything");
-        assertEquals("EACCES", read(new PosixFiles(PLENTY), file));
+        assertEquals("EACCES", read(file));
     }
 
     @Test
     void aFileAsLongAsTheBufferIsNotAValue() throws IOException {
-        PosixFiles posix = new PosixFiles(PLENTY);
         KernelFile file = written("memory.stat", "x".repeat(99), Use.EVERY_TICK);
         assertEquals(99, posix.read(file, 0, new byte[100]));
         assertEquals(-Errno.EFBIG, posix.read(file, 0, new byte[99]));
@@ -164,13 +154,11 @@ class PosixFilesTest {
         KernelFile neverRead = file("memory.stat", Use.EVERY_TICK);
         assertEquals(-Errno.EFBIG, posix.read(neverRead, 0, new byte[99]));
         assertFalse(neverRead.isKept());
-        assertEquals(0, posix.keptFiles() + posix.keptDirectories());
-        assertEquals(0, OpenDescriptors.under(directory));
+        OpenDescriptors.assertNone(posix, directory);
     }
 
     @Test
     void readsAsMuchAsTheCallerHasRoomFor() throws IOException {
-        PosixFiles posix = new PosixFiles(PLENTY);
         KernelFile file = written("huge", "x".repeat(100_000) + "y", Use.RARELY);
         assertEquals(-Errno.EFBIG, posix.read(file, 0, new byte[64 * 1024]));
         byte[] text = new byte[128 * 1024];
@@ -188,7 +176,7 @@ class PosixFilesTest {
     @ParameterizedTest
     @ValueSource(ints = {7, 64, 4_095})
     void aLongFileInPieces(int piece) throws IOException {
-        PosixFiles posix = new PosixFiles(256); // the descriptor is not kept, but is used for all parts of the file
+        posix = new PosixFiles(256); // the descriptor is not kept, but is used for all parts of the file
         StringBuilder lines = new StringBuilder();
         for (int pid = 1; pid < 3_000; pid++) {
             lines.append(pid).append('\n');
@@ -205,42 +193,38 @@ class PosixFilesTest {
         assertEquals(0, length);
         assertEquals(lines.toString(), found.toString());
         assertFalse(file.isKept());
-        assertEquals(0, posix.keptFiles() + posix.keptDirectories());
-        assertEquals(0, OpenDescriptors.under(directory));
+        OpenDescriptors.assertNone(posix, directory);
     }
 
     @Test
     void anEmptyFileInPiecesIsNotKept() throws IOException {
-        PosixFiles posix = new PosixFiles(PLENTY);
         KernelFile file = written("cgroup.procs", "", Use.IN_PIECES);
         assertEquals(0, posix.read(file, 0, text));
         assertFalse(file.isKept());
-        assertEquals(0, posix.keptFiles() + posix.keptDirectories());
-        assertEquals(0, OpenDescriptors.under(directory));
+        OpenDescriptors.assertNone(posix, directory);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 255, 256})
     void withoutADescriptorToSpareEveryReadOpens(long openFiles) throws IOException {
-        PosixFiles posix = new PosixFiles(openFiles);
+        posix = new PosixFiles(openFiles);
         assertEquals(0, posix.keptFilesAtMost());
         KernelFile tick = written("a", "1\n", Use.EVERY_TICK);
         KernelFile scrape = written("b", "2\n", Use.EVERY_SCRAPE);
         for (int i = 0; i < 3; i++) {
-            assertEquals("1\n", read(posix, tick));
-            assertEquals("2\n", read(posix, scrape));
+            assertEquals("1\n", read(tick));
+            assertEquals("2\n", read(scrape));
             assertEquals(0, posix.list(tick.directory, (inode, names, from, to) -> {}));
         }
-        assertEquals(0, posix.keptFiles() + posix.keptDirectories());
-        assertEquals(0, OpenDescriptors.under(directory));
+        OpenDescriptors.assertNone(posix, directory);
     }
 
-    private List<KernelFile> readMany(PosixFiles posix, int count, Use use) throws IOException {
+    private List<KernelFile> readMany(int count, Use use) throws IOException {
         List<KernelFile> files = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             KernelFile file = written(use + " " + i, use + " " + i, use);
             for (int times = 0; times < 6; times++) {
-                assertEquals(use + " " + i, read(posix, file));
+                assertEquals(use + " " + i, read(file));
             }
             files.add(file);
         }
@@ -253,10 +237,10 @@ class PosixFilesTest {
 
     @Test
     void filesOfEveryTickHaveRoomThatFilesOfEveryScrapeCannotTake() throws IOException {
-        PosixFiles posix = new PosixFiles(256 + 40);
+        posix = new PosixFiles(256 + 40);
         assertEquals(20, posix.keptFilesAtMost());
-        List<KernelFile> scrape = readMany(posix, 50, Use.EVERY_SCRAPE);
-        List<KernelFile> tick = readMany(posix, 50, Use.EVERY_TICK);
+        List<KernelFile> scrape = readMany(50, Use.EVERY_SCRAPE);
+        List<KernelFile> tick = readMany(50, Use.EVERY_TICK);
         assertEquals(18, kept(scrape));
         assertEquals(2, kept(tick), "half the limit is for directories");
         assertEquals(20, posix.keptFiles() + posix.keptDirectories());
@@ -264,24 +248,23 @@ class PosixFilesTest {
 
         // All values are still correct, and a closed file makes room for another.
         for (int i = 0; i < 50; i++) {
-            assertEquals("EVERY_SCRAPE " + i, read(posix, scrape.get(i)));
-            assertEquals("EVERY_TICK " + i, read(posix, tick.get(i)));
+            assertEquals("EVERY_SCRAPE " + i, read(scrape.get(i)));
+            assertEquals("EVERY_TICK " + i, read(tick.get(i)));
         }
         tick.forEach(posix::close);
         scrape.subList(0, 5).forEach(posix::close);
         assertEquals(13, posix.keptFiles() + posix.keptDirectories());
-        assertEquals("EVERY_SCRAPE 49", read(posix, scrape.get(49)));
+        assertEquals("EVERY_SCRAPE 49", read(scrape.get(49)));
         assertTrue(scrape.get(49).isKept());
         scrape.forEach(posix::close);
-        assertEquals(0, posix.keptFiles() + posix.keptDirectories());
-        assertEquals(0, OpenDescriptors.under(directory));
+        OpenDescriptors.assertNone(posix, directory);
     }
 
     @Test
     void filesOfEveryTickMayTakeWhatFilesOfEveryScrapeDoNot() throws IOException {
-        PosixFiles posix = new PosixFiles(256 + 40);
-        List<KernelFile> tick = readMany(posix, 50, Use.EVERY_TICK);
-        List<KernelFile> scrape = readMany(posix, 5, Use.EVERY_SCRAPE);
+        posix = new PosixFiles(256 + 40);
+        List<KernelFile> tick = readMany(50, Use.EVERY_TICK);
+        List<KernelFile> scrape = readMany(5, Use.EVERY_SCRAPE);
         assertEquals(20, kept(tick));
         assertEquals(0, kept(scrape));
         tick.forEach(posix::close);
@@ -290,7 +273,7 @@ class PosixFilesTest {
     @Test
     void halfTheLimitIsForFilesButNeverMoreThanSoMany() {
         assertEquals(PosixFiles.KEPT_AT_MOST, new PosixFiles(Long.MAX_VALUE).keptFilesAtMost());
-        PosixFiles posix = new PosixFiles(256 + 2 * PosixFiles.KEPT_AT_MOST + 2);
+        posix = new PosixFiles(256 + 2 * PosixFiles.KEPT_AT_MOST + 2);
         assertEquals(PosixFiles.KEPT_AT_MOST, posix.keptFilesAtMost());
         assertEquals(
                 PosixFiles.KEPT_AT_MOST - 1, new PosixFiles(256 + 2 * PosixFiles.KEPT_AT_MOST - 2).keptFilesAtMost());
@@ -299,14 +282,14 @@ class PosixFilesTest {
 
     @Test
     void directoriesAreKeptUpToTheLimitBeforeAndBehindFiles() throws IOException {
-        PosixFiles posix = new PosixFiles(256 + 4);
+        posix = new PosixFiles(256 + 4);
         List<KernelDirectory> directories = new ArrayList<>();
         for (int i = 0; i < 6; i++) {
             Files.createDirectory(directory.resolve("d" + i));
             directories.add(KernelDirectory.bound(directory.resolve("d" + i)));
         }
         KernelFile file = written("a", "1\n", Use.EVERY_TICK);
-        read(posix, file);
+        read(file);
         for (int round = 0; round < 2; round++) {
             for (KernelDirectory each : directories) {
                 assertEquals(0, posix.list(each, (inode, names, from, to) -> {}));
@@ -317,13 +300,11 @@ class PosixFilesTest {
         directories.forEach(posix::close);
         directories.forEach(posix::close);
         posix.close(file);
-        assertEquals(0, posix.keptFiles() + posix.keptDirectories());
-        assertEquals(0, OpenDescriptors.under(directory));
+        OpenDescriptors.assertNone(posix, directory);
     }
 
     @Test
     void aFileIsOpenedInTheVeryDirectoryThatIsKept() throws IOException {
-        PosixFiles posix = new PosixFiles(PLENTY);
         Path pod = Files.createDirectory(directory.resolve("pod"));
         Files.writeString(pod.resolve("cpu.max"), "before\n");
         KernelDirectory kept = KernelDirectory.bound(pod);
@@ -331,9 +312,9 @@ class PosixFilesTest {
         Files.move(pod, directory.resolve("moved"));
         Files.createDirectory(pod);
         Files.writeString(pod.resolve("cpu.max"), "after\n");
-        assertEquals("before\n", read(posix, new KernelFile(kept, new KernelFile.Name("cpu.max"), Use.RARELY)));
+        assertEquals("before\n", read(new KernelFile(kept, new KernelFile.Name("cpu.max"), Use.RARELY)));
         posix.close(kept);
-        assertEquals("after\n", read(posix, new KernelFile(kept, new KernelFile.Name("cpu.max"), Use.RARELY)));
+        assertEquals("after\n", read(new KernelFile(kept, new KernelFile.Name("cpu.max"), Use.RARELY)));
         posix.close(kept);
     }
 
@@ -349,7 +330,6 @@ class PosixFilesTest {
                 "-"
             })
     void namesOfAllKinds(String name) throws IOException {
-        PosixFiles posix = new PosixFiles(PLENTY);
         Files.createDirectories(directory.resolve(name));
         Files.writeString(directory.resolve(name).resolve(name), "x\n");
         KernelDirectory top = new KernelDirectory(directory);
@@ -357,13 +337,12 @@ class PosixFilesTest {
         assertEquals(
                 0, posix.list(top, (inode, names, from, to) -> found.add(new String(names, from, to - from, UTF_8))));
         assertEquals(List.of(name), found);
-        assertEquals("x\n", read(posix, new KernelFile(top.child(name), new KernelFile.Name(name), Use.RARELY)));
+        assertEquals("x\n", read(new KernelFile(top.child(name), new KernelFile.Name(name), Use.RARELY)));
         posix.close(top);
     }
 
     @Test
     void aPathOfAnyLength() throws IOException {
-        PosixFiles posix = new PosixFiles(PLENTY);
         KernelDirectory at = new KernelDirectory(directory);
         Path path = directory;
         for (int i = 0; i < 8; i++) {
@@ -372,7 +351,7 @@ class PosixFilesTest {
         }
         Files.createDirectories(path);
         Files.writeString(path.resolve("f"), "deep\n");
-        assertEquals("deep\n", read(posix, new KernelFile(at, new KernelFile.Name("f"), Use.RARELY)));
+        assertEquals("deep\n", read(new KernelFile(at, new KernelFile.Name("f"), Use.RARELY)));
         assertEquals(0, posix.list(at, (inode, names, from, to) -> {}));
         posix.close(at);
     }
@@ -391,7 +370,7 @@ class PosixFilesTest {
         Files.writeString(directory.resolve("dev"), "");
         long inode = (Long) Files.getAttribute(directory.resolve("dev"), "unix:ino");
         for (long openFiles : new long[] {0, PLENTY}) {
-            PosixFiles posix = new PosixFiles(openFiles);
+            posix = new PosixFiles(openFiles);
             KernelDirectory bound = KernelDirectory.bound(directory);
             assertEquals(inode, posix.inode(file("dev", Use.RARELY)));
             assertEquals(inode, posix.inode(new KernelFile(bound, new KernelFile.Name("dev"), Use.RARELY)));

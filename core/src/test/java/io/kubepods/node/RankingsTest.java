@@ -5,13 +5,10 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodPriority;
-import io.kubepods.kubelet.PodResources;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.PodText;
 import io.kubepods.kubelet.Quantities;
-import io.kubepods.kubelet.Workload;
 import io.kubepods.sampler.NodeScenario;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,16 +23,7 @@ class RankingsTest extends NodeScenario {
         node.write(podPath(number), "memory.stat", "anon 1\ninactive_file 50\n");
         PodSpec spec = PodText.pod((request == Quantities.ABSENT ? "app" : "app mem=" + request) + "; priority="
                 + priority.value() + " class=" + priority.className());
-        node.pods.put(
-                uid(number),
-                new Pod(
-                        uid(number),
-                        "shop",
-                        "pod-" + number,
-                        Map.of(),
-                        new Pod.Info(
-                                "", "", false, null, PodResources.of(spec), spec, false, Workload.NONE, Map.of())));
-        node.generation++;
+        node.spec(uid(number), "pod-" + number, spec, Map.of());
     }
 
     private Map<String, Integer> ranks() {

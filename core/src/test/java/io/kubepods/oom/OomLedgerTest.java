@@ -101,8 +101,7 @@ class OomLedgerTest extends NodeScenario {
                         "burstable", "7 pod_limit=1",
                         "kubepods", "7 pod_limit=1"),
                 oom.shown());
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
         assertEquals("5 container_limit=1", oom.shown("shop-0/api"));
     }
 
@@ -114,11 +113,9 @@ class OomLedgerTest extends NodeScenario {
         oom.oom(docker, docker, 1, false);
         oom.settle();
         assertEquals("1 inner_limit=1", oom.shown("shop-0/api"));
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
         assertEquals("3 inner_limit=1 container_limit=1", oom.shown("shop-0/api"));
-        oom.restart();
-        oom.settle();
+        oom.restartAndSettle();
         oom.oom(docker, docker, 1, false);
         oom.settle();
         assertEquals("4 inner_limit=2 container_limit=1", oom.shown("shop-0/api"));
@@ -244,8 +241,7 @@ class OomLedgerTest extends NodeScenario {
     void limitBelowUsageCausesThousandsOfOomEventsButOneIncident() {
         oom.twoContainers("max");
         oom.ooms(containerPath(1, 1), 8889);
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
         assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
     }
 
@@ -437,8 +433,7 @@ class OomLedgerTest extends NodeScenario {
         oom.container(1, 7, "max", MEBI_20);
         node.name(uid(1), "shop-0", Map.of(id(1), "api", id(7), "log", id(2), "log~"));
         oom.settle();
-        oom.ownLimit(containerPath(1, 7), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 7));
         assertEquals("4 container_limit=2", oom.shown("shop-0/log"));
     }
 
@@ -481,26 +476,22 @@ class OomLedgerTest extends NodeScenario {
     @Test
     void recreatedPodCgroupContinuesTheCounts() {
         oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
         oom.remove(podPath(1));
         oom.container(1, 1, "max", MEBI_20);
         oom.settle();
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
         assertEquals("4 container_limit=2", oom.shown("shop-0/api"));
     }
 
     @Test
     void podOfTheSameNameContinuesTheCounts() {
         oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
         oom.container(2, 8, "max", MEBI_20);
         node.name(uid(2), "shop-0", Map.of(id(8), "api"));
         oom.tick();
-        oom.ownLimit(containerPath(2, 8), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(2, 8));
         assertEquals("4 container_limit=2", oom.shown("shop-0/api"));
         oom.remove(podPath(1));
         oom.ticks(310);
@@ -510,8 +501,7 @@ class OomLedgerTest extends NodeScenario {
     @Test
     void forgetsADeletedPod() {
         oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
         oom.remove(podPath(1));
         oom.settle();
         assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
@@ -585,8 +575,7 @@ class OomLedgerTest extends NodeScenario {
     @Test
     void keepsExportingThisNodesTree() {
         oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
         for (int i = 10; i < 13; i++) {
             node.cgroup("docker/" + id(99) + "/" + containerPath(3, i));
         }

@@ -10,10 +10,9 @@ import static io.kubepods.oom.OomNode.MACHINE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.kubepods.kernel.Errno;
+import io.kubepods.SimulatedNode;
 import io.kubepods.oom.log.OomKill;
 import io.kubepods.sampler.NodeScenario;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -51,15 +50,7 @@ class OomLogTest extends NodeScenario {
     }
 
     private void watchLog() {
-        node.sampler.watch(into -> {
-            String record = log.poll();
-            if (record == null) {
-                return -Errno.EAGAIN;
-            }
-            byte[] bytes = record.getBytes(StandardCharsets.ISO_8859_1);
-            System.arraycopy(bytes, 0, into, 0, bytes.length);
-            return bytes.length;
-        });
+        node.sampler.watch(SimulatedNode.kernelLog(log));
     }
 
     private void record(int priority, String text) {
@@ -238,8 +229,7 @@ class OomLogTest extends NodeScenario {
     /** Records from before the agent's start do not belong to the kills that it counts. */
     @Test
     void ignoresOldRecords() {
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
         assertNull(only().victim());
         assertEquals(OomCause.CONTAINER_LIMIT, only().cause());
     }
@@ -336,8 +326,7 @@ class OomLogTest extends NodeScenario {
     @Test
     void skipsReportsOfKillsThatAnAgentWithoutTheLogHasCounted() {
         killAndReport(1, 1);
-        oom.restart();
-        oom.settle();
+        oom.restartAndSettle();
         restart();
         oom.ownLimit(containerPath(1, 1), 1);
         report(containerPath(1, 1), containerPath(1, 1), 58, "");

@@ -87,8 +87,7 @@ class OomNamesTest extends NodeScenario {
     void podWithoutAName() {
         oom.container(2, 5, "max", LIMIT);
         oom.tick();
-        oom.ownLimit(containerPath(2, 5), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(2, 5));
         assertEquals("", node.sampler.ooms().get(0).namespace());
         node.name(uid(2), "cart-0", Map.of(id(5), "cart"));
         oom.tick();

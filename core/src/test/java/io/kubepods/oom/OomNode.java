@@ -71,13 +71,18 @@ public final class OomNode {
         oom(container, container, processes, true);
     }
 
+    /** An OOM at the container's own limit that kills its only process, and the ticks that record it. */
+    public void killAndSettle(String container) {
+        ownLimit(container, 1);
+        settle();
+    }
+
     /** Creates a container that the API does not name, and kills it. */
     void killUnnamed(int pod, int number) {
         String path = container(pod, number, "max", "20971520");
         node.init(path, 300 + number, "java"); // not a sandbox, whatever its inode
         shown();
-        ownLimit(path, 1);
-        settle();
+        killAndSettle(path);
     }
 
     /** Counts OOM events at the limit, with or without a victim. */
@@ -128,6 +133,11 @@ public final class OomNode {
     /** Replaces the agent by a new one, which starts with the last saved state. */
     public void restart() {
         restart(Long.MAX_VALUE);
+    }
+
+    public void restartAndSettle() {
+        restart();
+        settle();
     }
 
     public void restart(long room) {

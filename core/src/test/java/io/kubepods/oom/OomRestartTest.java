@@ -22,11 +22,9 @@ class OomRestartTest extends NodeScenario {
     @Test
     void restartNeitherLosesNorRepeatsCounts() {
         oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
         Map<String, String> before = oom.shown();
-        oom.restart();
-        oom.settle();
+        oom.restartAndSettle();
         assertEquals(before, oom.shown());
     }
 
@@ -34,8 +32,7 @@ class OomRestartTest extends NodeScenario {
     @Test
     void repeatsAFirstTickWithoutFileDescriptors() {
         oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
         Map<String, String> before = oom.shown();
         oom.restart();
         node.isBlind = true;
@@ -62,8 +59,7 @@ class OomRestartTest extends NodeScenario {
         oom.twoContainers("max");
         oom.ownLimit(containerPath(1, 2), 1);
         oom.remove(containerPath(1, 2));
-        oom.restart();
-        oom.settle();
+        oom.restartAndSettle();
         assertEquals("2 container_limit=1", oom.shown("shop-0/log"));
         assertEquals("2 container_limit=1", oom.shown("kubepods"));
     }
@@ -77,8 +73,7 @@ class OomRestartTest extends NodeScenario {
         oom.container(1, 3, "max", MEBI_20);
         node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "job"));
         oom.ownLimit(containerPath(1, 3), 3);
-        oom.restart();
-        oom.settle();
+        oom.restartAndSettle();
         assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
         assertEquals("4 container_limit=1", oom.shown("shop-0/job"));
     }
@@ -92,20 +87,17 @@ class OomRestartTest extends NodeScenario {
         oom.container(1, 3, "max", MEBI_20);
         node.name(uid(1), "shop-0", Map.of(id(1), "api~", id(2), "log", id(3), "api"));
         oom.oom(containerPath(1, 3), containerPath(1, 3), 1, false);
-        oom.restart();
-        oom.settle();
+        oom.restartAndSettle();
         assertEquals("2 container_limit=2", oom.shown("shop-0/api"));
     }
 
     @Test
     void countsKillsOfAPodDeletedDuringTheDowntimeInTheSlice() {
         oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
         oom.ownLimit(containerPath(1, 2), 1);
         oom.remove(podPath(1));
-        oom.restart();
-        oom.settle();
+        oom.restartAndSettle();
         assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
         assertEquals("4 container_limit=1 unknown=1", oom.shown("kubepods"));
     }
@@ -115,8 +107,7 @@ class OomRestartTest extends NodeScenario {
         oom.twoContainers("max");
         oom.restart();
         oom.ooms(podPath(1), 1);
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
         assertEquals("2 unknown=1", oom.shown("shop-0/api"));
     }
 
@@ -126,15 +117,13 @@ class OomRestartTest extends NodeScenario {
         oom.twoContainers("max");
         node.init(containerPath(1, 1), 300, "pause");
         oom.shown();
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
         oom.restart();
         node.pods.clear();
         node.generation++;
         oom.tick();
         assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
         assertEquals("api", node.sampler.ooms().get(0).container());
         oom.nameTwoContainers();
         oom.settle();
@@ -149,8 +138,7 @@ class OomRestartTest extends NodeScenario {
         oom.remove(containerPath(1, 3));
         oom.ticks(70);
         assertEquals("2 container_limit=1", oom.shown("shop-0"));
-        oom.restart();
-        oom.settle();
+        oom.restartAndSettle();
         assertEquals("2 container_limit=1", oom.shown("shop-0"));
     }
 
@@ -165,8 +153,7 @@ class OomRestartTest extends NodeScenario {
         node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "api~"));
         oom.settle();
         assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
-        oom.restart();
-        oom.settle();
+        oom.restartAndSettle();
         assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
         assertEquals("0", oom.shown("shop-0"));
     }
@@ -182,18 +169,15 @@ class OomRestartTest extends NodeScenario {
         oom.settle();
         oom.ownLimit(containerPath(1, 2), 1);
         oom.remove(containerPath(1, 2));
-        oom.restart();
-        oom.settle();
+        oom.restartAndSettle();
         assertEquals("2 container_limit=1", oom.shown("shop-0/log"));
     }
 
     @Test
     void restoredIncidentsAreNotNew() {
         oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
-        oom.ownLimit(containerPath(1, 2), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
+        oom.killAndSettle(containerPath(1, 2));
         List<OomIncident> before = node.sampler.ooms();
         List<OomIncident> news = node.sampler.takeNewOoms();
         assertEquals(
@@ -201,8 +185,7 @@ class OomRestartTest extends NodeScenario {
                 before.stream().map(OomIncident::container).toList());
         assertEquals(List.of(before.get(1), before.get(0)), news);
         assertEquals(List.of(), node.sampler.takeNewOoms());
-        oom.restart();
-        oom.settle();
+        oom.restartAndSettle();
         assertEquals(before, node.sampler.ooms());
         assertEquals(List.of(), node.sampler.takeNewOoms());
     }
@@ -217,8 +200,7 @@ class OomRestartTest extends NodeScenario {
         node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "job"));
         oom.ownLimit(containerPath(1, 3), 1);
         oom.remove(containerPath(1, 2));
-        oom.restart();
-        oom.settle();
+        oom.restartAndSettle();
 
         assertEquals("2 container_limit=1", oom.shown("shop-0/job"));
         assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
@@ -231,8 +213,7 @@ class OomRestartTest extends NodeScenario {
         oom.ownLimit(containerPath(1, 1), 1);
         oom.ownLimit(containerPath(1, 2), 1);
         oom.remove(podPath(1));
-        oom.restart();
-        oom.settle();
+        oom.restartAndSettle();
 
         assertEquals("4 unknown=2", oom.shown("shop-0"));
     }
@@ -261,12 +242,10 @@ class OomRestartTest extends NodeScenario {
     @Test
     void keepsTheTimeOfTheLastOom() {
         oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
         Map<String, Instant> expected = Map.of("api", node.sampler.ooms().get(0).time());
         assertEquals(expected, oom.lastOoms());
-        oom.restart();
-        oom.settle();
+        oom.restartAndSettle();
         assertEquals(expected, oom.lastOoms());
     }
 
@@ -275,8 +254,7 @@ class OomRestartTest extends NodeScenario {
         oom.twoContainers("max");
         oom.ownLimit(containerPath(1, 1), 1);
         node.clock.advance(Duration.ofDays(3));
-        oom.restart();
-        oom.settle();
+        oom.restartAndSettle();
 
         assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
         assertEquals(Map.of(), oom.lastOoms());
@@ -290,8 +268,7 @@ class OomRestartTest extends NodeScenario {
         oom.remove(podPath(1));
         oom.remove(podPath(2));
         node.clock.advance(Duration.ofSeconds(30));
-        oom.restart();
-        oom.settle();
+        oom.restartAndSettle();
 
         assertEquals(Map.of("kubepods", "2 unknown=1", "burstable", "2 unknown=1"), oom.shown());
     }

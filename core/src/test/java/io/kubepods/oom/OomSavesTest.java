@@ -69,8 +69,7 @@ class OomSavesTest extends NodeScenario {
         oom.ownLimit(startJob(30), 1);
 
         for (int crash = 0; crash < 2; crash++) {
-            oom.restart();
-            oom.settle();
+            oom.restartAndSettle();
             assertEquals("2 container_limit=1", oom.shown("job-30/main"));
             assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
             assertEquals("4 container_limit=2", oom.shown("kubepods"));
@@ -111,8 +110,7 @@ class OomSavesTest extends NodeScenario {
 
         oom.ownLimit(init, 1);
         oom.remove(init);
-        oom.restart();
-        oom.settle();
+        oom.restartAndSettle();
 
         assertEquals("2 container_limit=1", oom.shown("db-0/migrate"));
     }

@@ -73,8 +73,7 @@ class InitProcessReaderTest {
     @AfterEach
     void nothingIsLeaked() {
         container.close(posix);
-        assertEquals(0, posix.keptFiles() + posix.keptDirectories());
-        assertEquals(0, OpenDescriptors.under(directory));
+        OpenDescriptors.assertNone(posix, directory);
     }
 
     private int found() {

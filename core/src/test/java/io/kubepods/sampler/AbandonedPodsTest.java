@@ -89,8 +89,7 @@ class AbandonedPodsTest extends NodeScenario {
         }
         assertEquals("20 container_limit=10", oom.shown("shop-0/api"));
         assertEquals("20 container_limit=10", oom.shown("kubepods"));
-        oom.restart();
-        oom.settle();
+        oom.restartAndSettle();
         assertEquals("20 container_limit=10", oom.shown("shop-0/api"));
         assertEquals("20 container_limit=10", oom.shown("kubepods"));
     }
@@ -128,8 +127,7 @@ class AbandonedPodsTest extends NodeScenario {
     void oomsAreCountedOnceIfAPodReturns() {
         oom.container(1, 1, "max", "20971520");
         oom.tick();
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
         assertEquals("2 container_limit=1", oom.shown("kubepods"));
         node.write(podPath(1), "cgroup.events", EMPTY);
         node.sample(model -> 0);
@@ -140,8 +138,7 @@ class AbandonedPodsTest extends NodeScenario {
         assertEquals(1, node.count(model -> model.pods().size()));
         oom.settle();
         assertEquals("2 container_limit=1", oom.shown("kubepods"));
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
         assertEquals("4 container_limit=2", oom.shown("kubepods"));
     }
 }

@@ -51,12 +51,6 @@ class CalmPodReadsTest extends NodeScenario {
         node.tick();
     }
 
-    private long reads(String cgroup, String file) {
-        return node.reads.stream()
-                .filter(("cgroup/" + cgroup + "/" + file)::equals)
-                .count();
-    }
-
     private ThrottleWindow podWindow() {
         return node.only().pod().throttle();
     }
@@ -66,9 +60,9 @@ class CalmPodReadsTest extends NodeScenario {
         node.reads.clear();
         calm(30);
 
-        assertEquals(30, reads(API, "cpu.stat"));
-        assertEquals(6, reads(POD, "cpu.stat"));
-        assertEquals(0, reads(API, "cpu.stat.local"));
+        assertEquals(30, node.readsOf(API, "cpu.stat"));
+        assertEquals(6, node.readsOf(POD, "cpu.stat"));
+        assertEquals(0, node.readsOf(API, "cpu.stat.local"));
         assertEquals(
                 node.only().throttle().histogram().count(),
                 podWindow().histogram().count());
@@ -80,7 +74,7 @@ class CalmPodReadsTest extends NodeScenario {
         calm(moreCalmSeconds);
         node.reads.clear();
         second(160_000, 5, 2, 3);
-        assertEquals(1, reads(API, "cpu.stat.local"));
+        assertEquals(1, node.readsOf(API, "cpu.stat.local"));
         calm(3);
 
         assertEquals(0.4, node.only().throttle().worst(), 1e-9);
@@ -126,7 +120,7 @@ class CalmPodReadsTest extends NodeScenario {
             calm(1);
         }
 
-        assertEquals(10, reads(POD, "cpu.stat"));
+        assertEquals(10, node.readsOf(POD, "cpu.stat"));
     }
 
     @Test
@@ -155,6 +149,6 @@ class CalmPodReadsTest extends NodeScenario {
         node.reads.clear();
         calm(10);
 
-        assertEquals(10, reads(POD, "cpu.stat"));
+        assertEquals(10, node.readsOf(POD, "cpu.stat"));
     }
 }

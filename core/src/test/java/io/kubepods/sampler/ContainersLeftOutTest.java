@@ -60,11 +60,9 @@ class ContainersLeftOutTest extends NodeScenario {
 
     @Test
     void oomsOfAnIgnoredContainerBelongToThePod() {
-        oom.ownLimit(containerPath(1, 2), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 2));
         assertEquals("2 container_limit=1", oom.shown("shop-0"));
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 1));
         assertEquals("2 container_limit=1", oom.shown("shop-0"));
         assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
         assertEquals("4 container_limit=2", oom.shown("kubepods"));
@@ -72,13 +70,11 @@ class ContainersLeftOutTest extends NodeScenario {
 
     @Test
     void laterOomsBelongToTheContainer() {
-        oom.ownLimit(containerPath(1, 2), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 2));
         oom.remove(containerPath(1, 1));
         oom.settle();
         assertEquals("0", oom.shown("shop-0/log"));
-        oom.ownLimit(containerPath(1, 2), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 2));
         assertEquals("2 container_limit=1", oom.shown("shop-0"));
         assertEquals("2 container_limit=1", oom.shown("shop-0/log"));
         assertEquals("4 container_limit=2", oom.shown("kubepods"));
@@ -89,11 +85,9 @@ class ContainersLeftOutTest extends NodeScenario {
     void twoContainersReadAtOnce() {
         container(3);
         oom.tick();
-        oom.ownLimit(containerPath(1, 3), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 3));
         oom.ownLimit(containerPath(1, 2), 4);
-        oom.restart();
-        oom.settle();
+        oom.restartAndSettle();
         assertEquals("7 container_limit=2", oom.shown("kubepods"));
         long kills = 0;
         for (String name : List.of("shop-0", "shop-0/api", "shop-0/log", "shop-0/mesh")) {
@@ -105,8 +99,7 @@ class ContainersLeftOutTest extends NodeScenario {
     /** Another container is killed and removed, which makes room for one with fewer, older kills. */
     @Test
     void containerReadWhenAnotherIsKilled() {
-        oom.ownLimit(containerPath(1, 2), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 2));
         oom.ownLimit(containerPath(1, 1), 2);
         oom.remove(containerPath(1, 1));
         oom.settle();
@@ -120,13 +113,10 @@ class ContainersLeftOutTest extends NodeScenario {
 
     @Test
     void restartWithMoreHeap() {
-        oom.ownLimit(containerPath(1, 2), 1);
-        oom.settle();
-        oom.restart();
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 2));
+        oom.restartAndSettle();
         assertEquals(0, leftOut());
-        oom.ownLimit(containerPath(1, 2), 1);
-        oom.settle();
+        oom.killAndSettle(containerPath(1, 2));
         assertEquals("2 container_limit=1", oom.shown("shop-0"));
         assertEquals("2 container_limit=1", oom.shown("shop-0/log"));
         assertEquals("4 container_limit=2", oom.shown("kubepods"));

@@ -179,6 +179,11 @@ public final class SampledNode extends SimulatedNode implements PodSource {
         return reads.get(reads.size() - 1).equals("cgroup/" + cgroup + "/" + file);
     }
 
+    /** Returns how often this file of this cgroup is in {@link #reads}. */
+    long readsOf(String cgroup, String file) {
+        return reads.stream().filter(("cgroup/" + cgroup + "/" + file)::equals).count();
+    }
+
     /** Runs a tick one second later. */
     public void tick() {
         ticks(1);

@@ -37,8 +37,7 @@ class SharedHeapTest extends NodeScenario {
 
     private void killAllInCi() {
         IntStream.range(10, 18).forEach(container -> {
-            oom.ownLimit(containerPath(1, container), 1);
-            oom.settle();
+            oom.killAndSettle(containerPath(1, container));
         });
     }
 

@@ -208,7 +208,7 @@ class SparedReadsTest extends NodeScenario {
             }
             node.tick();
             node.shown();
-            assertEquals(i, reads("io.stat"));
+            assertEquals(i, node.readsOf(CONTAINER, "io.stat"));
             long found = node.sampler.sample(
                     SampledNode.CADVISOR,
                     model -> model.shownContainers()
@@ -218,7 +218,7 @@ class SparedReadsTest extends NodeScenario {
                             .ioStat()
                             .get(IoStat.device(8, 0), IoStat.Key.WBYTES));
             assertEquals(written[i] == 0 ? Value.ABSENT : written[i], found);
-            assertEquals(i + 1, reads("io.stat"));
+            assertEquals(i + 1, node.readsOf(CONTAINER, "io.stat"));
         }
     }
 
@@ -234,11 +234,11 @@ class SparedReadsTest extends NodeScenario {
         node.write(CONTAINER, "io.stat", "8:0 rbytes=0 wbytes=1 rios=0 wios=1\n");
         node.network(1, "dev", "  eth0: 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16\n");
         assertEquals(0, node.sampler.sample(NodeModel::shownInterfaces).size());
-        assertEquals(0, reads("io.stat"));
+        assertEquals(0, node.readsOf(CONTAINER, "io.stat"));
 
         node.clock.advanceNanos(20 * TENTH);
         assertEquals(1, interfaces());
-        assertEquals(1, reads("io.stat"));
+        assertEquals(1, node.readsOf(CONTAINER, "io.stat"));
     }
 
     /** The kernel may lengthen a quota's period by itself, so cpu.max is read periodically. The other limits are not. */
@@ -258,9 +258,9 @@ class SparedReadsTest extends NodeScenario {
                 node.shown();
             }
         }
-        assertTrue(reads("cpu.max") >= 5, "once a minute");
-        assertTrue(reads("cpu.max.burst") >= 5, "the kernel lengthens it too");
-        assertEquals(1, reads("memory.max"), "like for any container");
+        assertTrue(node.readsOf(CONTAINER, "cpu.max") >= 5, "once a minute");
+        assertTrue(node.readsOf(CONTAINER, "cpu.max.burst") >= 5, "the kernel lengthens it too");
+        assertEquals(1, node.readsOf(CONTAINER, "memory.max"), "like for any container");
     }
 
     @Test
@@ -275,7 +275,7 @@ class SparedReadsTest extends NodeScenario {
         for (long pause : new long[] {150 * TENTH, 150 * TENTH, Recheck.FIVE_MINUTES}) {
             node.clock.advanceNanos(pause);
             node.sampler.sample(Set.of(Extra.SANDBOX_MEMORY), model -> model);
-            assertEquals(pause == Recheck.FIVE_MINUTES ? 1 : 0, reads("memory.stat"));
+            assertEquals(pause == Recheck.FIVE_MINUTES ? 1 : 0, node.readsOf(CONTAINER, "memory.stat"));
         }
     }
 
@@ -293,8 +293,8 @@ class SparedReadsTest extends NodeScenario {
                 node.sampler.sample(model -> 0);
             }
         }
-        assertEquals(10, reads("memory.stat"));
-        assertEquals(20, reads("memory.current"));
+        assertEquals(10, node.readsOf(CONTAINER, "memory.stat"));
+        assertEquals(20, node.readsOf(CONTAINER, "memory.current"));
     }
 
     @Test
@@ -305,13 +305,7 @@ class SparedReadsTest extends NodeScenario {
         oom.ticks(20);
         node.reads.clear();
         oom.ticks(60);
-        assertEquals(0, reads("memory.events.local"));
-    }
-
-    private long reads(String file) {
-        return node.reads.stream()
-                .filter(("cgroup/" + CONTAINER + "/" + file)::equals)
-                .count();
+        assertEquals(0, node.readsOf(CONTAINER, "memory.events.local"));
     }
 
     @Test

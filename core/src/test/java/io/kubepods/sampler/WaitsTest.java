@@ -90,18 +90,12 @@ class WaitsTest extends NodeScenario {
         return Objects.requireNonNull(measured(name).memory().reclaim());
     }
 
-    private long reads(String container, String file) {
-        return node.reads.stream()
-                .filter(("cgroup/" + container + "/" + file)::equals)
-                .count();
-    }
-
     @Test
     void aCalmNodeCostsNoReadOfAContainer() {
         node.reads.clear();
         seconds(120, () -> {});
-        assertEquals(0, reads(DB, "io.pressure"));
-        assertEquals(12, reads(BURSTABLE, "io.pressure"));
+        assertEquals(0, node.readsOf(DB, "io.pressure"));
+        assertEquals(12, node.readsOf(BURSTABLE, "io.pressure"));
         assertEquals(0, measured("db").ioWait());
         assertNull(measured("db").memory().reclaim());
     }
@@ -110,7 +104,7 @@ class WaitsTest extends NodeScenario {
     void onlyAContainerThatRunsIsRead() {
         node.reads.clear();
         seconds(70, () -> waitFor(DB, "io.pressure", 700_000));
-        assertEquals(List.of(7L, 0L), List.of(reads(DB, "io.pressure"), reads(IDLE, "io.pressure")));
+        assertEquals(List.of(7L, 0L), List.of(node.readsOf(DB, "io.pressure"), node.readsOf(IDLE, "io.pressure")));
         assertEquals(0.7, Objects.requireNonNull(measured("db").ioWait()), 0.001);
     }
 
@@ -118,7 +112,7 @@ class WaitsTest extends NodeScenario {
     void aShortWaitOfTheSliceIsFollowedUpWithinAMinute() {
         node.reads.clear();
         seconds(120, () -> waitFor(DB, "io.pressure", 100));
-        assertEquals(2, reads(DB, "io.pressure"));
+        assertEquals(2, node.readsOf(DB, "io.pressure"));
     }
 
     @Test

@@ -1,12 +1,16 @@
 package io.kubepods;
 
 import io.kubepods.cgroup.HeapCapacity;
+import io.kubepods.kernel.Errno;
 import io.kubepods.kernel.KernelDirectories;
 import io.kubepods.kernel.KernelFiles;
+import io.kubepods.kernel.KernelLog;
 import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.sampler.NodeSampler;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Queue;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
@@ -45,6 +49,19 @@ public class SimulatedNode extends PlainNode {
             clock.advanceSeconds(1);
             sampler.tick();
         }
+    }
+
+    /** Returns a kernel log that takes one record from the queue for each read, as /dev/kmsg does. */
+    public static KernelLog kernelLog(Queue<String> records) {
+        return into -> {
+            String record = records.poll();
+            if (record == null) {
+                return -Errno.EAGAIN;
+            }
+            byte[] bytes = record.getBytes(StandardCharsets.ISO_8859_1);
+            System.arraycopy(bytes, 0, into, 0, bytes.length);
+            return bytes.length;
+        };
     }
 
     /** Builds one sampler whose reads the test counts, changes or fails. */

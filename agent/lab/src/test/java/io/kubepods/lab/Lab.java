@@ -1,11 +1,13 @@
 package io.kubepods.lab;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kubepods.PlainNode;
 import io.kubepods.Repository;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /** Starts the scripts of {@code agent/lab}. */
 public final class Lab {
@@ -17,13 +19,16 @@ public final class Lab {
     /** Creates a directory for results, without those of an earlier run. */
     public static void clear(Path directory) throws IOException {
         if (Files.exists(directory)) {
-            try (Stream<Path> old = Files.walk(directory)) {
-                for (Path path : old.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(path);
-                }
-            }
+            PlainNode.deleteTree(directory);
         }
         Files.createDirectories(directory);
+    }
+
+    /** Runs a short command, and fails with its output unless it succeeds. */
+    public static void check(ProcessBuilder command) throws IOException, InterruptedException {
+        Process process = command.redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor(), output);
     }
 
     /** @param logs are shown if the command fails. The first gets its output */

@@ -178,13 +178,7 @@ class ProtectedServerTest {
     })
     void wantsACertificateOfItsAuthority(String name, boolean isServed) throws Exception {
         start(VERIFIED);
-        HttpClient client = client(name);
-
-        if (isServed) {
-            assertEquals("ok\n", get(client, "/").body());
-        } else {
-            assertThrows(IOException.class, () -> get(client, "/"));
-        }
+        assertServed(isServed, client(name));
     }
 
     @ParameterizedTest
@@ -196,13 +190,7 @@ class ProtectedServerTest {
     })
     void wantsANameThatIsAllowed(String allowed, boolean isServed) throws Exception {
         start(VERIFIED + "  client_allowed_sans: [\"" + allowed + "\", another.example]\n");
-        HttpClient client = client("client");
-
-        if (isServed) {
-            assertEquals("ok\n", get(client, "/").body());
-        } else {
-            assertThrows(IOException.class, () -> get(client, "/"));
-        }
+        assertServed(isServed, client("client"));
     }
 
     @ParameterizedTest
@@ -217,8 +205,10 @@ class ProtectedServerTest {
     void knowsTheOtherWaysToAskForCertificates(String type, String name, boolean isServed) throws Exception {
         start(CERTIFICATE + "  client_auth_type: " + type + "\n"
                 + (type.startsWith("Verify") ? "  client_ca_file: authority.crt\n" : ""));
-        HttpClient client = client(name);
+        assertServed(isServed, client(name));
+    }
 
+    private void assertServed(boolean isServed, HttpClient client) throws Exception {
         if (isServed) {
             assertEquals("ok\n", get(client, "/").body());
         } else {

@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.kubepods.Repository;
 import io.kubepods.agent.pem.Pem;
@@ -291,6 +292,23 @@ public final class TestApiServer implements AutoCloseable {
     }
 
     /** Adds or changes a pod. */
+    /** Returns a pod in the namespace shop whose status has the container api. */
+    public static Pod pod(String uid, String name, String containerId) {
+        return new PodBuilder()
+                .withNewMetadata()
+                .withUid(uid)
+                .withNamespace("shop")
+                .withName(name)
+                .endMetadata()
+                .withNewStatus()
+                .addNewContainerStatus()
+                .withName("api")
+                .withContainerID("containerd://" + containerId)
+                .endContainerStatus()
+                .endStatus()
+                .build();
+    }
+
     public synchronized void put(Pod pod) {
         pod.getMetadata().setResourceVersion(Long.toString(++version));
         String key = pod.getMetadata().getUid();

@@ -10,6 +10,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.exposition.Families;
 import io.kubepods.agent.exposition.Family;
+import io.kubepods.agent.pods.ApiPods;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodResources;
@@ -77,19 +78,9 @@ class AgentMetricsTest {
         String uid = "00000000-0000-0000-0000-000000000001";
         SimulatedNode node = SimulatedNode.withKubepods(directory);
         node.add(uid, "1".repeat(64));
-        PodSource pods = new PodSource() {
-            @Override
-            public Pod find(String of) {
-                Pod.Info info = new Pod.Info(
-                        "Guaranteed", "", false, null, PodResources.NONE, PodSpec.NONE, false, Workload.NONE, Map.of());
-                return new Pod(uid, "shop", "cart-0", Map.of(), info);
-            }
-
-            @Override
-            public long generation() {
-                return 1;
-            }
-        };
+        Pod.Info info = new Pod.Info(
+                "Guaranteed", "", false, null, PodResources.NONE, PodSpec.NONE, false, Workload.NONE, Map.of());
+        PodSource pods = ApiPods.only(new Pod(uid, "shop", "cart-0", Map.of(), info));
         NodeSampler sampler = node.sampler(pods);
         try (AgentMetrics metrics = new AgentMetrics(sampler, "1", List.of(), Profile.FULL)) {
             sampler.tick();

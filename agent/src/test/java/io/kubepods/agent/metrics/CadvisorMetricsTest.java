@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.SimulatedNode;
+import io.kubepods.agent.pods.ApiPods;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.kubelet.Pod;
@@ -79,18 +80,7 @@ class CadvisorMetricsTest {
                 "cart-0",
                 Map.of("a".repeat(64), new Pod.Container("api", true, "", "", "cri-o", null, 0)),
                 Pod.Info.UNKNOWN);
-        PodSource pods = new PodSource() {
-            @Override
-            public Pod find(String asked) {
-                return pod;
-            }
-
-            @Override
-            public long generation() {
-                return 1;
-            }
-        };
-        try (NodeSampler sampler = node.sampler(pods)) {
+        try (NodeSampler sampler = node.sampler(ApiPods.only(pod))) {
             sampler.tick();
             assertEquals(0, value(sampler, "container_oom_events_total", "container", "POD"));
         }

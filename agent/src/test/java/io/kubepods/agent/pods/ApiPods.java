@@ -18,6 +18,13 @@ public final class ApiPods {
         return PodReader.read(YAMLMapper.shared().readTree(yaml), Set.of()).orElseThrow();
     }
 
+    /** Returns a source that has only this pod. */
+    public static PodSource only(Pod pod) {
+        PodStore store = new PodStore(() -> 0);
+        store.put(pod);
+        return store;
+    }
+
     public PodSource source() {
         return store;
     }

@@ -1,5 +1,6 @@
 package io.kubepods.agent.pods;
 
+import static io.kubepods.agent.kube.TestApiServer.pod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -7,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.kubepods.agent.kube.ApiClient;
 import io.kubepods.agent.kube.ApiException.Reason;
 import io.kubepods.agent.kube.CapturedLog;
@@ -30,22 +30,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PodWatcherTest extends WatcherScenario {
     private static final String ID = "1".repeat(64);
-
-    private static Pod pod(String uid, String name, String containerId) {
-        return new PodBuilder()
-                .withNewMetadata()
-                .withUid(uid)
-                .withNamespace("shop")
-                .withName(name)
-                .endMetadata()
-                .withNewStatus()
-                .addNewContainerStatus()
-                .withName("api")
-                .withContainerID("containerd://" + containerId)
-                .endContainerStatus()
-                .endStatus()
-                .build();
-    }
 
     private void awaitName(String uid, String name) throws Exception {
         Wait.until(uid + " has the name " + name, () -> {

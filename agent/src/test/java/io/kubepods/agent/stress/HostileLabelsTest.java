@@ -1,5 +1,6 @@
 package io.kubepods.agent.stress;
 
+import static io.kubepods.agent.support.Exposition.written;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -8,7 +9,6 @@ import io.kubepods.Seed;
 import io.kubepods.agent.Node;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.exposition.Format;
-import io.kubepods.agent.exposition.MetricSource;
 import io.kubepods.agent.metrics.CadvisorMetrics;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.support.Exposition;
@@ -16,7 +16,6 @@ import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.OpenMetrics;
 import io.kubepods.agent.support.ProtobufExposition;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,12 +137,6 @@ class HostileLabelsTest {
         return samples.stream()
                 .map(sample -> new Sample(sample.name(), unescaped(sample.labels()), sample.value()))
                 .toList();
-    }
-
-    private static byte[] written(Format format, MetricSource metrics) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        format.write(metrics, out);
-        return out.toByteArray();
     }
 
     private static Collection<String> sorted(Collection<Map<String, String>> all) {

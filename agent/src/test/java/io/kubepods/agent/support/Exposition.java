@@ -70,6 +70,12 @@ public final class Exposition {
         return out.toString(UTF_8);
     }
 
+    public static byte[] written(Format format, MetricSource metrics) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        format.write(metrics, out);
+        return out.toByteArray();
+    }
+
     public static List<Sample> scrape(MetricSource... sources) throws IOException {
         return parse(text(sources));
     }
@@ -126,7 +132,7 @@ public final class Exposition {
                 || (type.equals("histogram") && name.equals(family + "_bucket"));
     }
 
-    private static Map<String, String> labels(String text, String line) {
+    static Map<String, String> labels(String text, String line) {
         Map<String, String> labels = new TreeMap<>();
         Matcher matcher = LABEL.matcher(text);
         int at = 0;
@@ -138,7 +144,7 @@ public final class Exposition {
         return labels;
     }
 
-    private static void check(boolean right, String line) {
+    static void check(boolean right, String line) {
         if (!right) {
             throw new IllegalArgumentException(line);
         }

@@ -1,10 +1,13 @@
 package io.kubepods.agent.support;
 
+import static io.kubepods.agent.support.Exposition.check;
+
 import io.kubepods.agent.support.Exposition.Sample;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -22,8 +25,6 @@ public final class OpenMetrics {
     private static final String LABELS = "\\{((?:[a-zA-Z_][a-zA-Z0-9_]*=\"(?:[^\\\\\"\n]|\\\\[\\\\\"n])*\",?)*)}";
     private static final Pattern SAMPLE = Pattern.compile("([a-zA-Z_:][a-zA-Z0-9_:]*)(?:" + LABELS + ")? " + NUMBER
             + "( # " + LABELS + " " + NUMBER + "(?: ([0-9]+(?:\\.[0-9]+)?))?)?");
-    private static final Pattern LABEL =
-            Pattern.compile("([a-zA-Z_][a-zA-Z0-9_]*)=\"((?:[^\\\\\"]|\\\\[\\\\\"n])*)\"(,|$)");
     private static final Map<String, Set<String>> SUFFIXES = Map.of(
             "counter", Set.of("_total", "_created"),
             "gauge", Set.of(""),
@@ -105,7 +106,7 @@ public final class OpenMetrics {
         String name = matcher.group(1);
         String suffix = name.startsWith(family) ? name.substring(family.length()) : "?";
         check(!family.isEmpty() && SUFFIXES.getOrDefault(type, Set.of()).contains(suffix), "of no family: " + line);
-        Map<String, String> labels = labels(matcher.group(2), line);
+        Map<String, String> labels = Exposition.labels(Objects.toString(matcher.group(2), ""), line);
         check(series.add(name + labels), "a duplicate: " + line);
         double value = number(matcher.group(3));
         check(!type.equals("info") || value == 1, line);
@@ -114,7 +115,7 @@ public final class OpenMetrics {
         hasSamples = true;
         if (matcher.group(4) != null) {
             check(suffix.equals("_total") || suffix.equals("_bucket"), "an exemplar where none may be: " + line);
-            Map<String, String> exemplar = labels(matcher.group(5), line);
+            Map<String, String> exemplar = Exposition.labels(Objects.toString(matcher.group(5), ""), line);
             int characters = exemplar.entrySet().stream()
                     .mapToInt(
                             entry -> entry.getKey().length() + entry.getValue().length())
@@ -124,25 +125,7 @@ public final class OpenMetrics {
         }
     }
 
-    private static Map<String, String> labels(String text, String line) {
-        Map<String, String> labels = new TreeMap<>();
-        Matcher matcher = LABEL.matcher(text == null ? "" : text);
-        int at = 0;
-        while (text != null && at < text.length()) {
-            check(matcher.find(at) && matcher.start() == at, line);
-            check(labels.put(matcher.group(1), matcher.group(2)) == null, "a label twice: " + line);
-            at = matcher.end();
-        }
-        return labels;
-    }
-
     private static double number(String text) {
         return Double.parseDouble(text.replace("Inf", "Infinity"));
-    }
-
-    private static void check(boolean right, String line) {
-        if (!right) {
-            throw new IllegalArgumentException(line);
-        }
     }
 }

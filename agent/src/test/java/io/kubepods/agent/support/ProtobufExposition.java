@@ -1,5 +1,6 @@
 package io.kubepods.agent.support;
 
+import static io.kubepods.agent.support.Exposition.check;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kubepods.agent.support.Exposition.Sample;
@@ -223,12 +224,6 @@ public final class ProtobufExposition {
             return UTF_8.newDecoder().decode(bytes.duplicate()).toString();
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException("no UTF-8", e);
-        }
-    }
-
-    private static void check(boolean right, String what) {
-        if (!right) {
-            throw new IllegalArgumentException(what);
         }
     }
 }

@@ -56,7 +56,7 @@ abstract class AgentOnNode {
     }
 
     /** Does not tick. */
-    void startAgent() {
+    final void startAgent() {
         agent.start();
         sampler = agent.sampler();
     }

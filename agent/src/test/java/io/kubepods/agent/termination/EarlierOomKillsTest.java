@@ -8,9 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.kubepods.PlainNode;
-import io.kubepods.kernel.Errno;
+import io.kubepods.SimulatedNode;
 import io.kubepods.oom.OomIncident;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -50,15 +49,10 @@ class EarlierOomKillsTest extends EndsNode {
         if (isGroupKill) {
             lines.addAll(List.of("Tasks in " + cgroup + " are going to be killed due to memory.oom.group set", killed));
         }
-        sampler.watch(into -> {
-            if (lines.isEmpty()) {
-                return -Errno.EAGAIN;
-            }
-            String record = "3," + (100 - lines.size()) + "," + atSecond * 1_000_000 + ",-;" + lines.remove() + "\n";
-            byte[] bytes = record.getBytes(StandardCharsets.ISO_8859_1);
-            System.arraycopy(bytes, 0, into, 0, bytes.length);
-            return bytes.length;
-        });
+        Deque<String> records = new ArrayDeque<>();
+        lines.forEach(
+                line -> records.add("3," + (90 + records.size()) + "," + atSecond * 1_000_000 + ",-;" + line + "\n"));
+        sampler.watch(SimulatedNode.kernelLog(records));
     }
 
     private OomIncident kill() {

@@ -4,11 +4,10 @@ import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.SimulatedNode;
 import io.kubepods.diagnosis.Ends;
-import io.kubepods.kernel.Errno;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayDeque;
@@ -28,14 +27,7 @@ class KillersTest extends EndsNode {
     private final Deque<String> kernelLog = new ArrayDeque<>();
 
     private void watchLog() {
-        sampler.watch(into -> {
-            if (kernelLog.isEmpty()) {
-                return -Errno.EAGAIN;
-            }
-            byte[] record = kernelLog.removeFirst().getBytes(UTF_8);
-            System.arraycopy(record, 0, into, 0, record.length);
-            return record.length;
-        });
+        sampler.watch(SimulatedNode.kernelLog(kernelLog));
         ticks(1);
     }
 

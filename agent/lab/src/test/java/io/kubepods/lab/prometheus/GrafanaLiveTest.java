@@ -2,7 +2,6 @@ package io.kubepods.lab.prometheus;
 
 import static io.kubepods.lab.prometheus.RecordedDemo.BEGIN;
 import static io.kubepods.lab.prometheus.RecordedDemo.END;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +10,7 @@ import io.kubepods.GoldenFile;
 import io.kubepods.Repository;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.dashboards.Dashboard;
+import io.kubepods.lab.Lab;
 import java.awt.image.BufferedImage;
 import java.awt.image.DataBuffer;
 import java.awt.image.IndexColorModel;
@@ -87,12 +87,7 @@ class GrafanaLiveTest {
     }
 
     private static void run(String... command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command)
-                .directory(PAGE.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertEquals(0, process.waitFor(), output);
+        Lab.check(new ProcessBuilder(command).directory(PAGE.toFile()));
     }
 
     @AfterAll

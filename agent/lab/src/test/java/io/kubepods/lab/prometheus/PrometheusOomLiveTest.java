@@ -1,6 +1,5 @@
 package io.kubepods.lab.prometheus;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -13,6 +12,7 @@ import io.kubepods.agent.support.DayNode;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.dashboards.Dashboard;
+import io.kubepods.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -243,10 +243,6 @@ class PrometheusOomLiveTest {
                 directory.resolve("oom.test.yaml"),
                 "tests:\n  - interval: " + SCRAPE_SECONDS + "s\n    input_series:\n" + series
                         + "    promql_expr_test:\n" + expected.toString().indent(6));
-        Process promtool = new ProcessBuilder("promtool", "test", "rules", file.toString())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(promtool.getInputStream().readAllBytes(), UTF_8);
-        assertEquals(0, promtool.waitFor(), output);
+        Lab.check(new ProcessBuilder("promtool", "test", "rules", file.toString()));
     }
 }

@@ -1,6 +1,5 @@
 package io.kubepods.lab.prometheus;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.kubepods.Repository;
 import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.RunningJar;
+import io.kubepods.lab.Lab;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -125,9 +125,7 @@ class PrometheusRulesLiveTest {
     private static void promtool(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("promtool"));
         command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertEquals(0, process.waitFor(), said);
+        Lab.check(new ProcessBuilder(command));
     }
 
     private RunningPrometheus prometheus(RunningJar jar) throws IOException {

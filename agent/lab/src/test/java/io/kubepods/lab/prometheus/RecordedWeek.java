@@ -3,6 +3,7 @@ package io.kubepods.lab.prometheus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.agent.support.Rules;
+import io.kubepods.lab.Lab;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -23,9 +24,7 @@ record RecordedWeek(Path directory) {
     }
 
     private static void run(String... command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, process.waitFor(), said);
+        Lab.check(new ProcessBuilder(command));
     }
 
     RunningPrometheus withRules(CharSequence metrics) throws IOException, InterruptedException {

@@ -3,7 +3,6 @@ package io.kubepods.lab.prometheus;
 import static io.kubepods.PlainNode.KUBEPODS;
 import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.podPath;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.PlainNode;
 import io.kubepods.PlainNode.Event;
@@ -17,6 +16,7 @@ import io.kubepods.agent.metrics.Profile;
 import io.kubepods.agent.support.ConfigBuilder;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodPriority;
+import io.kubepods.lab.Lab;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.storage.DiskSpace;
 import io.kubepods.storage.PodDisk;
@@ -176,17 +176,8 @@ final class TroubledNodes {
     void record(List<String> profiles, int seconds, Observer observer) throws IOException, InterruptedException {
         Path scrapes = directory.resolve("scrapes");
         writeScrapes(scrapes, profiles, seconds, observer);
-        Process promtool = new ProcessBuilder(
-                        "promtool",
-                        "tsdb",
-                        "create-blocks-from",
-                        "openmetrics",
-                        scrapes.toString(),
-                        directory + "/data")
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, promtool.waitFor(), output);
+        Lab.check(new ProcessBuilder(
+                "promtool", "tsdb", "create-blocks-from", "openmetrics", scrapes.toString(), directory + "/data"));
         Files.delete(scrapes);
     }
 
