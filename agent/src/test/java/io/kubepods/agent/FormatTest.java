@@ -29,6 +29,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -170,6 +171,7 @@ class FormatTest {
     }
 
     @Test
+    @Tag("stress")
     void refusesProtobufThatIsCutOffOrAltered() throws Exception {
         byte[] body;
         try (Agent agent = Agent.start(Fixtures.config(Fixtures.node("kubeadm")))) {

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A pod creates ten thousand cgroups with arbitrary names wherever it can. The test counts how many of them the agent lists. */
@@ -146,6 +147,7 @@ class HostileCgroupsTest implements CgroupTree.Listener {
 
     /** Nested in each other, or all in the same directory. */
     @Test
+    @Tag("stress")
     void inSearchOfTheFirstProcessFewAreLookedAt() {
         StringBuilder deepest = new StringBuilder(CONTAINER);
         for (int i = 0; i < MANY; i++) {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class PosixDirectoriesTest {
 
     /** More entries than one getdents64 call returns. */
     @Test
+    @Tag("stress")
     void tenThousandSubdirectories() throws IOException {
         for (int i = 0; i < 10_000; i++) {
             Files.createDirectory(directory.resolve("cri-containerd-" + i));

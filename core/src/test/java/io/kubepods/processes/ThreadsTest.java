@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +107,7 @@ class ThreadsTest {
     }
 
     @Test
+    @Tag("stress")
     void manyThreadsAreReadLessOften() throws IOException {
         run("server", 3_000, "worker", 5);
         assertTrue(threadReads > 512 && threadReads <= 1_000 + 120 * 40 + 512, threadReads + " reads");

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,6 +137,7 @@ class KubernetesAuthenticatorTest {
     }
 
     @Test
+    @Tag("stress")
     void thoseWhoTryDoNotPushOutThoseWhoMay() {
         authenticator.decide(SCRAPER);
         for (int i = 0; i < 250; i++) {
@@ -188,6 +190,7 @@ class KubernetesAuthenticatorTest {
     }
 
     @Test
+    @Tag("stress")
     void whoWasAskedForLastIsRememberedLongest() {
         authenticator.decide(SCRAPER);
         for (int i = 0; i < 250; i++) {

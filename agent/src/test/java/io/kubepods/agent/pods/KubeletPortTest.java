@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.kubepods.Effort;
 import io.kubepods.Seed;
 import io.kubepods.audit.Accepted;
 import io.kubepods.audit.EnforcedFile;
@@ -39,7 +40,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("any-jdk")
 class KubeletPortTest {
     private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
-    private static final int PODS = 1_000;
+    private static final int PODS = Effort.of(200, 1_000);
 
     /** The content of files that neither the kubelet nor the runtime writes. */
     private static final Map<String, String> UNTOUCHED = Map.of(

@@ -329,6 +329,7 @@ class AdviceApiTest extends PodsFileScenario {
     }
 
     @Test
+    @Tag("stress")
     void randomPodsGetValidBlocksAndAllOutputsAgree(@TempDir Path directory) throws IOException {
         Random random = Seed.random(AdviceApiTest.class);
         for (int i = 0; i < Integer.getInteger("kubepods.test.nodes", 1); i++) {

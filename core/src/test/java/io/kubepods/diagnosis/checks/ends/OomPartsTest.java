@@ -3,6 +3,7 @@ package io.kubepods.diagnosis.checks.ends;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Effort;
 import io.kubepods.Seed;
 import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.FactsText;
@@ -50,7 +51,7 @@ class OomPartsTest {
     @Test
     void thePartsAddUpInEverySentence() {
         Random random = Seed.random(OomPartsTest.class);
-        for (int i = 0; i < 500; i++) {
+        for (int i = 0; i < Effort.of(100, 500); i++) {
             int scale = 1 << random.nextInt(12, 31);
             assertAddsUp(kill(
                     "~anon=" + scale + some(random, scale, "~", "usage file shmem kernel dirty writeback sockets")));
