@@ -139,11 +139,18 @@ public final class NodeMonitor implements AutoCloseable {
         log.info("{}", IncidentReporter.line(incident));
     }
 
-    /** Saves the state, and reports the OOMs that still wait for a name. */
+    /** Saves the state, and reports the terminations and OOMs that still wait for more facts. */
     @Override
     public void close() {
+        List<Termination> ends = sampler.takeLastTerminations();
         if (saver != null) {
             saver.saveLast(clock.getAsLong());
+        }
+        for (Termination end : ends) {
+            log(end);
+            if (verdicts != null) {
+                verdicts.report(end);
+            }
         }
         for (OomIncident unnamed : sampler.takeLastOoms()) {
             log(unnamed);

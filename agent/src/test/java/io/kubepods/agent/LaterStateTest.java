@@ -108,7 +108,7 @@ class LaterStateTest {
         TerminationLog.State ends = state.terminations();
 
         TerminationLog.State fewer = new TerminationLog.State(
-                ends.records().subList(1, 4), ends.counts(), ends.forgottenUntil(), null, null, null);
+                ends.records().subList(1, 4), ends.counts(), ends.forgottenUntil(), null, null, null, null);
         file.write(new StateFile.State(state.ooms(), fewer), 0);
 
         assertEquals(

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param graceSeconds {@code spec.terminationGracePeriodSeconds}
  * @param containers by name; empty if the spec is too large
  * @param isRestartingAll true while a restart rule makes the kubelet remove all containers
+ * @param wasEdited true if its spec has changed since its creation. Pods have a generation since Kubernetes 1.33
  * @param sandbox null if the status does not say
  * @param changedAt the last change of the pod's conditions, or else its start or creation
  * @param disruption null unless Kubernetes stops the pod for a reason of its own
@@ -26,14 +27,15 @@ public record Lifecycle(
         List<Probe> probes,
         Map<String, Container> containers,
         boolean isRestartingAll,
+        boolean wasEdited,
         @Nullable Sandbox sandbox,
         @Nullable Instant changedAt,
         @Nullable Disruption disruption,
         List<Unready> unready) {
     public static final int DEFAULT_GRACE_SECONDS = 30;
 
-    public static final Lifecycle UNKNOWN =
-            new Lifecycle(false, null, DEFAULT_GRACE_SECONDS, List.of(), Map.of(), false, null, null, null, List.of());
+    public static final Lifecycle UNKNOWN = new Lifecycle(
+            false, null, DEFAULT_GRACE_SECONDS, List.of(), Map.of(), false, false, null, null, null, List.of());
 
     /** A slow node needs this long to act on a failed probe or a changed spec. */
     private static final int SLOW_SECONDS = 90;
@@ -48,7 +50,7 @@ public record Lifecycle(
 
     /**
      * @param policy its own, or else the pod's
-     * @param version a hash of the settings whose change makes the kubelet restart it
+     * @param version a hash of the settings whose change makes the kubelet restart it. The state file has it
      * @param canRestartAll true if it has a rule with the action RestartAllContainers
      * @param started of the running instance: false until its startup probe has succeeded; null if none runs
      * @param hasFailedHook true if its last instance was stopped because the postStart hook failed
@@ -177,6 +179,7 @@ public record Lifecycle(
                 probes,
                 containers,
                 isRestartingAll,
+                wasEdited,
                 sandbox,
                 changedAt,
                 disruption,

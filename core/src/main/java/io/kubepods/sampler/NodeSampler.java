@@ -39,6 +39,7 @@ import io.kubepods.reporter.NodeReporter;
 import io.kubepods.reporter.ProblemTracker;
 import io.kubepods.sizing.Advisor;
 import io.kubepods.storage.DiskSpace;
+import io.kubepods.termination.Termination;
 import io.kubepods.termination.Terminations;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -211,6 +212,11 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     /** Returns the remaining incidents without waiting for names. Call when the agent stops. */
     public synchronized List<OomIncident> takeLastOoms() {
         return oomHistory.drainNewIncidents(true);
+    }
+
+    /** Returns the remaining terminations without waiting for more facts. Call when the agent stops. */
+    public synchronized List<Termination> takeLastTerminations() {
+        return terminations.finish(oomHistory);
     }
 
     /** Continues the OOM counts of a saved state. Call before the first tick. */

@@ -186,7 +186,7 @@ final class Evidence {
                 .or(() -> removedAt(id));
     }
 
-    private Optional<Instant> removedAt(String id) {
+    Optional<Instant> removedAt(String id) {
         return removedContainers.stream()
                 .filter(each -> each.id.equals(id))
                 .findFirst()

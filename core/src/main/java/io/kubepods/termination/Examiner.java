@@ -35,7 +35,12 @@ final class Examiner {
     }
 
     /** @param pod the version that shows the exit */
-    record Exit(ScannedPod known, Pod pod, String id, Pod.Container container, ContainerExit status) {}
+    record Exit(ScannedPod known, Pod pod, String id, Pod.Container container, ContainerExit status) {
+        /** False for the many normal ends of Jobs and rollouts. */
+        boolean mayNeedRecord() {
+            return !pod.lifecycle().isDeleted() && Verdicts.of(pod, container.name(), status, Instant.MAX) != null;
+        }
+    }
 
     Examiner(Evidence evidence, Killers killers, TerminationLog log, WallClock clock, Records records) {
         this.evidence = evidence;
@@ -78,17 +83,22 @@ final class Examiner {
     /** Returns false to be called again in the next tick. */
     boolean examine(Exit exit, Notice notice, OomHistory ooms, long tick) {
         ContainerExit status = exit.status;
-        Instant time = evidence.endOf(exit.id, exit.container).orElse(TerminationLog.UNKNOWN_TIME);
+        Instant time = evidence.endOf(exit.id, exit.container)
+                .or(() -> exit.known.endOf(exit.id))
+                .orElse(TerminationLog.UNKNOWN_TIME);
         boolean hasWaited = clock.nowNanos() - notice.firstNanos >= SETTLE_NANOS
                 && (!OomKills.mayBeOom(status) || tick - notice.firstTick >= TICKS_FOR_OOM);
-        boolean isSettled = hasWaited || clock.isOlder(time, SETTLED);
+        boolean isSettled = hasWaited
+                || clock.isOlder(time, SETTLED)
+                || (notice.isLastChance && exit.pod.lifecycle().isDeleted());
         if (!isSettled && status.code() == 0) {
             return false;
         }
         OomKills kills = new OomKills(ooms, exit.pod, exit.id, exit.container.name(), status, time);
         Optional<OomIncident> incident = kills.lastIncident(id -> isKnown(exit, id));
         boolean wasWatched = clock.wasRunning(time);
-        OomIncident oom = incident.orElseGet(() -> isSettled ? kills.beforeFirstStart(wasWatched) : null);
+        OomIncident oom = incident.orElseGet(
+                () -> isSettled ? kills.beforeFirstStart(wasWatched) : kills.provenBeforeFirstStart());
         boolean isOom = Verdicts.isOom(
                 status, oom == null ? null : clock.age(oom.time()).minus(clock.age(time)));
         if (!isSettled && !(isOom && oom != null)) {

@@ -12,6 +12,9 @@ final class Notice {
     long scan;
     /** The end may have been recorded and dropped if it is not later than this. */
     Instant forgottenUntil = TerminationLog.UNKNOWN_TIME;
+    /** True when the agent stops. */
+    boolean isLastChance;
+
     /** Returns false to be called again in the next tick; null after that. */
     @Nullable
     Predicate<Notice> examination = notice -> false;

@@ -26,10 +26,15 @@ record OomKills(OomHistory history, Pod pod, String id, String name, ContainerEx
                 .findFirst();
     }
 
+    @Nullable
+    OomIncident provenBeforeFirstStart() {
+        return history.earlierKills().in(pod, id, name, time);
+    }
+
     /** A pod's counter names no container, so it proves a kill only if it has one for each end that can have been one. */
     @Nullable
     OomIncident beforeFirstStart(boolean wasWatched) {
-        OomIncident own = history.earlierKills().in(pod, id, name, time);
+        OomIncident own = provenBeforeFirstStart();
         return own == null && !wasWatched && countedBeforeFirstStart() >= Math.max(1, possibleVictims())
                 ? history.earlierKills().assign(pod, id, name, time)
                 : own;

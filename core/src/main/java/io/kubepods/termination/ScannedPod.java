@@ -3,12 +3,12 @@ package io.kubepods.termination;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Lifecycle;
 import io.kubepods.kubelet.Pod;
-import io.kubepods.kubelet.Resize;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What the versions of one pod have shown. Most reasons for an end are gone from the status by the time that it shows the end. */
@@ -19,6 +19,7 @@ final class ScannedPod {
     final long firstScan;
     private final Map<String, Instance> instances = new HashMap<>();
     private Pod last;
+    private Map<String, Instances.Stopping> urgent = Map.of();
     /** When the containers have ended, the kubelet deletes the pod again, with a grace period of 0. */
     private Lifecycle.@Nullable Deletion deletion;
 
@@ -32,16 +33,58 @@ final class ScannedPod {
         @Nullable
         Instant sandboxLostAt;
 
+        /** When it was first seen, if no agent has seen whether an edit of the pod concerned it. */
+        @Nullable
+        Instant maybeOutdatedAt;
+
         boolean hasFailedHook;
         /** True if a restart rule of another container has made the kubelet remove it. */
         boolean isReset;
 
         boolean hasShownExit;
+
+        /** Its last status, while an end waits for its record. */
+        Pod.@Nullable Container unrecorded;
+
+        @Nullable
+        Instant removedAt;
+
+        boolean isUrgent() {
+            boolean hasUnrecordedExit = unrecorded != null && unrecorded.exit() != null;
+            return hasUnrecordedExit || outdatedAt != null || isReset || (sandboxLostAt != null && !hasShownExit);
+        }
+
+        Instances.Stopping save(String podUid) {
+            return new Instances.Stopping(
+                    podUid, unrecorded, removedAt, outdatedAt, sandboxLostAt, hasFailedHook, isReset);
+        }
+
+        void restore(Instances.Stopping saved) {
+            outdatedAt = saved.outdatedAt();
+            sandboxLostAt = saved.sandboxLostAt();
+            hasFailedHook = saved.hasFailedHook();
+            isReset = saved.isReset();
+            unrecorded = saved.unrecorded();
+            removedAt = saved.removedAt();
+        }
     }
 
-    ScannedPod(Pod first, long scan) {
+    ScannedPod(Pod first, long scan, Instances inherited, Instant now) {
         last = first;
         firstScan = scan;
+        inherited.stopping().forEach((id, saved) -> {
+            if (saved.podUid().equals(first.uid())) {
+                instance(id).restore(saved);
+            }
+        });
+        first.containers().forEach((id, container) -> {
+            Instances.Running before = inherited.running().get(Instances.key(id));
+            if (before != null) {
+                compare(before, id, container.name(), now);
+            } else if (first.lifecycle().wasEdited() && !instances.containsKey(id)) {
+                instance(id).maybeOutdatedAt = now;
+            }
+        });
     }
 
     Pod last() {
@@ -63,7 +106,7 @@ final class ScannedPod {
         read(pod);
         previous.containers().forEach((id, container) -> {
             if (container.exit() == null) {
-                compare(previous, id, container.name(), now);
+                compare(Instances.Running.of(previous, container.name()), id, container.name(), now);
             }
         });
     }
@@ -83,26 +126,67 @@ final class ScannedPod {
     }
 
     /** For an instance that was running in the previous version. */
-    private void compare(Pod previous, String id, String name, Instant now) {
+    private void compare(Instances.Running before, String id, String name, Instant now) {
         Instance instance = instance(id);
+        Instances.Running current = Instances.Running.of(last, name);
         Lifecycle.Container status = last.lifecycle().container(name);
-        boolean isResizeGranted = status.restartsOnResize() && isResizeWaiting(previous) && !isResizeWaiting(last);
-        if (isResizeGranted
-                || status.version() != previous.lifecycle().container(name).version()) {
+        boolean isResizeGranted = status.restartsOnResize() && before.resizeWaits() && !current.resizeWaits();
+        if (isResizeGranted || current.spec() != before.spec()) {
             instance.outdatedAt = now;
         }
-        Lifecycle.Sandbox before = previous.lifecycle().sandbox();
         Lifecycle.Sandbox sandbox = last.lifecycle().sandbox();
-        if (before != null && before.isReady() && sandbox != null && !sandbox.equals(before)) {
+        if (before.sandbox() != 0 && sandbox != null && current.sandbox() != before.sandbox()) {
             instance.sandboxLostAt = sandbox.since();
         }
         boolean isRemoved = status.wasReset() && !last.containers().containsKey(id);
         instance.isReset |= (isRemoved || last.lifecycle().isRestartingAll()) && !status.canRestartAll();
     }
 
-    private static boolean isResizeWaiting(Pod pod) {
-        Resize resize = pod.info().spec().resize();
-        return resize == Resize.PENDING || resize == Resize.INFEASIBLE;
+    /** Returns the instances whose end waits for its record, by container id. */
+    Map<String, Pod.Container> unrecorded() {
+        Map<String, Pod.Container> exits = new HashMap<>();
+        instances.forEach((id, instance) -> exits.compute(id, (key, none) -> instance.unrecorded));
+        return exits;
+    }
+
+    /** @param status null once the exit is examined */
+    void setUnrecorded(String id, Pod.@Nullable Container status) {
+        instance(id).unrecorded = status;
+    }
+
+    /** The status may show the exit much later, or never. */
+    void cgroupRemoved(String id, Instant now) {
+        Pod.Container status = last.containers().get(id);
+        if (status != null && status.exit() == null) {
+            instance(id).unrecorded = status;
+            instance(id).removedAt = now;
+        }
+    }
+
+    /** Returns true if the state file must be written now. A removed cgroup can wait, because each Job has one. */
+    boolean hasNews() {
+        Map<String, Instances.Stopping> before = urgent;
+        urgent = stopping(Instance::isUrgent);
+        return !before.entrySet().containsAll(urgent.entrySet());
+    }
+
+    private Map<String, Instances.Stopping> stopping(Predicate<Instance> which) {
+        Map<String, Instances.Stopping> found = new HashMap<>(0);
+        instances.forEach((id, instance) -> {
+            if (which.test(instance)) {
+                found.put(id, instance.save(last.uid()));
+            }
+        });
+        return found;
+    }
+
+    void saveTo(Instances all) {
+        all.stopping().putAll(stopping(instance -> instance.isUrgent() || instance.unrecorded != null));
+        last.containers().forEach((id, container) -> {
+            if (container.exit() == null) {
+                all.running().put(Instances.key(id), Instances.Running.of(last, container.name()));
+            }
+        });
     }
 
     /** Forgets what is examined and no longer shown. */
@@ -113,14 +197,22 @@ final class ScannedPod {
                 .removeIf(id -> !notices.containsKey(id) && !last.containers().containsKey(id));
     }
 
+    /** For an instance whose status has no time, and whose cgroup this agent has not seen. */
+    Optional<Instant> endOf(String id) {
+        Instance instance = instance(id);
+        return Optional.ofNullable(instance.removedAt == null ? instance.sandboxLostAt : instance.removedAt);
+    }
+
     boolean hasShownExit(String id) {
         return instance(id).hasShownExit;
     }
 
-    /** True if the kubelet has stopped the instance to start it again: with a new image or size, or with all others. */
+    /** True if the kubelet has or may have stopped the instance to start it again: with a new image or size, or with all others. */
     boolean wasReplaced(String id, ContainerExit exit, Instant time) {
         Instance instance = instance(id);
-        return (instance.isReset && (exit.isLost() || exit.mayBeRequested())) || isSoonAfter(instance.outdatedAt, time);
+        return (instance.isReset && (exit.isLost() || exit.mayBeRequested()))
+                || isSoonAfter(instance.outdatedAt, time)
+                || (exit.mayBeRequested() && isSoonAfter(instance.maybeOutdatedAt, time));
     }
 
     private boolean isSoonAfter(@Nullable Instant decision, Instant end) {

@@ -10,11 +10,11 @@ import io.kubepods.oom.OomIncident;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -42,7 +42,7 @@ final class TerminationDetector {
     /** The newest first. */
     private final List<Termination> news = new ArrayList<>();
 
-    private final Map<String, ScannedPod> scanned = new HashMap<>();
+    private final ScannedPods scanned;
     /** In a crash loop, the API may stop showing an end while it waits here. */
     private final List<Notice> waiting = new ArrayList<>();
 
@@ -58,6 +58,7 @@ final class TerminationDetector {
         this.evidence = evidence;
         this.log = log;
         this.clock = clock;
+        scanned = log.scanned;
         examiner = new Examiner(evidence, killers, log, clock, this::record);
         hasCgroup = evidence::hasCgroup;
         exists = hasCgroup.or(uid -> pods.find(uid) != null);
@@ -104,7 +105,7 @@ final class TerminationDetector {
         scans++;
         Set<String> changed = pods.changedSince(seen);
         if (changed == null) {
-            changed = new HashSet<>(scanned.keySet());
+            changed = new HashSet<>(scanned.uids());
             pods.all().stream().map(Pod::uid).forEach(changed::add);
         }
         for (String uid : changed) {
@@ -112,9 +113,17 @@ final class TerminationDetector {
             if (pod == null || (pods.hasOtherNodes() && !evidence.hasSeen(uid))) {
                 scanned.remove(uid);
             } else {
-                scan(pod, scanned.computeIfAbsent(uid, unused -> new ScannedPod(pod, scans)), ooms);
+                scan(pod, scanned.get(pod, scans, clock.now()), ooms);
             }
         }
+        scanned.endScan();
+    }
+
+    /** Stops waiting for the ends of deleted pods, which the next agent may not get to see. */
+    void finish(OomHistory ooms) {
+        scanned.deleted().forEach(known -> noticeUnrecorded(known, id -> true, ooms));
+        waiting.forEach(notice -> notice.isLastChance = true);
+        examineNotices();
     }
 
     private void examineNotices() {
@@ -150,6 +159,9 @@ final class TerminationDetector {
                 notice(new Examiner.Exit(known, pod, id, container, UNREPORTED), ooms);
             }
         });
+        pod.containers()
+                .keySet()
+                .forEach(id -> evidence.removedAt(id).ifPresent(time -> known.cgroupRemoved(id, time)));
         scanExits(pod, known, ooms);
         if (earlier != null) {
             scanExits(earlier, known, ooms);
@@ -158,7 +170,19 @@ final class TerminationDetector {
         if (disruption != null) {
             once(known, pod.uid(), notice -> examiner.examine(known, pod, disruption, notice, ticks));
         }
+        noticeUnrecorded(
+                known, id -> !pod.containers().containsKey(id), ooms); // only the previous agent has seen these
         known.endScan(scans);
+        scanned.update(known);
+    }
+
+    private void noticeUnrecorded(ScannedPod known, Predicate<String> which, OomHistory ooms) {
+        known.unrecorded().forEach((id, container) -> {
+            if (!known.notices.containsKey(id) && which.test(id)) {
+                ContainerExit exit = Objects.requireNonNullElse(container.exit(), UNREPORTED);
+                notice(new Examiner.Exit(known, known.last(), id, container, exit), ooms);
+            }
+        });
     }
 
     private void scanExits(Pod pod, ScannedPod known, OomHistory ooms) {
@@ -171,10 +195,16 @@ final class TerminationDetector {
     }
 
     private void notice(Examiner.Exit exit, OomHistory ooms) {
-        once(
-                exit.known(),
-                exit.id(),
-                notice -> log.hasEnded(exit.pod().uid(), exit.id()) || examiner.examine(exit, notice, ooms, ticks));
+        once(exit.known(), exit.id(), notice -> examine(exit, notice, ooms));
+    }
+
+    private boolean examine(Examiner.Exit exit, Notice notice, OomHistory ooms) {
+        boolean isDone = log.hasEnded(exit.pod().uid(), exit.id()) || examiner.examine(exit, notice, ooms, ticks);
+        if (isDone || notice.firstTick == ticks) {
+            exit.known().setUnrecorded(exit.id(), isDone || !exit.mayNeedRecord() ? null : exit.container());
+            scanned.update(exit.known());
+        }
+        return isDone;
     }
 
     private void once(ScannedPod known, String key, Predicate<Notice> examination) {

@@ -38,6 +38,9 @@ public final class TerminationLog {
                     each -> each.value.key().namespace())
             .thenBy(each -> each.value.key().cause());
 
+    /** Saved with the records. */
+    final ScannedPods scanned = new ScannedPods();
+
     private final WallClock clock;
     /** Both have the newest first. */
     private final List<Kept<Termination>> records = new ArrayList<>();
@@ -60,8 +63,9 @@ public final class TerminationLog {
             Instant forgottenUntil,
             @Nullable List<Gap> gaps,
             @Nullable Instant inheritedUntil,
-            @Nullable Clock clock) {
-        public static final State EMPTY = new State(List.of(), List.of(), UNKNOWN_TIME, null, null, null);
+            @Nullable Clock clock,
+            @Nullable Instances instances) {
+        public static final State EMPTY = new State(List.of(), List.of(), UNKNOWN_TIME, null, null, null, null);
     }
 
     /** The same moment on CLOCK_MONOTONIC and the wall clock. */
@@ -255,18 +259,20 @@ public final class TerminationLog {
     }
 
     public boolean isUnsaved() {
-        return isUnsaved;
+        return isUnsaved || scanned.isUnsaved();
     }
 
     public State save() {
         isUnsaved = false;
         List<Gap> saved = gaps.all();
         Instant forgottenUntil = saved.stream().map(Gap::until).reduce(inheritedUntil, TerminationLog::later);
-        return new State(all(), values(counts).toList(), forgottenUntil, saved, inheritedUntil, clock.save());
+        return new State(
+                all(), values(counts).toList(), forgottenUntil, saved, inheritedUntil, clock.save(), scanned.save());
     }
 
     public void restore(State state, long now) {
         clock.restore(state.clock);
+        scanned.restore(state.instances);
         inheritedUntil = Objects.requireNonNullElse(state.inheritedUntil, state.forgottenUntil);
         // An older version does not say whose records its full log has dropped.
         boolean hasUnknownGaps = state.gaps == null && state.records.size() >= MAX_RECORDS;

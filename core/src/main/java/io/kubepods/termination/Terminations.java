@@ -27,6 +27,7 @@ public final class Terminations {
     /** Call before the model forgets the cgroup. */
     public void removed(Cgroup cgroup) {
         evidence.keep(cgroup);
+        log.scanned.cgroupRemoved(cgroup.name(), clock.now());
     }
 
     public void add(OomIncident oom) {
@@ -37,6 +38,12 @@ public final class Terminations {
     public void tick(OomHistory ooms, long now, long wallMillis) {
         clock.set(now, wallMillis);
         detector.tick(ooms, now);
+    }
+
+    /** Call after the last tick. Returns the terminations that were not returned before. */
+    public List<Termination> finish(OomHistory ooms) {
+        detector.finish(ooms);
+        return drainNews();
     }
 
     /** Returns the terminations that were not returned before. */

@@ -46,6 +46,7 @@ final class LifecycleReader {
                 Map.copyOf(containers),
                 text(find(status, "conditions", "type", "AllContainersRestarting"), "status")
                         .equals("True"),
+                pod.at("/metadata/generation").asLong(0) > 1,
                 sandbox(find(status, "conditions", "type", "PodReadyToStartContainers")),
                 changedAt(pod),
                 DisruptionReader.read(pod),
@@ -63,10 +64,10 @@ final class LifecycleReader {
     }
 
     private static Lifecycle.Container container(JsonNode pod, JsonNode container) {
-        List<JsonNode> restarting = new ArrayList<>();
+        List<String> restarting = new ArrayList<>();
         for (JsonNode policy : container.path("resizePolicy")) {
             if (text(policy, "restartPolicy").equals("RestartContainer")) {
-                restarting.addAll(container.path("resources").findValues(text(policy, "resourceName")));
+                restarting.add(size(pod.path("spec"), container, text(policy, "resourceName")));
             }
         }
         JsonNode status =
@@ -82,6 +83,13 @@ final class LifecycleReader {
                 isStartedKnown ? status.path("started").asBoolean() : null,
                 text(state.path("waiting"), "reason").equals("PostStartHookError"),
                 text(status.path("lastState").path("terminated"), "reason").equals(ContainerExit.RESET));
+    }
+
+    /** A container without a limit gets its pod's (containerResourcesFromRequirements of kuberuntime_manager.go, since 1.34). */
+    private static String size(JsonNode spec, JsonNode container, String resource) {
+        String limit = text(container.at("/resources/limits"), resource);
+        return text(container.at("/resources/requests"), resource) + "/"
+                + (limit.isEmpty() ? text(spec.at("/resources/limits"), resource) : limit);
     }
 
     /** Returns the entry with this name in one of two lists, or a missing node. */
