@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.kubepods.advice.SideEffect;
 import io.kubepods.report.Reason;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -86,6 +87,8 @@ class ArchitectureTest {
                 .definedBy("io.kubepods.agent.plugin.evidence")
                 .layer("cluster")
                 .definedBy("io.kubepods.agent.plugin.cluster")
+                .layer("answers")
+                .definedBy("io.kubepods.agent.plugin.answers")
                 .layer("workloads")
                 .definedBy("io.kubepods.agent.plugin.workloads")
                 .layer("plugin")
@@ -132,11 +135,14 @@ class ArchitectureTest {
                 .mayOnlyAccessLayers("kube", "pods", "view", "node", "kubelet")
                 .whereLayer("cluster")
                 .mayOnlyAccessLayers("evidence", "client", "kube", "pods", "view", "node", "kubelet")
+                .whereLayer("answers")
+                .mayOnlyAccessLayers("cluster", "evidence", "kube", "view", "node", "kubelet")
                 .whereLayer("workloads")
                 .mayOnlyAccessLayers("cluster", "client", "kube", "pods", "view", "node", "kubelet")
                 .whereLayer("plugin")
                 .mayOnlyAccessLayers(
                         "workloads",
+                        "answers",
                         "cluster",
                         "evidence",
                         "client",
@@ -152,6 +158,23 @@ class ArchitectureTest {
                 .mayOnlyBeAccessedByLayers("agent", "plugin")
                 .whereLayer("agent")
                 .mayNotBeAccessedByAnyLayer()
+                .check(OURS);
+    }
+
+    @Test
+    void thePluginJudgesWithoutRequestsAndClocks() {
+        noClasses()
+                .that()
+                .resideInAnyPackage("..plugin.answers", "..plugin.evidence")
+                .should()
+                .dependOnClassesThat(nameMatching(
+                        "(io.kubepods|java.time).*\\.(Cluster|ObjectSource|Agents|Collector|InstantSource)"))
+                .check(OURS);
+        noClasses()
+                .that()
+                .resideInAPackage("..plugin..")
+                .should()
+                .callMethod(Instant.class, "now")
                 .check(OURS);
     }
 

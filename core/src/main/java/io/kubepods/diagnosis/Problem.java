@@ -3,6 +3,7 @@ package io.kubepods.diagnosis;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,13 @@ public record Problem(
 
     public boolean isNote() {
         return severity == 0;
+    }
+
+    /** True if both are the same verdict on the same termination, whatever their age and count. */
+    public boolean isSameEnd(Problem other) {
+        return id.equals(other.id)
+                && Objects.equals(time, other.time)
+                && Objects.equals(containerId, other.containerId);
     }
 
     public Builder toBuilder() {

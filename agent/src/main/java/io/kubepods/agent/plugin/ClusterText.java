@@ -2,10 +2,10 @@ package io.kubepods.agent.plugin;
 
 import static io.kubepods.diagnosis.HumanUnits.count;
 
-import io.kubepods.agent.plugin.cluster.Agents.Coverage;
-import io.kubepods.agent.plugin.cluster.Incidents;
-import io.kubepods.agent.plugin.cluster.Incidents.Incident;
-import io.kubepods.agent.plugin.cluster.TopReport;
+import io.kubepods.agent.plugin.answers.Incidents;
+import io.kubepods.agent.plugin.answers.Incidents.Incident;
+import io.kubepods.agent.plugin.answers.TopReport;
+import io.kubepods.agent.plugin.cluster.Coverage;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.TopText;
 import io.kubepods.diagnosis.Problem;
@@ -88,14 +88,14 @@ record ClusterText(Terminal terminal, boolean isWide) {
         coverage(coverage);
     }
 
-    void incidents(Incidents report, String scope, int columns) {
+    void incidents(Incidents report, String scope, int columns, Instant now) {
         Coverage coverage = report.coverage();
         if (coverage.answered() > 0 || coverage.nodes() == 0) {
             terminal.line(count(report.incidents().size(), "incident") + scope + on(coverage) + " since "
                     + report.since() + ".");
             terminal.line("");
         }
-        ProblemText text = new ProblemText(columns, Instant.now(), List.of());
+        ProblemText text = new ProblemText(columns, now, List.of());
         for (List<Incident> ofPod :
                 groups(report.incidents(), each -> isWide ? each : List.of(each.podPath(), each.node()))) {
             Incident last = ofPod.get(0);

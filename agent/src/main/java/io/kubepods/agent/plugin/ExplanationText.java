@@ -2,8 +2,8 @@ package io.kubepods.agent.plugin;
 
 import static io.kubepods.diagnosis.HumanUnits.count;
 
-import io.kubepods.agent.plugin.cluster.Explanation;
-import io.kubepods.agent.plugin.cluster.Explanation.Replica;
+import io.kubepods.agent.plugin.answers.Explanation;
+import io.kubepods.agent.plugin.answers.Explanation.Replica;
 import io.kubepods.agent.plugin.evidence.Events;
 import io.kubepods.agent.plugin.evidence.PluginKind;
 import io.kubepods.agent.view.AdviceText;

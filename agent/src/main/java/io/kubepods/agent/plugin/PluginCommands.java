@@ -1,15 +1,17 @@
 package io.kubepods.agent.plugin;
 
 import io.kubepods.agent.client.AgentLogin;
+import io.kubepods.agent.plugin.answers.Explanation;
+import io.kubepods.agent.plugin.answers.Incidents;
+import io.kubepods.agent.plugin.answers.TopReport;
 import io.kubepods.agent.plugin.cluster.AgentFinder;
 import io.kubepods.agent.plugin.cluster.Agents;
-import io.kubepods.agent.plugin.cluster.Agents.Coverage;
 import io.kubepods.agent.plugin.cluster.Cluster;
-import io.kubepods.agent.plugin.cluster.Explanation;
-import io.kubepods.agent.plugin.cluster.Incidents;
+import io.kubepods.agent.plugin.cluster.Collector;
+import io.kubepods.agent.plugin.cluster.Coverage;
 import io.kubepods.agent.plugin.cluster.Selection;
+import io.kubepods.agent.plugin.cluster.Snapshot;
 import io.kubepods.agent.plugin.cluster.Target;
-import io.kubepods.agent.plugin.cluster.TopReport;
 import io.kubepods.agent.plugin.workloads.Prometheus;
 import io.kubepods.agent.plugin.workloads.WorkloadAdvice;
 import io.kubepods.agent.plugin.workloads.WorkloadAdvisor;
@@ -18,6 +20,7 @@ import io.kubepods.report.ContainerOrder;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +52,8 @@ final class PluginCommands {
     private static final String EXAMPLES = "%nExamples:%n";
     /** For each 100 nodes, because all reports pass through the API server. */
     private static final Duration REFRESH = Duration.ofSeconds(10);
+
+    private static final InstantSource CLOCK = InstantSource.system();
 
     enum Format {
         TEXT,
@@ -124,9 +129,11 @@ final class PluginCommands {
                     String container)
             throws IOException, InterruptedException {
         try (Cluster cluster = connect()) {
-            Explanation report = Explanation.ask(cluster, agents(cluster), target(words), container);
+            Target target = target(words);
+            Snapshot snapshot = collector(cluster).collect(target);
+            Explanation report = Explanation.of(snapshot, target, container);
             int columns = terminal.size().columns();
-            int code = print(report, report.coverage(), () -> printText(report, columns, container));
+            int code = print(report, report.coverage(), () -> printText(report, columns, container, snapshot.time()));
             if (report.error() != null) {
                 throw new IOException(report.error());
             }
@@ -134,8 +141,8 @@ final class PluginCommands {
         }
     }
 
-    private void printText(Explanation report, int columns, String container) {
-        new ExplanationText(terminal, format == Format.WIDE, columns, container, Instant.now()).print(report);
+    private void printText(Explanation report, int columns, String container, Instant now) {
+        new ExplanationText(terminal, format == Format.WIDE, columns, container, now).print(report);
         text().coverage(report.coverage());
     }
 
@@ -171,10 +178,10 @@ final class PluginCommands {
         boolean isLive = terminal.isTerminal && !once && (format == Format.TEXT || format == Format.WIDE);
         Selection selection = selection(scope);
         try (Cluster cluster = connect()) {
-            Agents agents = agents(cluster);
+            Collector collector = collector(cluster);
+            int rows = limit > 0 ? limit : Integer.MAX_VALUE;
             while (true) {
-                TopReport report =
-                        TopReport.ask(cluster, agents, selection, order, limit > 0 ? limit : Integer.MAX_VALUE);
+                TopReport report = TopReport.of(collector.collect(selection, order, rows), order, rows);
                 checkIfEmpty(report.containers(), cluster, selection);
                 Terminal.Size size = terminal.size();
                 if (!isLive) {
@@ -209,14 +216,15 @@ final class PluginCommands {
             throws IOException, InterruptedException {
         Selection selection = selection(scope);
         try (Cluster cluster = connect()) {
-            Incidents report = Incidents.ask(
-                    cluster,
-                    agents(cluster),
-                    selection,
-                    Instant.now().minus(since).truncatedTo(ChronoUnit.SECONDS));
+            Instant start = CLOCK.instant().minus(since).truncatedTo(ChronoUnit.SECONDS);
+            Snapshot snapshot = collector(cluster).collect(selection, start);
+            Incidents report = Incidents.of(snapshot, start);
             checkIfEmpty(report.incidents(), cluster, selection);
             int columns = terminal.size().columns();
-            return print(report, report.coverage(), () -> text().incidents(report, words(selection), columns));
+            return print(
+                    report,
+                    report.coverage(),
+                    () -> text().incidents(report, words(selection), columns, snapshot.time()));
         }
     }
 
@@ -260,7 +268,7 @@ final class PluginCommands {
             throw new IllegalArgumentException("-o kustomize is for one namespace. Name it with -n, and leave out -A.");
         }
         try (Cluster cluster = kubectl.connect()) {
-            WorkloadAdvice.Report report = new WorkloadAdvisor(cluster, selection, target)
+            WorkloadAdvice.Report report = new WorkloadAdvisor(cluster, selection, target, CLOCK.instant())
                     .advise(agents(cluster), prometheus, history, kubectl::variable, format == Format.KUSTOMIZE);
             checkIfEmpty(report.workloads(), cluster, selection);
             if (format == Format.PATCH) {
@@ -315,17 +323,19 @@ final class PluginCommands {
             throw new IllegalArgumentException("--port must be from 0 to 65535, but is " + port + ".");
         }
         try (Cluster cluster = connect()) {
-            Agents agents = agents(cluster);
-            Explanation found = Explanation.ask(cluster, agents, target(words), "");
+            Collector collector = collector(cluster);
+            Target target = target(words);
+            Snapshot snapshot = collector.collect(target);
+            Explanation found = Explanation.of(snapshot, target, "");
             Explanation.Replica pod = found.pods().stream()
                     .filter(each -> each.report() != null)
                     .findFirst()
                     .orElse(null);
             if (pod == null) {
-                printText(found, terminal.size().columns(), "");
+                printText(found, terminal.size().columns(), "", snapshot.time());
                 throw new IOException("No agent has a page for " + String.join("/", words) + ".");
             }
-            try (PageProxy proxy = new PageProxy(agents.connect(pod.node()), port)) {
+            try (PageProxy proxy = new PageProxy(collector.agents().connect(pod.node()), port)) {
                 terminal.line("Open " + proxy.url() + "/pod?name=" + pod.podPath() + " in a browser. Ctrl-C ends it.");
                 Thread.currentThread().join();
             }
@@ -352,6 +362,10 @@ final class PluginCommands {
             throw new IllegalArgumentException("Only advise has -o patch and -o kustomize. Use wide, json or yaml.");
         }
         return kubectl.connect();
+    }
+
+    private Collector collector(Cluster cluster) {
+        return new Collector(cluster, agents(cluster), CLOCK);
     }
 
     private Agents agents(Cluster cluster) {

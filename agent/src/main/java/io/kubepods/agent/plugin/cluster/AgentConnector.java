@@ -13,10 +13,10 @@ import io.kubepods.agent.plugin.cluster.AgentFinder.AgentPod;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 
 /**
@@ -27,7 +27,8 @@ final class AgentConnector {
     /** The shortest life that the API server allows. */
     private static final long TOKEN_SECONDS = 600;
 
-    private record Token(String header, Instant renewal) {}
+    /** @param renewal by {@link System#nanoTime} */
+    private record Token(String header, long renewal) {}
 
     private final ApiClient api;
     private final AgentLogin login;
@@ -79,8 +80,9 @@ final class AgentConnector {
 
     private synchronized String token(AgentPod agent) throws IOException, InterruptedException {
         Token token = tokens.get(account(agent));
-        if (token == null || Instant.now().isAfter(token.renewal)) {
-            token = new Token("Bearer " + createToken(agent), Instant.now().plusSeconds(TOKEN_SECONDS / 2));
+        if (token == null || System.nanoTime() - token.renewal > 0) {
+            token = new Token(
+                    "Bearer " + createToken(agent), System.nanoTime() + TimeUnit.SECONDS.toNanos(TOKEN_SECONDS / 2));
             tokens.put(account(agent), token);
         }
         return token.header;

@@ -22,7 +22,7 @@ public final class AgentFinder {
             "app.kubernetes.io/name=" + USUAL_NAME,
             "kubepods-exporter/agent=true,app.kubernetes.io/name!=" + USUAL_NAME);
 
-    record AgentPod(
+    public record AgentPod(
             String namespace,
             String name,
             String uid,
@@ -52,7 +52,7 @@ public final class AgentFinder {
      *
      * @param node the only one that matters, or ""
      */
-    Map<String, AgentPod> find(Cluster cluster, String node) throws IOException, InterruptedException {
+    Map<String, AgentPod> find(ObjectSource cluster, String node) throws IOException, InterruptedException {
         Map<String, AgentPod> found;
         try {
             found = list(cluster, namespace, node);
@@ -70,7 +70,7 @@ public final class AgentFinder {
         return found.isEmpty() ? find(cluster, "") : found;
     }
 
-    private Map<String, AgentPod> inUsualNamespace(Cluster cluster, Cluster.ForbiddenException refusal)
+    private Map<String, AgentPod> inUsualNamespace(ObjectSource cluster, Cluster.ForbiddenException refusal)
             throws IOException, InterruptedException {
         try {
             return list(cluster, USUAL_NAME, "");
@@ -82,7 +82,7 @@ public final class AgentFinder {
         }
     }
 
-    private Map<String, AgentPod> list(Cluster cluster, String where, String node)
+    private Map<String, AgentPod> list(ObjectSource cluster, String where, String node)
             throws IOException, InterruptedException {
         Map<String, AgentPod> byNode = new TreeMap<>();
         BinaryOperator<AgentPod> healthier =

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -22,39 +21,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the agents of many nodes, a limited number at a time. */
 public final class Agents {
     private static final int AT_ONCE = 32;
-
-    /**
-     * Says how complete an answer is.
-     *
-     * @param nodes the number of nodes that matter
-     * @param unanswered the reason for each of them that gave no answer, or an incomplete one
-     * @param notes what else may be missing
-     */
-    public record Coverage(int nodes, Map<String, String> unanswered, List<String> notes) {
-        public Coverage with(String note) {
-            return new Coverage(
-                    nodes,
-                    unanswered,
-                    Stream.concat(notes.stream(), Stream.of(note)).toList());
-        }
-
-        /** Marks these nodes' answers as incomplete. */
-        Coverage withIncomplete(Set<String> incomplete, String reason) {
-            Map<String, String> all = new TreeMap<>(unanswered);
-            incomplete.forEach(node -> all.putIfAbsent(node, reason));
-            return new Coverage(nodes, all, notes);
-        }
-
-        public int answered() {
-            return nodes - unanswered.size();
-        }
-    }
 
     public interface Progress {
         void show(int done, int all);
@@ -63,6 +34,11 @@ public final class Agents {
     /** Runs on several threads at once. */
     public interface Question {
         void ask(String node, Connection agent) throws IOException, InterruptedException;
+    }
+
+    public interface Transport {
+        /** Returns a response with the status 200 or 404. */
+        Reply get(AgentPod agent, String path) throws IOException, InterruptedException;
     }
 
     public interface Connection {
@@ -84,16 +60,20 @@ public final class Agents {
         }
     }
 
-    private final Cluster cluster;
+    private final ObjectSource cluster;
     private final AgentFinder finder;
-    private final AgentConnector connector;
+    private final Transport transport;
     private final Progress progress;
 
     public Agents(Cluster cluster, AgentFinder finder, AgentLogin login, Duration timeout, Progress progress) {
+        this(cluster, finder, new AgentConnector(cluster.api, login, timeout)::get, progress);
+    }
+
+    public Agents(ObjectSource cluster, AgentFinder finder, Transport transport, Progress progress) {
         this.cluster = cluster;
         this.finder = finder;
         this.progress = progress;
-        connector = new AgentConnector(cluster.api, login, timeout);
+        this.transport = transport;
     }
 
     public Coverage askAll(Question question) throws IOException, InterruptedException {
@@ -128,7 +108,7 @@ public final class Agents {
             throws InterruptedException {
         Map<String, String> unanswered = new ConcurrentSkipListMap<>();
         ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, new DefaultThreadFactory("ask", true));
-        CompletionService<String> done = new ExecutorCompletionService<>(threads);
+        CompletionService<String> done = new ExecutorCompletionService<>(nodes.size() == 1 ? Runnable::run : threads);
         List<String> ordered = new ArrayList<>(nodes);
         ordered.sort(Comparator.comparing(
                 node -> agents.containsKey(node) && agents.get(node).isReady())); // likely timeouts first
@@ -178,6 +158,6 @@ public final class Agents {
         if (agent == null) {
             throw new IOException("no agent runs there");
         }
-        return path -> connector.get(agent, path);
+        return path -> transport.get(agent, path);
     }
 }

@@ -9,23 +9,17 @@ import io.kubepods.agent.kube.ApiClient.ApiRequest;
 import io.kubepods.agent.kube.ApiException;
 import io.kubepods.agent.kube.ApiServer;
 import io.kubepods.agent.kube.KubernetesJson;
-import io.kubepods.agent.pods.QuantityReader;
-import io.kubepods.kubelet.Quantities;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.Timer;
 import java.util.TimerTask;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
 /** Reads objects from the API server with the user's credentials, on one thread. Lists are streamed, because a cluster's pods can take gigabytes. */
-public final class Cluster implements AutoCloseable {
+public final class Cluster implements ObjectSource, AutoCloseable {
     /** The API server's own limit for a request. */
     public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -60,11 +54,7 @@ public final class Cluster implements AutoCloseable {
                 1_000);
     }
 
-    /**
-     * @param resource as in {@code pods} or {@code apps/v1/deployments}
-     * @param namespace "" for all
-     * @param labels a selector, or ""; the same for {@code fields}
-     */
+    @Override
     public void list(String resource, String namespace, String labels, String fields, Consumer<JsonNode> items)
             throws IOException, InterruptedException {
         int slash = resource.lastIndexOf('/');
@@ -105,46 +95,6 @@ public final class Cluster implements AutoCloseable {
 
     public InputStream get(String path) throws ApiException, InterruptedException {
         return api.get(new ApiRequest(path, "", timeout, timeout.compareTo(TIMEOUT) > 0 ? timeout : TIMEOUT));
-    }
-
-    public List<ClusterPod> pods(String namespace, String labels, String fields)
-            throws IOException, InterruptedException {
-        List<ClusterPod> pods = new ArrayList<>();
-        list("pods", namespace, labels, fields, json -> ClusterPod.of(json).ifPresent(pods::add));
-        return pods;
-    }
-
-    /** @param canRunAgent false for Windows, Fargate and virtual-kubelet, which the chart leaves out */
-    public record Node(Quantities allocatable, boolean canRunAgent) {}
-
-    public Map<String, Node> nodes() throws IOException, InterruptedException {
-        Map<String, Node> nodes = new TreeMap<>();
-        list("nodes", "", "", "", node -> {
-            JsonNode labels = node.at("/metadata/labels");
-            boolean isOther = text(labels, "kubernetes.io/os").equals("windows")
-                    || text(labels, "eks.amazonaws.com/compute-type").equals("fargate")
-                    || text(labels, "type").equals("virtual-kubelet");
-            nodes.put(
-                    text(node.path("metadata"), "name"),
-                    new Node(QuantityReader.quantities(node.at("/status/allocatable")), !isOther));
-        });
-        return nodes;
-    }
-
-    /** Fails if there is no such namespace or node. Accepts "", and any name that the user may not look up. */
-    public void require(String kind, String name) throws IOException, InterruptedException {
-        List<JsonNode> found = new ArrayList<>();
-        try {
-            if (!name.isEmpty()) {
-                list(kind + "s", "", "", "metadata.name=" + name, found::add);
-                if (found.isEmpty()) {
-                    throw new IOException(
-                            "The cluster has no " + kind + " " + name + ". See kubectl get " + kind + "s.");
-                }
-            }
-        } catch (ForbiddenException e) {
-            // the answer is right without this check
-        }
     }
 
     private static String parameter(String name, String value) {

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /** The pods that a command is about. An empty text selects all. */
 public record Selection(String namespace, String labels, String node) {
-    public List<ClusterPod> pods(Cluster cluster) throws IOException, InterruptedException {
+    public List<ClusterPod> pods(ObjectSource cluster) throws IOException, InterruptedException {
         return cluster.pods(namespace, labels, node.isEmpty() ? "" : "spec.nodeName=" + node);
     }
 
@@ -29,7 +29,7 @@ public record Selection(String namespace, String labels, String node) {
     }
 
     /** Asks without regard to where pods are now. */
-    Agents.Coverage askNodes(Agents agents, Agents.Question question) throws IOException, InterruptedException {
+    Coverage askNodes(Agents agents, Agents.Question question) throws IOException, InterruptedException {
         return node.isEmpty() ? agents.askAll(question) : agents.ask(Set.of(node), question);
     }
 }

@@ -1,4 +1,4 @@
-/** Finds the agents of a cluster, asks them, and merges their reports. */
+/** Fetches objects from the API server and reports from the agents, into a {@link Snapshot}. */
 @NullMarked
 package io.kubepods.agent.plugin.cluster;
 

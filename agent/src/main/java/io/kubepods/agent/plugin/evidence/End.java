@@ -1,5 +1,6 @@
 package io.kubepods.agent.plugin.evidence;
 
+import static io.kubepods.agent.plugin.evidence.PodEvidence.UNRECORDED;
 import static io.kubepods.diagnosis.HumanUnits.duration;
 
 import io.kubepods.diagnosis.Ends;
@@ -27,11 +28,9 @@ import org.jspecify.annotations.Nullable;
  * An abnormal end, before Events are considered.
  *
  * @param facts what the pod's status says or said about it
+ * @param isRecorded true if an agent has examined it
  */
-record End(Problem problem, Termination facts) {
-    /** An agent records an end within seconds. An older end that it lacks was planned, such as the restart for a new image. */
-    private static final Duration UNRECORDED = Duration.ofMinutes(1);
-
+record End(Problem problem, Termination facts, boolean isRecorded) {
     /** Returns the instance whose own end this is; null if the whole pod was stopped. */
     @Nullable
     EndedContainer instance() {
@@ -55,20 +54,14 @@ record End(Problem problem, Termination facts) {
     /** Returns null if the report has no record of it. */
     static @Nullable End ofAgent(Problem problem, PodReport report) {
         return report.terminations().stream()
-                .filter(entry -> entry.problems().stream().anyMatch(each -> isSame(each, problem)))
+                .filter(entry -> entry.problems().stream().anyMatch(problem::isSameEnd))
                 .findFirst()
                 .map(entry -> ofAgent(problem, entry))
                 .orElse(null);
     }
 
     static End ofAgent(Problem problem, TerminationReport.Entry entry) {
-        return new End(problem, facts(entry));
-    }
-
-    private static boolean isSame(Problem a, Problem b) {
-        return a.id().equals(b.id())
-                && Objects.equals(a.time(), b.time())
-                && Objects.equals(a.containerId(), b.containerId());
+        return new End(problem, facts(entry), true);
     }
 
     /** A released agent has only a sentence, which includes the fix. */
@@ -88,7 +81,7 @@ record End(Problem problem, Termination facts) {
                 .fix("")
                 .before(wasThrottled ? plain.before() : List.of())
                 .build();
-        return new End(problem, facts);
+        return new End(problem, facts, true);
     }
 
     private static Termination facts(TerminationReport.Entry entry) {
@@ -152,7 +145,9 @@ record End(Problem problem, Termination facts) {
                 found.add(end);
             }
         });
-        return found.stream().map(end -> new End(unrecorded(end, pod), end)).toList();
+        return found.stream()
+                .map(end -> new End(unrecorded(end, pod), end, false))
+                .toList();
     }
 
     /** Returns the last exits that look like the end of the work. A program may also answer the kubelet's SIGTERM with 0. */
@@ -171,7 +166,7 @@ record End(Problem problem, Termination facts) {
                         instance.name(), id, instance.startedAt(), true, exit, false, null, null, null, List.of());
                 Termination end = termination(
                         exit.finishedAt(), pod.parsed().uid(), TerminationCause.EXITED, List.of(container), null);
-                ends.add(new End(unrecorded(end, pod), end));
+                ends.add(new End(unrecorded(end, pod), end, false));
             }
         });
         return ends;
@@ -288,7 +283,7 @@ record End(Problem problem, Termination facts) {
                             null,
                             null);
                     Termination facts = termination(event.last(), event.uid(), cause(event), List.of(), disruption);
-                    return new End(aged(facts, null, now), facts);
+                    return new End(aged(facts, null, now), facts, false);
                 })
                 .toList();
     }

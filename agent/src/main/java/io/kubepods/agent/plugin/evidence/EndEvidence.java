@@ -182,7 +182,7 @@ final class EndEvidence {
                     .suspicion(
                             "The kubelet has killed it for this probe at other times. No Event shows the time of this end, because Kubernetes merges repeated Events.");
         }
-        return unproven(end, probe).evidence(sandbox.sentence(now));
+        return (isTooEarly(end, instance) ? provisional(end) : unproven(end, probe)).evidence(sandbox.sentence(now));
     }
 
     /** A container whose hook fails at once ends within its grace period. */
@@ -192,6 +192,24 @@ final class EndEvidence {
                 : pod.spec().path("terminationGracePeriodSeconds").asInt(Lifecycle.DEFAULT_GRACE_SECONDS);
         return spec.path("lifecycle").has("postStart")
                 && Duration.between(startedAt, endedAt).toSeconds() <= grace + 5;
+    }
+
+    /** True if the kubelet may have stopped this instance, and neither an agent nor an Event has had the time to say why. */
+    private boolean isTooEarly(End end, EndedContainer instance) {
+        ContainerExit exit = instance.exit();
+        return !end.isRecorded()
+                && exit != null
+                && (exit.code() == 0 || exit.code() == ContainerExit.SIGTERM)
+                && end.facts().time().plus(ProbeKill.LATE_EVENTS).isAfter(now);
+    }
+
+    private static Problem.Builder provisional(End end) {
+        Problem problem = end.problem();
+        return Problem.titled("has just ended, and the cause is not known yet")
+                .id("ended")
+                .container(problem.container(), problem.containerId())
+                .time(problem.time())
+                .evidence("The kubelet may have stopped it. Ask again in a few seconds.");
     }
 
     private Problem.Builder unproven(End end, ProbeKill probe) {

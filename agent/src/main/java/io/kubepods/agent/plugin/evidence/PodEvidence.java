@@ -11,6 +11,7 @@ import io.kubepods.kubelet.Pod;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
 import io.kubepods.termination.TerminationCause;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,9 @@ public record PodEvidence(
         @Nullable PodReport report,
         List<Problem> ooms,
         Instant now) {
+    /** An agent records an end within seconds. An older end that it lacks was planned, such as the restart for a new image. */
+    public static final Duration UNRECORDED = Duration.ofMinutes(1);
+
     /** The agent knows these from the status too, but without messages and Events. */
     private static final Set<String> OF_STATUS = Set.of(NotReady.ID, "not_running");
 
@@ -56,10 +61,10 @@ public record PodEvidence(
 
     private static final Set<String> KILLS = Set.of(ProbeKill.ID, PluginKind.HOOK_FAILED.id());
 
-    /** Returns the problems that need no agent and no other object. */
-    public static List<Problem> ofStatus(JsonNode pod, Events events, Instant now) {
+    /** Returns the problems that need no report and no other object. {@code isIdle} tests the name of a container. */
+    public static List<Problem> ofStatus(JsonNode pod, Events events, Predicate<String> isIdle, Instant now) {
         return new PodEvidence(pod, events, MissingNode.getInstance(), List.of(), null, List.of(), now)
-                .diagnosis()
+                .diagnosis(isIdle)
                 .problems();
     }
 
@@ -73,7 +78,16 @@ public record PodEvidence(
                 .join(end).toBuilder().count(1).build();
     }
 
+    /** @param cores the average of the last minute */
+    public static boolean isIdle(@Nullable Double cores) {
+        return cores != null && cores < Stalemates.IDLE_CORES;
+    }
+
     public Diagnosis diagnosis() {
+        return diagnosis(container -> report != null && isIdle(Stalemates.coresOfLastMinute(container, report)));
+    }
+
+    private Diagnosis diagnosis(Predicate<String> isIdle) {
         ApiPod api = ApiPod.of(pod, events, now).orElse(null);
         Set<String> notChecked = new LinkedHashSet<>();
         List<Problem> found = new ArrayList<>(ooms);
@@ -97,7 +111,7 @@ public record PodEvidence(
         }
         if (api != null) {
             addKilledCompletions(api, found);
-            addStatus(api, found);
+            addStatus(api, isIdle, found);
             notChecked.addAll(gaps(api, found));
         }
         found.addAll(Warnings.forgottenVerdicts(events, report, ooms, now));
@@ -161,7 +175,7 @@ public record PodEvidence(
         }
     }
 
-    private void addStatus(ApiPod api, List<Problem> found) {
+    private void addStatus(ApiPod api, Predicate<String> isIdle, List<Problem> found) {
         if (api.isDeleted()) {
             found.add(Shutdown.deletion(api));
         }
@@ -192,7 +206,7 @@ public record PodEvidence(
                     .collect(Collectors.toSet());
             found.addAll(Startup.problems(api, ended));
             found.addAll(Readiness.problems(api, found));
-            Stalemates.keptRunning(api, report).ifPresent(found::add);
+            Stalemates.keptRunning(api, isIdle).ifPresent(found::add);
         }
         owners.forEach(owner -> Settings.addTemplate(api, owner, found));
         owners.forEach(owner -> Stalemates.addOutdatedReplica(api, owner, found));

@@ -25,6 +25,9 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
     /** "Container c failed liveness probe, will be restarted", or "Init container …" for a sidecar (kuberuntime_manager.go). */
     private static final Pattern KILLING = Pattern.compile("ontainer \\S+ failed (liveness|startup) probe");
 
+    /** The kubelet sends its Events from a queue, so they can arrive after the status. */
+    static final Duration LATE_EVENTS = Duration.ofSeconds(15);
+
     private static final Duration TIME_TO_STOP = Duration.ofMinutes(2);
 
     private Events kills() {
@@ -69,6 +72,9 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
         }
         if (events.mayHaveExpired(endedAt, now)) {
             return "the Events of that time may have expired";
+        }
+        if (endedAt.plus(LATE_EVENTS).isAfter(now)) {
+            return "its Events may not have arrived yet";
         }
         // A crash loop reaches the rate limit by itself, but its first rounds would show a failed probe.
         boolean isPlainCrashLoop = events.withReason("Unhealthy").isEmpty()

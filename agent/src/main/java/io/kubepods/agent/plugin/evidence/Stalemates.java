@@ -23,12 +23,12 @@ final class Stalemates {
     private static final Duration LONG = Duration.ofMinutes(1);
 
     /** A container below this waits rather than works. */
-    private static final long IDLE_MILLICORES = 10;
+    static final double IDLE_CORES = 0.01;
 
     private Stalemates() {}
 
     /** A pod that runs to completion waits for all its main containers. If the last ones are busy, they may be workers too. */
-    static Optional<Problem> keptRunning(ApiPod pod, @Nullable PodReport report) {
+    static Optional<Problem> keptRunning(ApiPod pod, Predicate<String> isIdle) {
         List<JsonNode> statuses = elements(pod.status(), "containerStatuses");
         List<String> done = names(statuses, each -> pod.parsed().hasSucceeded(text(each, "name")));
         List<String> running = names(statuses, each -> each.path("state").has("running"));
@@ -36,8 +36,7 @@ final class Stalemates {
         if (text(pod.spec(), "restartPolicy").equals("Always") || done.isEmpty() || running.isEmpty()) {
             return Optional.empty();
         }
-        boolean isStuck =
-                pod.isOlder(last, LONG) && report != null && running.stream().allMatch(name -> isIdle(name, report));
+        boolean isStuck = pod.isOlder(last, LONG) && running.stream().allMatch(isIdle);
         String names = HumanUnits.listed(running);
         return Optional.of(PluginKind.KEPT_RUNNING
                 .problem(
@@ -55,16 +54,20 @@ final class Stalemates {
         return statuses.stream().filter(which).map(each -> text(each, "name")).toList();
     }
 
-    private static boolean isIdle(String container, PodReport report) {
+    static @Nullable Double coresOfLastMinute(String container, PodReport report) {
         Series cpu = report.history().stream()
                 .filter(each -> each.container().equals(container))
                 .map(Timeline::millicores)
                 .findFirst()
                 .orElse(null);
-        return cpu != null
-                && cpu.size() > 0
-                && IntStream.range(0, cpu.size())
-                        .allMatch(i -> cpu.secondsAgo()[i] >= LONG.toSeconds() || cpu.values()[i] < IDLE_MILLICORES);
+        if (cpu == null || cpu.size() == 0) {
+            return null;
+        }
+        return IntStream.range(0, cpu.size())
+                .filter(i -> cpu.secondsAgo()[i] < LONG.toSeconds())
+                .mapToDouble(i -> cpu.values()[i] / 1_000.0)
+                .average()
+                .orElse(0);
     }
 
     /** With OrderedReady, the controller updates nothing while a pod is not ready (kubernetes#67250). */

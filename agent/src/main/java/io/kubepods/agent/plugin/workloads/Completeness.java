@@ -39,12 +39,13 @@ final class Completeness {
      * @param cluster a matcher for the cluster
      * @param scope matchers for the cluster and the workloads
      */
-    Completeness(List<Agents.Member> all, String cluster, String scope, Duration range) {
+    Completeness(List<Agents.Member> all, String cluster, String scope, Duration range, Instant now) {
         List<Agents.Member> agents = ofLargestDaemonSets(all);
         List<Agents.Member> ready =
                 agents.stream().filter(Agents.Member::isReady).toList();
-        long recent =
-                ready.stream().filter(each -> !shouldBeKnown(each.created())).count();
+        long recent = ready.stream()
+                .filter(each -> !shouldBeKnown(each.created(), now))
+                .count();
         expectedAgents = ready.size() - Math.min(recent, ready.size() / 10); // after a rollout, all are new
         String daemonSets = String.join(
                 ", ",
@@ -81,8 +82,8 @@ final class Completeness {
     }
 
     /** @param created a pod's creationTimestamp. In this format, the order of texts is that of times. */
-    static boolean shouldBeKnown(String created) {
-        return created.compareTo(Instant.now().minus(DELAY).toString()) < 0;
+    static boolean shouldBeKnown(String created, Instant now) {
+        return created.compareTo(now.minus(DELAY).toString()) < 0;
     }
 
     private static String anyOf(List<Agents.Member> agents, Function<Agents.Member, String> name) {

@@ -7,6 +7,7 @@ import io.kubepods.agent.plugin.cluster.Agents;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,14 +65,15 @@ final class NeedHistory {
             String cluster,
             Duration range,
             List<WorkloadNeeds> workloads,
-            List<Agents.Member> agents)
+            List<Agents.Member> agents,
+            Instant now)
             throws IOException, InterruptedException {
         Map<List<String>, RecordedNeeds> byName = workloads.stream()
                 .collect(Collectors.toMap(
                         each -> List.of(each.namespace, each.workload.kind(), each.workload.name()),
                         RecordedNeeds::new));
         String scope = matcher("cluster", cluster) + "," + selector(workloads);
-        Completeness completeness = new Completeness(agents, matcher("cluster", cluster), scope, range);
+        Completeness completeness = new Completeness(agents, matcher("cluster", cluster), scope, range, now);
 
         for (Map.Entry<String, String> query : queries().entrySet()) {
             String expression =

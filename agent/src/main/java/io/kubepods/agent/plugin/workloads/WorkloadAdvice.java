@@ -1,7 +1,7 @@
 package io.kubepods.agent.plugin.workloads;
 
 import io.kubepods.advice.Recommendation;
-import io.kubepods.agent.plugin.cluster.Agents;
+import io.kubepods.agent.plugin.cluster.Coverage;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,7 @@ public record WorkloadAdvice(
     }
 
     /** @param hasHistory false if values can only rise */
-    public record Report(Agents.Coverage coverage, boolean hasHistory, List<WorkloadAdvice> workloads) {}
+    public record Report(Coverage coverage, boolean hasHistory, List<WorkloadAdvice> workloads) {}
 
     double savings() {
         return freedCores + (double) freedBytes / Recommendation.BYTES_PER_CORE;

@@ -6,12 +6,15 @@ import io.kubepods.agent.client.AgentAnswer;
 import io.kubepods.agent.plugin.cluster.Agents;
 import io.kubepods.agent.plugin.cluster.Cluster;
 import io.kubepods.agent.plugin.cluster.ClusterPod;
+import io.kubepods.agent.plugin.cluster.Coverage;
+import io.kubepods.agent.plugin.cluster.ObjectSource;
 import io.kubepods.agent.plugin.cluster.Selection;
 import io.kubepods.agent.plugin.cluster.Target;
 import io.kubepods.kubelet.Workload;
 import io.kubepods.report.AdviceReport;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,15 +35,17 @@ public final class WorkloadAdvisor {
     private record Key(String namespace, Workload workload) {}
 
     private final Cluster cluster;
+    private final Instant now;
     private final String namespace;
     private final List<ClusterPod> pods;
     private final Map<Key, WorkloadNeeds> workloads = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
 
     /** @param target null for all workloads with selected pods */
-    public WorkloadAdvisor(Cluster cluster, Selection selection, @Nullable Target target)
+    public WorkloadAdvisor(Cluster cluster, Selection selection, @Nullable Target target, Instant now)
             throws IOException, InterruptedException {
         this.cluster = cluster;
+        this.now = now;
         namespace = target == null ? selection.namespace() : target.namespace();
         pods = cluster.pods(namespace, "", "");
         boolean isFiltered = !selection.labels().isEmpty() || !selection.node().isEmpty();
@@ -59,7 +64,7 @@ public final class WorkloadAdvisor {
     }
 
     private void add(Key key) {
-        workloads.computeIfAbsent(key, missing -> new WorkloadNeeds(key.namespace, key.workload));
+        workloads.computeIfAbsent(key, missing -> new WorkloadNeeds(key.namespace, key.workload, now));
     }
 
     private Optional<WorkloadNeeds> find(Key key) {
@@ -106,10 +111,10 @@ public final class WorkloadAdvisor {
                 object -> ranges.computeIfAbsent(namespaceOf(object), key -> new LimitRanges())
                         .add(object));
         Autoscalers autoscalers = new Autoscalers(cluster, namespace, notes);
-        Map<String, Cluster.Node> nodes = nodes();
-        Agents.Coverage coverage = askAgents(agents);
+        Map<String, ObjectSource.Node> nodes = nodes();
+        Coverage coverage = askAgents(agents);
         return new WorkloadAdvice.Report(
-                new Agents.Coverage(coverage.nodes(), coverage.unanswered(), notes),
+                new Coverage(coverage.nodes(), coverage.unanswered(), notes),
                 hasHistory,
                 workloads.values().stream()
                         .map(needs -> new WorkloadSizer(
@@ -150,7 +155,7 @@ public final class WorkloadAdvisor {
 
         Optional<String> inAnswers;
         try {
-            inAnswers = NeedHistory.read(store, label, range, List.copyOf(workloads.values()), agents);
+            inAnswers = NeedHistory.read(store, label, range, List.copyOf(workloads.values()), agents, now);
         } catch (IOException e) {
             throw new IOException(
                     e.getMessage() + " Try one namespace, another --prometheus URL, or --prometheus none.", e);
@@ -177,7 +182,7 @@ public final class WorkloadAdvisor {
         return own.isEmpty() ? agents.stream().map(Agents.Member::uid).toList() : own;
     }
 
-    private Agents.Coverage askAgents(Agents agents) throws IOException, InterruptedException {
+    private Coverage askAgents(Agents agents) throws IOException, InterruptedException {
         Map<String, WorkloadNeeds> byPod = new HashMap<>();
         Set<String> nodes = new TreeSet<>();
         for (WorkloadNeeds needs : workloads.values()) {
@@ -193,7 +198,7 @@ public final class WorkloadAdvisor {
         });
     }
 
-    private Map<String, Cluster.Node> nodes() throws IOException, InterruptedException {
+    private Map<String, ObjectSource.Node> nodes() throws IOException, InterruptedException {
         try {
             return cluster.nodes();
         } catch (Cluster.ForbiddenException e) {

@@ -3,8 +3,8 @@ package io.kubepods.agent.plugin.workloads;
 import io.kubepods.advice.Basis;
 import io.kubepods.advice.Resource;
 import io.kubepods.advice.ResourceSetting;
-import io.kubepods.agent.plugin.cluster.Cluster;
 import io.kubepods.agent.plugin.cluster.ClusterPod;
+import io.kubepods.agent.plugin.cluster.ObjectSource;
 import io.kubepods.agent.pods.QuantityReader;
 import io.kubepods.agent.view.AgentVersion;
 import io.kubepods.agent.view.Sentences;
@@ -14,6 +14,7 @@ import io.kubepods.kubelet.Resources;
 import io.kubepods.kubelet.Workload;
 import io.kubepods.report.AdviceReport;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -104,6 +105,7 @@ final class WorkloadNeeds {
 
     final String namespace;
     final Workload workload;
+    private final Instant now;
     final List<ClusterPod> pods = new ArrayList<>();
 
     @Nullable
@@ -116,7 +118,8 @@ final class WorkloadNeeds {
 
     private final Map<String, Container> containers = new HashMap<>();
 
-    WorkloadNeeds(String namespace, Workload workload) {
+    WorkloadNeeds(String namespace, Workload workload, Instant now) {
+        this.now = now;
         this.namespace = namespace;
         this.workload = workload;
     }
@@ -154,14 +157,14 @@ final class WorkloadNeeds {
     }
 
     /** The size of the nodes that it runs on, because it may be bound to them. A DaemonSet must fit the smallest. */
-    Quantities nodeSize(Map<String, Cluster.Node> nodes) {
-        List<Cluster.Node> own = pods.stream()
+    Quantities nodeSize(Map<String, ObjectSource.Node> nodes) {
+        List<ObjectSource.Node> own = pods.stream()
                 .flatMap(pod -> Stream.ofNullable(nodes.get(pod.node())))
                 .toList();
         BinaryOperator<Long> choose = workload.kind().equals("DaemonSet") && !own.isEmpty() ? Math::min : Math::max;
         return (own.isEmpty() ? nodes.values() : own)
                 .stream()
-                        .map(Cluster.Node::allocatable)
+                        .map(ObjectSource.Node::allocatable)
                         .reduce((a, b) -> new Quantities(
                                 choose.apply(a.cpuMillis(), b.cpuMillis()),
                                 choose.apply(a.memoryBytes(), b.memoryBytes())))
@@ -189,7 +192,7 @@ final class WorkloadNeeds {
 
     boolean isHistoryPartial() {
         long running = activePods().stream()
-                .filter(pod -> pod.status().equals("Running") && Completeness.shouldBeKnown(pod.created()))
+                .filter(pod -> pod.status().equals("Running") && Completeness.shouldBeKnown(pod.created(), now))
                 .count();
         return isStorePartial || podsInHistory < running;
     }

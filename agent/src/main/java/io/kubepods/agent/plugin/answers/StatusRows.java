@@ -1,7 +1,9 @@
-package io.kubepods.agent.plugin.cluster;
+package io.kubepods.agent.plugin.answers;
 
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
+import io.kubepods.agent.plugin.cluster.ClusterPod;
+import io.kubepods.agent.plugin.cluster.Snapshot;
 import io.kubepods.agent.plugin.evidence.Events;
 import io.kubepods.agent.plugin.evidence.PodEvidence;
 import io.kubepods.diagnosis.Diagnosis;
@@ -24,42 +26,43 @@ import tools.jackson.databind.JsonNode;
 
 /** The problems that {@code top} takes from the pods' status. A pod may have no node yet, and an older agent does not report them. */
 final class StatusRows {
-    /** The ids of agents for the same facts. */
+    /** The ids of agents for the same facts. Their watch may be behind. */
     private static final Set<String> OF_STATUS = Set.of(NotReady.ID, "not_running");
-
-    private static final int MAX_STARTING = 200;
 
     private record Troubled(ClusterPod pod, String qosClass, List<Problem> problems) {}
 
     private final Map<String, Troubled> byPod = new LinkedHashMap<>();
+    private final Set<String> listed = new HashSet<>();
+    /** The paths of containers. */
+    private final Set<String> idle;
+
     private final Set<String> shown = new HashSet<>();
 
-    /** Pods on a node that have not started, and whose status has no problem. */
-    private final Map<ClusterPod, JsonNode> starting = new LinkedHashMap<>();
+    private final Instant now;
 
-    /** Only Events say that a volume or the sandbox keeps a pod from starting. Takes one request if a pod is starting. */
-    void addEvents(Surroundings namespace, Instant now) throws InterruptedException {
-        if (!starting.isEmpty()) {
-            Set<String> names = starting.keySet().stream().map(ClusterPod::pod).collect(Collectors.toSet());
-            Events events = namespace.events("involvedObject.kind=Pod", event -> names.contains(event.name()));
-            starting.forEach((pod, json) -> add(pod, json, events, now));
-        }
+    StatusRows(Snapshot snapshot) {
+        now = snapshot.time();
+        idle = snapshot.agents().rows().kept().stream()
+                .map(Snapshot.OnNode::value)
+                .filter(row -> PodEvidence.isIdle(row.cpu().cores()))
+                .map(ContainerReport::path)
+                .collect(Collectors.toSet());
+        snapshot.api()
+                .pods()
+                .forEach(each -> add(
+                        each.pod(),
+                        each.json(),
+                        snapshot.api().eventsOf(each.pod().podPath())));
     }
 
-    void add(ClusterPod pod, JsonNode json, Instant now) {
-        add(pod, json, Events.UNREADABLE, now);
-        boolean isOnNode =
-                !pod.node().isEmpty() && text(json.path("status"), "phase").equals("Pending");
-        if (isOnNode && !has(pod.podPath()) && starting.size() < MAX_STARTING) {
-            starting.put(pod, json);
-        }
-    }
-
-    private void add(ClusterPod pod, JsonNode json, Events events, Instant now) {
-        // An agent knows more about ends.
-        List<Problem> problems = PodEvidence.ofStatus(json, events, now).stream()
-                .filter(each -> each.time() == null)
-                .toList();
+    private void add(ClusterPod pod, JsonNode json, Events events) {
+        listed.add(pod.podPath());
+        // An agent knows more about ends, but needs some seconds to record one.
+        List<Problem> problems =
+                PodEvidence.ofStatus(json, events, name -> idle.contains(pod.podPath() + "/" + name), now).stream()
+                        .filter(each -> each.time() == null
+                                || each.time().plus(PodEvidence.UNRECORDED).isAfter(now))
+                        .toList();
         if (!problems.isEmpty()) {
             byPod.put(pod.podPath(), new Troubled(pod, text(json.path("status"), "qosClass"), problems));
         }
@@ -69,24 +72,29 @@ final class StatusRows {
         return byPod.containsKey(podPath);
     }
 
-    /** Adds the problems that an agent's row lacks. */
-    ContainerReport join(ContainerReport row, Instant now) {
+    /** Replaces what an agent's row says about the status, and adds what it lacks. */
+    ContainerReport join(ContainerReport row) {
         Troubled troubled = byPod.get(row.podPath());
         if (troubled == null) {
-            return row;
+            List<Problem> others = row.problems().stream()
+                    .filter(each -> !listed.contains(row.podPath()) || !OF_STATUS.contains(each.id()))
+                    .toList();
+            return others.equals(row.problems()) ? row : with(row, Diagnosis.ordered(others, List.of()), now);
         }
         shown.add(row.path());
         List<Problem> own = about(troubled, row.container());
         List<Problem> all = new ArrayList<>(row.problems());
-        all.removeIf(each -> !own.isEmpty() && OF_STATUS.contains(each.id()));
+        boolean hasEnd = all.stream().anyMatch(each -> each.time() != null);
+        all.removeIf(each -> OF_STATUS.contains(each.id()));
         own.stream()
+                .filter(each -> each.time() == null || !hasEnd)
                 .filter(each -> all.stream().noneMatch(known -> known.id().equals(each.id())))
                 .forEach(all::add);
         return with(row, Diagnosis.ordered(all, List.of()), now);
     }
 
     /** Returns a row for each container with a problem that no agent has shown. A problem of the whole pod gets one row. */
-    List<TopReport.Row> rest(Instant now) {
+    List<TopReport.Row> rest() {
         List<TopReport.Row> rows = new ArrayList<>();
         for (Troubled troubled : byPod.values()) {
             ClusterPod pod = troubled.pod;
@@ -148,7 +156,7 @@ final class StatusRows {
                 row.container(),
                 row.qosClass(),
                 row.running(),
-                Math.max(row.trouble(), diagnosis.severity()),
+                Math.max(row.problems().isEmpty() ? row.trouble() : 0, diagnosis.severity()),
                 reasons.toList(),
                 diagnosis.problems(),
                 row.cpu(),

@@ -1,11 +1,13 @@
-package io.kubepods.agent.plugin.cluster;
+package io.kubepods.agent.plugin.answers;
 
-import io.kubepods.agent.plugin.cluster.Incidents.Incident;
+import io.kubepods.agent.plugin.answers.Incidents.Incident;
+import io.kubepods.agent.plugin.cluster.Coverage;
+import io.kubepods.agent.plugin.cluster.Snapshot;
+import io.kubepods.agent.plugin.cluster.Target;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.report.PodName;
 import io.kubepods.report.PodReport;
-import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,10 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param problems of the workload, like {@code notes}
  * @param notChecked the objects that could not be read, with the reason in parentheses
  * @param error why no agent could be asked; null if they were found
- *
  */
 public record Explanation(
-        Agents.Coverage coverage,
+        Coverage coverage,
         List<Problem> problems,
         List<Problem> notes,
         List<String> notChecked,
@@ -55,9 +56,11 @@ public record Explanation(
         }
     }
 
-    /** @param container "" for all */
-    public static Explanation ask(Cluster cluster, Agents agents, Target target, String container)
-            throws IOException, InterruptedException {
-        return new Explainer(cluster, agents, target, container).explain();
+    /**
+     * @param container "" for all
+     * @throws IllegalArgumentException if there is no such pod, workload or container
+     */
+    public static Explanation of(Snapshot snapshot, Target target, String container) {
+        return new Explainer(snapshot, target, container).explain();
     }
 }

@@ -1,0 +1,34 @@
+package io.kubepods.agent.plugin.answers;
+
+import io.kubepods.agent.plugin.cluster.Snapshot;
+import io.kubepods.agent.plugin.cluster.Snapshot.ListedPod;
+import io.kubepods.agent.plugin.evidence.Events;
+import io.kubepods.agent.plugin.evidence.PodEvidence;
+import io.kubepods.agent.view.ReportedProblems;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.report.TerminationReport;
+import java.util.Map;
+import java.util.stream.Collectors;
+import tools.jackson.databind.node.MissingNode;
+
+/** Joins an agent's records with their pods' status and Events, as {@code explain} does. */
+final class TerminationEvidence {
+    private final Snapshot snapshot;
+    private final Map<String, ListedPod> pods;
+
+    TerminationEvidence(Snapshot snapshot) {
+        this.snapshot = snapshot;
+        pods = snapshot.api().pods().stream()
+                .collect(Collectors.toMap(each -> each.pod().podPath(), each -> each));
+    }
+
+    /** Returns the agent's own verdict for an OOM kill, and if the pod's Events were not listed. */
+    Problem problem(TerminationReport.Entry end) {
+        Events events = snapshot.api().events().get(end.podPath());
+        if (events == null || end.oomCause() != null) {
+            return ReportedProblems.of(end);
+        }
+        ListedPod pod = pods.get(end.podPath());
+        return PodEvidence.ofEnd(end, pod == null ? MissingNode.getInstance() : pod.json(), events, snapshot.time());
+    }
+}
