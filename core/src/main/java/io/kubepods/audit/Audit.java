@@ -32,12 +32,18 @@ public final class Audit {
 
     private static final int FILES = EnforcedFile.values().length;
 
+    /** The kubelet may resize a pod before the agent's watch has brought the new spec. A watch that has failed starts again within this time. */
+    private static final long SPEC_DELAY_NANOS = 30_000_000_000L;
+
     private final long confirmedAfterNanos;
     private final @Nullable Expectation[] expectations = new @Nullable Expectation[FILES];
     private final Verdict[] verdicts = new Verdict[FILES];
     private final long[] values = new long[FILES];
     private long period;
     private final long[] differsSince = new long[FILES];
+    /** True for a file that was right until shortly before the last read. */
+    private final boolean[] hasJustChanged = new boolean[FILES];
+
     private boolean resizing;
     private @Nullable Object spec;
     private @Nullable Object node;
@@ -131,13 +137,20 @@ public final class Audit {
         } else if (before != Verdict.DIFFERS && before != Verdict.DRIFT) {
             verdicts[at] = Verdict.DIFFERS;
             differsSince[at] = now;
+            hasJustChanged[at] = before == Verdict.AS_ASKED;
         } else if (now - differsSince[at] >= confirmedAfterNanos) {
             verdicts[at] = Verdict.DRIFT;
+            hasJustChanged[at] &= now - differsSince[at] < SPEC_DELAY_NANOS;
         }
     }
 
     public Verdict verdict(EnforcedFile file) {
         return verdicts[file.ordinal()];
+    }
+
+    /** True if the file has drifted, and no resize that is still unknown can explain that. */
+    public boolean hasLastingDrift(EnforcedFile file) {
+        return verdict(file) == Verdict.DRIFT && !hasJustChanged[file.ordinal()];
     }
 
     public @Nullable Expectation expectation(EnforcedFile file) {

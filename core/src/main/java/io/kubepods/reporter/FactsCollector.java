@@ -186,7 +186,7 @@ final class FactsCollector {
                         file.fileName(),
                         PodReporter.content(audit, file),
                         expected.accepted().toString(),
-                        verdict == Audit.Verdict.DRIFT));
+                        audit.hasLastingDrift(file)));
             }
         }
         return new Facts.Files(

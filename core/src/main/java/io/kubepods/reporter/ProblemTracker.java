@@ -1,5 +1,6 @@
 package io.kubepods.reporter;
 
+import io.kubepods.cgroup.CgroupName;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.Problem;
@@ -80,6 +81,17 @@ public final class ProblemTracker {
         Pod version;
 
         int hashOfEnds;
+
+        /** Until the API has named a container, its name is the start of its id, and the checks may lack its spec. */
+        void forgetUnnamed(@Nullable Pod next) {
+            if (next != null && version == null) {
+                held.clear();
+            } else if (next != null && !held.isEmpty()) {
+                next.containers().keySet().stream()
+                        .map(CgroupName::shortId)
+                        .forEach(id -> held.keySet().removeIf(key -> key.container.equals(id)));
+            }
+        }
     }
 
     /**
@@ -121,6 +133,7 @@ public final class ProblemTracker {
             Pod version = state == null ? null : state.pod();
             int ends = endsOfPod.getOrDefault(subject.uid, 0);
             if (due-- > 0 || pod.turn == 0 || pod.hashOfEnds != ends || !Objects.equals(pod.version, version)) {
+                pod.forgetUnnamed(version);
                 pod.turn = ++turns;
                 pod.version = version;
                 pod.hashOfEnds = ends;

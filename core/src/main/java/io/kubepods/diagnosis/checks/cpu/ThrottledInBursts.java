@@ -10,6 +10,7 @@ import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
 import io.kubepods.node.Measurements;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 public final class ThrottledInBursts implements Check {
     /** 1 % of an hour, as in the alert KubepodsThrottledInBursts. */
@@ -37,8 +38,7 @@ public final class ThrottledInBursts implements Check {
         if ((own != null && Throttled.isSteady(cpu, own)) || (pods != null && Throttled.isSteady(cpu, pods))) {
             return Result.FINE;
         }
-        Long watched = facts.measured().memory().historySeconds();
-        if (cpu.throttled() == null && watched != null && watched < MIN_WATCHED_SECONDS) {
+        if (cpu.throttled() == null && mayBeSteady(facts.measured())) {
             return Result.FINE;
         }
         if (pods != null && Throttled.hasBurst(cpu, pods)) {
@@ -50,6 +50,17 @@ public final class ThrottledInBursts implements Check {
             return Result.of(RuntimeEvidence.addToThrottling(problem, facts.measured(), own));
         }
         return Result.FINE;
+    }
+
+    /** The history of memory survives a restart of the agent, so the use of CPU must show that the container is idle otherwise. */
+    private static boolean mayBeSteady(Measurements measured) {
+        Long watched = measured.memory().historySeconds();
+        Double cores = measured.cpu().cores();
+        boolean isBusy = cores != null
+                && Stream.of(measured.cpu().own(), measured.cpu().pods())
+                        .anyMatch(
+                                limit -> limit != null && limit.limitCores() != null && cores > limit.limitCores() / 2);
+        return isBusy || (watched != null && watched < MIN_WATCHED_SECONDS);
     }
 
     private static Problem.Builder problem(String owner, Measurements.Cpu cpu, Measurements.Throttling limit) {

@@ -4,8 +4,10 @@ import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 
 import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.StorageSpec;
 import io.kubepods.limits.SharedMemory;
 import io.kubepods.storage.PodDisk;
@@ -61,12 +63,25 @@ public final class VolumeFull implements Check {
             found.stream().skip(1).limit(2).forEach(other -> worst.evidence("Also, " + other.title() + "."));
             return Result.of(worst);
         }
+        Result byKernel = hasJustExited(facts) ? withoutMeasurement(facts, volumes) : Result.FINE;
+        if (byKernel.problem() != null) {
+            return byKernel;
+        }
         return names.stream()
                 .filter(name -> pod.fixedVolumes().stream()
                         .noneMatch(volume -> volume.name().equals(name)))
                 .findFirst()
                 .map(name -> Result.unknown("free space in volume " + name, "the kubelet has not measured it"))
                 .orElse(Result.FINE);
+    }
+
+    /** The last measurement may be from before the write that ended a container. */
+    private static boolean hasJustExited(Facts facts) {
+        Pod pod = facts.pod();
+        return pod != null
+                && pod.lastExit()
+                        .filter(facts.time().minus(Ends.JUST_NOW)::isBefore)
+                        .isPresent();
     }
 
     /** The kernel counts the files of all tmpfs mounts together with shared memory. A volume at /dev/shm has a check of its own. */

@@ -43,6 +43,7 @@ class ThrottledTest {
             cpu.pods.limitCores=1, cpu.pods.share=0.02, cpu.pods.worst=0.6 | 16 throttled in bursts by the pod's CPU limit…
             cpu.burstsOfHour=99 | fine
             cpu.own.limitCores=1, cpu.own.worst=0.88, memory.historySeconds=1 | fine
+            cpu.own.limitCores=1, cpu.own.worst=0.88, cpu.cores=0.9, memory.historySeconds=600 | fine
             cpu.own.limitCores=1, cpu.own.worst=0.88, memory.historySeconds=600 | 15 throttled in bursts…were throttled. Raise…
             """)
     void inBursts(String facts, String verdict) {
