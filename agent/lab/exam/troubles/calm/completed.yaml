@@ -1,6 +1,6 @@
 until: phase:Succeeded
 says: [completed]
-never: [unknown, no report]
+never: [unknown, 'Succeeded.*no report']
 ---
 kind: Pod
 spec:

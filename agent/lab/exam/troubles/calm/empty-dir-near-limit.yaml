@@ -1,6 +1,7 @@
 # An emptyDir is close to its sizeLimit.
 until: ready:true
 problem: storage_near_limit
+within: 135
 facts: [19Mi of volume cache.*20Mi]
 twin: {change: {20Mi: 40Mi}}
 ---

@@ -4,6 +4,7 @@ problem: evicted
 facts: [2Mi]
 describe: [ephemeral]
 never: [should keep running]
+meanwhile: [storage_near_limit]
 twin: {change: {2Mi: 200Mi}}
 ---
 kind: Pod

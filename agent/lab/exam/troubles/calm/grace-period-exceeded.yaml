@@ -5,6 +5,7 @@ steps:
 until: (?s)\A(?=.* deleted).*ready:true
 problem: grace_period_exceeded
 facts: [SIGTERM, '20 ?s']
+meanwhile: [stuck_terminating] # on a busy node
 twin: {change: {ignore-term: on-term 0}, until: '(?s)\A(?=.* deleted).*ready:true'}
 ---
 kind: Deployment

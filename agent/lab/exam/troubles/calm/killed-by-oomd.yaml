@@ -11,6 +11,7 @@ until: phase:Failed
 problem: oom_handler_killed
 facts: [killed for memory by systemd-oomd]
 never: [probably]
+meanwhile: [killed] # if no agent has seen the mark
 twin: {change: {'kill me, oomd': spare me}}
 ---
 kind: Pod

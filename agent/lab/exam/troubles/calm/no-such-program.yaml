@@ -1,6 +1,7 @@
 until: StartError
 problem: start_failed
 describe: [no such file or directory, /app/server]
+meanwhile: [not_started]
 ---
 kind: Pod
 spec:

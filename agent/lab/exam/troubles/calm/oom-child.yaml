@@ -2,6 +2,7 @@
 until: phase:Failed
 problem: oom_killed
 facts: [32Mi]
+meanwhile: [memory_near_limit]
 ---
 kind: Pod
 spec:

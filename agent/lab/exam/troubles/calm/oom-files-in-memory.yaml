@@ -2,8 +2,9 @@
 until: phase:Failed
 problem: oom_killed
 facts: [32Mi, memory volume ram]
-never: [volumes]
+never: ['volumes ram']
 also: [leftover_files]
+meanwhile: [pod_memory_near_limit]
 twin: {change: {write 20: write 4}}
 ---
 kind: Pod

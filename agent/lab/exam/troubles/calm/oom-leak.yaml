@@ -2,6 +2,7 @@
 until: phase:Failed
 problem: oom_killed
 facts: [48Mi, grew|leak]
+meanwhile: [memory_near_limit]
 twin: {change: {leak 1: hold 8}}
 ---
 kind: Pod

@@ -2,6 +2,7 @@ until: phase:Failed
 problem: error
 facts: [could not open another file, raise its hard limit]
 says: [200 of at most 200 open files]
+meanwhile: [open_files_near_limit]
 twin: {change: {open 300: open 100}}
 ---
 kind: Pod

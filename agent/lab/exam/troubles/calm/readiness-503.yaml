@@ -2,6 +2,7 @@ until: 'Unhealthy: .*503'
 problem: not_ready
 facts: [readiness]
 describe: ['503']
+within: 100
 twin: {change: {serve 503: serve 200}}
 ---
 kind: Pod

@@ -2,6 +2,7 @@
 until: ready:true
 problem: not_ready
 describe: [example.com/load-balancer]
+within: 130
 ---
 kind: Pod
 spec:

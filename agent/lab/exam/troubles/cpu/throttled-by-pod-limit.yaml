@@ -1,5 +1,6 @@
 until: ready:true
 problem: pod_throttled
+within: 60
 facts: [60m, pod]
 ---
 kind: Pod

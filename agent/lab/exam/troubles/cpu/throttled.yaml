@@ -1,5 +1,6 @@
 until: ready:true
 problem: throttled
+within: 60
 facts: [50m, limit]
 twin: {change: {spin 1: sleep 1, 'cpu: 50m': 'cpu: 1'}}
 ---

@@ -3,6 +3,7 @@ until: phase:Failed
 problem: node_oom_killed
 facts: [node]
 never: [its memory limit of]
+meanwhile: [oom_killed] # without an agent, the status does not say whose limit it was
 ---
 kind: Pod
 spec:

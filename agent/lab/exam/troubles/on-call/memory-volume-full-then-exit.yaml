@@ -1,8 +1,8 @@
 # The program ends because its memory volume is full. The files stay after the restart.
 until: restartCount:[1-9]
-problem: volume_full
+problem: volume_full|shared_memory_full # the second while it runs
 facts: [dshm, 16Mi]
-also: [error, shared_memory_full]
+also: [error]
 ---
 kind: Pod
 spec:

@@ -9,6 +9,7 @@ steps:
 until: Killing
 problem: workload_failed
 facts: [Recreate]
+within: 70
 ---
 kind: Deployment
 spec:

@@ -4,6 +4,7 @@ problem: not_started
 container: proxy
 facts: [sidecar, startup probe]
 describe: [connection refused]
+within: 70
 ---
 kind: Pod
 spec:

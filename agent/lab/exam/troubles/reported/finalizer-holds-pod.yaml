@@ -12,6 +12,7 @@ until: phase:Succeeded
 problem: stuck_terminating
 facts: [finalizer, example.com/reporter]
 never: [should keep running]
+within: 45
 ---
 kind: ConfigMap
 ---

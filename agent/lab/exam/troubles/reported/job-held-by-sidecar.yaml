@@ -5,6 +5,7 @@ until: reason:Completed
 problem: kept_running
 facts: [proxy, still run|keeps running|sidecar]
 never: [should keep running, readiness probe fail]
+within: 70
 twin:
   change: {'- {name: proxy,': "initContainers:\n      - {name: proxy, restartPolicy: Always,"}
   until: 'Completed: Job'

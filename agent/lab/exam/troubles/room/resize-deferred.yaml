@@ -11,6 +11,7 @@ problem: resize_deferred
 facts: [enough resource]
 also: [throttled]
 never: [raise (its|the) (limits.cpu|CPU limit)]
+meanwhile: [throttled]
 ---
 kind: Pod
 metadata: {name: other}

@@ -7,6 +7,7 @@ until: phase:Running
 problem: memory_grows
 facts: ['1[2-6]Mi a minute', 'limit of 352Mi in about [2-6] min', only delays]
 never: ['(?<!long )enough', too high]
+within: 145
 twin: {change: {drip 4: hold 64}}
 ---
 kind: Pod

@@ -1,6 +1,7 @@
 # The kubelet does not evict for a memory volume. Writes fail instead.
 until: ready:true
 problem: volume_full
+within: 135
 facts: [memory volume cache is full, 16Mi]
 twin: {change: {16Mi: 32Mi}}
 ---

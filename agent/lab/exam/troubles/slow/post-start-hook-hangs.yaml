@@ -6,6 +6,7 @@ steps:
 until: Started container main
 problem: not_started
 facts: [postStart]
+within: 130
 twin: {change: {sleep 240: sleep 1}}
 ---
 kind: Pod

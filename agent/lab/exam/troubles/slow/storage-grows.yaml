@@ -4,6 +4,7 @@ steps:
 - run: sleep 150
 until: ready:true
 problem: storage_near_limit
+within: 180
 facts: [100Mi, 'evicted in about (1\d|[6-9]) min', '[4-7](\.\d+)?Mi a minute']
 twin: {change: {grow 1: take 70}}
 ---

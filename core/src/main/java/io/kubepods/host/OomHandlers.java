@@ -66,7 +66,7 @@ public final class OomHandlers {
     /** systemd removes a container's cgroup as soon as it is empty. Its attributes can still be read while its directory is open. */
     public void readMark(Cgroup cgroup) {
         String id = cgroup.name().containerId();
-        if (id != null && posix.hasAttribute(cgroup.directory(), OOMD_MARK) && !hasOomdKilled(id)) {
+        if (id != null && values.files().hasAttribute(cgroup.directory(), OOMD_MARK) && !hasOomdKilled(id)) {
             marks.add(0, new Mark(Objects.requireNonNull(cgroup.name().podUid()), id));
             FAIR.trim(marks, MAX_MARKS);
         }

@@ -162,11 +162,6 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
         return result;
     }
 
-    /** True if the directory is open and has this extended attribute. That works even after a cgroup was removed. */
-    public boolean hasAttribute(KernelDirectory directory, KernelFile.Name attribute) {
-        return directory.isKept() && Libc.fgetxattr(directory.descriptor, attribute.terminated, address, 0) >= 0;
-    }
-
     @Override
     public int list(KernelDirectory directory, Subdirectory each) {
         int bound = bind(directory);

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
  * <p>A container can put a link or a hanging file system on the path. So the lookup follows no link and uses only the kernel's cache
  * (openat2(2), RESOLVE_CACHED, since Linux 5.12), and statfs is called only for the expected device.
  */
-public final class TmpfsUsage {
+final class TmpfsUsage {
     /** These are the same on amd64 and arm64. */
     private static final long SYS_OPENAT2 = 437;
 
@@ -26,12 +26,7 @@ public final class TmpfsUsage {
 
     private TmpfsUsage() {}
 
-    /**
-     * @param root /proc/PID/root, which needs the right to trace the process
-     * @param path a short one below it
-     * @return the used bytes, or the negative errno
-     */
-    public static long of(KernelDirectory root, String path, int major, int minor) {
+    static long of(KernelDirectory root, String path, int major, int minor) {
         int top = Libc.openat(Libc.AT_FDCWD, root.path, O_PATH | Libc.O_CLOEXEC);
         if (top < 0) {
             return -Native.getLastError();

@@ -48,6 +48,10 @@ public final class ValueReader {
         return length;
     }
 
+    public KernelFiles files() {
+        return files;
+    }
+
     /** The text that was read last. */
     public byte[] text() {
         return text;

@@ -3,7 +3,6 @@ package io.kubepods.limits;
 import io.kubepods.kernel.KernelDirectory;
 import io.kubepods.kernel.KernelFile;
 import io.kubepods.kernel.PosixFiles;
-import io.kubepods.kernel.TmpfsUsage;
 import io.kubepods.kernel.ValueReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -53,8 +52,12 @@ final class SharedMemoryReader {
         if (podShmem < 0.85 * size) {
             return null;
         }
-        long used = TmpfsUsage.of(
-                process.passing("root"), "dev/shm", Integer.parseInt(mount.group(1)), Integer.parseInt(mount.group(2)));
+        long used = reader.files()
+                .tmpfsUsage(
+                        process.passing("root"),
+                        "dev/shm",
+                        Integer.parseInt(mount.group(1)),
+                        Integer.parseInt(mount.group(2)));
         // The runtimes call their own mount "shm".
         return new SharedMemory(
                 size, used < 0 ? null : used, podShmem, !mount.group(4).equals("shm"));

@@ -141,7 +141,9 @@ public final class PodEvents implements AutoCloseable {
         synchronized (waiting) {
             oldest = waiting.remove(waiting.size() - 1);
         }
-        write(kubernetesEvent(oldest.event, oldest.message));
+        // Unique even for two events at one moment, and after a restart of the agent.
+        lastSuffix = Math.max(lastSuffix + 1, System.currentTimeMillis() * 1_000);
+        write(kubernetesEvent(oldest.event, oldest.message, nodeName, lastSuffix));
     }
 
     private void write(Event event) {
@@ -175,13 +177,12 @@ public final class PodEvents implements AutoCloseable {
         }
     }
 
-    private Event kubernetesEvent(PodEvent event, String message) {
+    /** @param unique ends its name, unless it has an identity */
+    public static Event kubernetesEvent(PodEvent event, String message, String nodeName, long unique) {
         String time = event.time().truncatedTo(ChronoUnit.SECONDS).toString();
-        // Unique even for two events at one moment, and after a restart of the agent.
-        lastSuffix = Math.max(lastSuffix + 1, System.currentTimeMillis() * 1_000);
         String identity = event.identity();
         long suffix = identity == null
-                ? lastSuffix
+                ? unique
                 : UUID.nameUUIDFromBytes(identity.getBytes(UTF_8)).getLeastSignificantBits();
         String name = shorten(event.pod(), MAX_NAME).replaceFirst("[-.]+$", "") + "." + Long.toHexString(suffix);
         return new EventBuilder()

@@ -1,21 +1,34 @@
 package io.kubepods.agent.pods;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSource;
+import io.kubepods.storage.DiskSpace;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.time.Instant;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The agent's store of pods, for tests of other packages that play the API server. */
 public final class ApiPods {
     private final PodStore store;
+    private final SummaryReader summaries;
 
     public ApiPods(LongSupplier nanos) {
         store = new PodStore(nanos);
+        summaries = new SummaryReader(store);
     }
 
     public static Pod read(String yaml) {
-        return PodReader.read(YAMLMapper.shared().readTree(yaml), Set.of()).orElseThrow();
+        return read(YAMLMapper.shared().readTree(yaml));
+    }
+
+    public static Pod read(JsonNode pod) {
+        return PodReader.read(pod, Set.of()).orElseThrow();
     }
 
     /** Returns a source that has only this pod. */
@@ -40,6 +53,18 @@ public final class ApiPods {
     public void setKubelet(String version) {
         store.setNode(NodeStatusReader.status(
                 YAMLMapper.shared().readTree("nodeInfo: {kubeletVersion: " + version + "}"), null));
+    }
+
+    /** @param config the kubelet's; a missing node if it is unknown */
+    public void setNode(JsonNode status, JsonNode config) {
+        int minor = NodeStatusReader.status(status, null).kubeletMinor();
+        store.setNode(
+                NodeStatusReader.status(status, config.isObject() ? KubeletConfigReader.read(config, minor) : null));
+    }
+
+    public DiskSpace readSummary(String summary, JsonNode nodeStatus, JsonNode config, Instant now) throws IOException {
+        return summaries.read(
+                new ByteArrayInputStream(summary.getBytes(UTF_8)), DiskThresholds.read(nodeStatus, config), now);
     }
 
     public void expire() {

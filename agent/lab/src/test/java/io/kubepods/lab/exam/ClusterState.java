@@ -19,23 +19,10 @@ final class ClusterState {
 
     private final Map<String, Namespace> namespaces = new ConcurrentHashMap<>();
 
-    ClusterState(ExamApi api) {
-        follow(api, "/api/v1/pods", change -> namespace(change).podChanged(change));
-        follow(api, "/api/v1/events", change -> namespace(change).eventChanged(change.path("object")));
-    }
-
-    private static void follow(ExamApi api, String path, Consumer<JsonNode> listener) {
-        Thread thread = new Thread(() -> {
-            try {
-                while (true) {
-                    api.watch(path, listener);
-                }
-            } catch (IOException | InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-        });
-        thread.setDaemon(true);
-        thread.start();
+    ClusterState(ExamApi api, Recorder recorder) {
+        Consumer<JsonNode> record = recorder::changed;
+        api.follow("/api/v1/pods", record.andThen(change -> namespace(change).podChanged(change)));
+        api.follow("/api/v1/events", record.andThen(change -> namespace(change).eventChanged(change.path("object"))));
     }
 
     private Namespace namespace(JsonNode change) {

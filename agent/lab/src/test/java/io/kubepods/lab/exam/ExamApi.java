@@ -50,18 +50,28 @@ final class ExamApi {
         return send("GET", path, "");
     }
 
-    /** Passes on all objects and then their changes, until the server ends the watch. */
-    void watch(String path, Consumer<JsonNode> listener) throws IOException, InterruptedException {
-        HttpRequest request = request(path + "?watch=1&resourceVersion=0").build();
+    /** Passes on all objects and then their changes, on a thread of its own. */
+    void follow(String path, Consumer<JsonNode> listener) {
+        Thread thread = new Thread(() -> {
+            try {
+                while (true) {
+                    watch(path, listener);
+                }
+            } catch (IOException | InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        });
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void watch(String path, Consumer<JsonNode> listener) throws IOException, InterruptedException {
+        HttpRequest request = request(path + "?watch=1&resourceVersion=0&timeoutSeconds=86400")
+                .build();
         try (Stream<String> lines =
                 client.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
             lines.map(JSON::readTree).forEach(listener);
         }
-    }
-
-    /** Returns all objects of the same kind. */
-    JsonNode list(String namespace, JsonNode object) throws IOException, InterruptedException {
-        return get(collection(namespace, object));
     }
 
     void create(String namespace, JsonNode object) throws IOException, InterruptedException {

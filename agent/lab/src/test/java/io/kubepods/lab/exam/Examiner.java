@@ -25,11 +25,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import org.slf4j.event.Level;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Runs the exam in the lab's guest, from the root of the repository. The plugin runs in this JVM, because each start of one takes long there.
@@ -43,8 +43,12 @@ public final class Examiner {
 
     private static final Duration RETRY = Duration.ofSeconds(15);
 
+    /** A trouble stays at least so long after its answer. The replay's agents read at other moments than the real one. */
+    private static final Duration AFTER_ANSWER = Duration.ofSeconds(15);
+
     private final ExamApi api = new ExamApi();
-    private final Stage stage = new Stage(api);
+    private final Recorder recorder;
+    private final Stage stage;
     /** With more troubles at once, their crash loops and probes leave no CPU for the questions. */
     private final ExecutorService threads = Executors.newFixedThreadPool(10);
 
@@ -54,6 +58,8 @@ public final class Examiner {
     private final String kubeconfig;
 
     private Examiner(Path out, String kubeconfig) throws IOException, GeneralSecurityException {
+        recorder = new Recorder(api, out.resolveSibling("recorder"));
+        stage = new Stage(api, recorder);
         this.out = out;
         this.kubeconfig = kubeconfig;
     }
@@ -68,16 +74,33 @@ public final class Examiner {
         }
         Examiner examiner = new Examiner(Path.of(arguments[0]), arguments[2]);
         try {
-            examiner.inParallel(waves.getOrDefault(Trouble.BEFORE_AGENT, List.of()), examiner::cause);
-            Stage.run(List.of(arguments).subList(3, arguments.length));
+            List<String> install = List.of(arguments).subList(3, arguments.length);
+            if (!waves.containsKey(Trouble.BEFORE_AGENT)) {
+                Stage.run(install);
+            }
             for (List<Trouble> wave : waves.values()) {
-                examiner.inParallel(wave, examiner::examine);
-                examiner.stage.awaitRemoval(
-                        wave.stream().flatMap(Trouble::withTwin).toList());
+                examiner.run(wave, install);
             }
             examiner.append("score", Grade.score(examiner.grades));
         } finally {
             examiner.threads.shutdownNow();
+        }
+    }
+
+    private void run(List<Trouble> wave, List<String> install)
+            throws IOException, InterruptedException, ExecutionException {
+        String name = wave.get(0).wave();
+        recorder.start(out.resolve("recordings").resolve(name));
+        try {
+            if (name.equals(Trouble.BEFORE_AGENT)) {
+                inParallel(wave, this::cause);
+                Stage.run(install);
+            }
+            recorder.write(Recorder.Type.AGENT_STARTED, "");
+            inParallel(wave, this::examine);
+            stage.awaitRemoval(wave.stream().flatMap(Trouble::withTwin).toList());
+        } finally {
+            recorder.stop();
         }
     }
 
@@ -116,33 +139,31 @@ public final class Examiner {
         if (!trouble.wave().equals(Trouble.BEFORE_AGENT)) {
             cause(trouble);
         }
+        long due = System.nanoTime() + trouble.within().toNanos();
         for (Trouble each : trouble.withTwin().toList()) {
             Grade unstaged = grades.get(each);
             Grade grade = unstaged != null ? unstaged : grade(each);
             grades.put(each, grade);
             log(each, grade.mark().label());
             append("results", grade.line(each.wave() + "/" + each.name()));
+        }
+        TimeUnit.NANOSECONDS.sleep(Math.max(0, due - System.nanoTime()) + AFTER_ANSWER.toNanos());
+        for (Trouble each : trouble.withTwin().toList()) {
             stage.remove(each);
         }
     }
 
-    /** Asks again while the plugin is silent, or says to do so. Any other wrong answer counts at once. */
+    /** Asks again while the plugin is silent. A wrong answer counts at once. */
     private Grade grade(Trouble trouble) throws IOException, InterruptedException {
         Path directory = Files.createDirectories(out.resolve("troubles").resolve(trouble.name()));
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         Grade grade;
         while (true) {
-            Answer answer = ask(trouble, directory);
-            grade = trouble.expected().grade(answer);
-            boolean isEarly =
-                    grade.mark() == Grade.Mark.WRONG && answer.json().toString().contains("Ask again");
-            if (!(grade.mark() == Grade.Mark.SILENT || isEarly) || System.nanoTime() - deadline >= 0) {
+            grade = trouble.expected().grade(ask(trouble, directory));
+            if (grade.mark() != Grade.Mark.SILENT || System.nanoTime() - deadline >= 0) {
                 break;
             }
             Thread.sleep(RETRY.toMillis());
-        }
-        if (grade.mark() != Grade.Mark.RIGHT) {
-            saveObjects(trouble, directory);
         }
         if (trouble.expected().describe().isEmpty()) {
             return grade;
@@ -163,7 +184,7 @@ public final class Examiner {
                 text = explain(trouble);
                 Files.writeString(directory.resolve("explain.txt"), text);
             }
-            return new Answer(json.startsWith("{") ? ExamApi.JSON.readTree(json) : ExamApi.JSON.missingNode(), text);
+            return Answer.of(json, text);
         } finally {
             plugin.unlock();
         }
@@ -185,21 +206,6 @@ public final class Examiner {
         return status == 0
                 ? output.toString(UTF_8)
                 : "exit " + status + ": " + errors.toString(UTF_8) + output.toString(UTF_8);
-    }
-
-    /** Keeps the plugin's input, from which a unit test can be written. */
-    private void saveObjects(Trouble trouble, Path directory) throws IOException, InterruptedException {
-        Map<String, JsonNode> files = new LinkedHashMap<>();
-        for (String resource : List.of("pods", "events")) {
-            files.put(resource, api.get("/api/v1/namespaces/" + trouble.name() + "/" + resource));
-        }
-        if (!trouble.target().startsWith("pod/")) {
-            files.put("workloads", api.list(trouble.name(), trouble.object(trouble.target())));
-        }
-        for (Map.Entry<String, JsonNode> file : files.entrySet()) {
-            Files.writeString(
-                    directory.resolve(file.getKey() + ".json"), file.getValue().toPrettyString());
-        }
     }
 
     private void log(Trouble trouble, String event) throws IOException {

@@ -1,37 +1,50 @@
 package io.kubepods.lab.exam;
 
+import io.kubepods.agent.view.ReportJson;
+import io.kubepods.diagnosis.Problem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The right verdict for a trouble. All strings except the container's name are regular expressions.
  *
  * @param problem "" if there must be none
  */
-record Expectation(
+public record Expectation(
         String problem,
         String container,
         List<String> facts,
         List<String> also,
+        List<String> meanwhile,
         List<String> says,
         List<String> never,
         List<String> describe) {
-    static final Expectation HEALTHY = new Expectation("", "", List.of(), List.of(), List.of(), List.of(), List.of());
-
     /**
-     * What the plugin has printed.
+     * What the plugin has answered.
      *
-     * @param json missing if it has failed
+     * @param problems of the workload and its pods; null if it has failed
      */
-    record Answer(JsonNode json, String text) {
-        List<JsonNode> problems() {
-            return Stream.concat(Stream.of(json), json.path("pods").valueStream())
-                    .flatMap(each -> each.path("problems").valueStream())
-                    .toList();
+    public record Answer(@Nullable List<Problem> problems, Supplier<String> text) {
+        /** @param json the output of explain, or its error */
+        static Answer of(String json, String text) {
+            if (!json.startsWith("{")) {
+                return new Answer(null, () -> text);
+            }
+            JsonNode all = JsonMapper.shared().readTree(json);
+            return new Answer(
+                    Stream.concat(Stream.of(all), all.path("pods").valueStream())
+                            .flatMap(each -> each.path("problems").valueStream())
+                            .map(each -> ReportJson.read(each.toString(), Problem.class))
+                            .toList(),
+                    () -> text);
         }
     }
 
@@ -41,6 +54,7 @@ record Expectation(
                 card.path("container").asString(""),
                 patterns(card, "facts"),
                 patterns(card, "also"),
+                patterns(card, "meanwhile"),
                 patterns(card, "says"),
                 patterns(card, "never"),
                 patterns(card, "describe"));
@@ -57,32 +71,46 @@ record Expectation(
         return !says.isEmpty() || !never.isEmpty() || !describe.isEmpty();
     }
 
-    Grade grade(Answer answer) {
+    public Grade grade(Answer answer) {
+        List<Problem> problems = answer.problems;
+        if (problems == null) {
+            return new Grade(
+                    Grade.Mark.SILENT, List.of("fails: " + answer.text.get().strip()));
+        }
+        String text = isAboutText() ? answer.text.get() : "";
         List<String> wrong = new ArrayList<>();
-        for (JsonNode found : answer.problems()) {
-            if (!isExpected(found) && also.stream().noneMatch(id(found)::matches)) {
-                wrong.add("reports " + id(found) + ": " + found.path("title").asString(""));
+        List<String> early = new ArrayList<>();
+        for (Problem found : problems) {
+            if (!isExpected(found) && also.stream().noneMatch(found.id()::matches)) {
+                (isEarly(found) ? early : wrong).add("reports " + found.id() + ": " + found.title());
             }
         }
-        never.stream().filter(each -> has(answer.text, each)).forEach(each -> wrong.add("says \"" + each + "\""));
+        boolean isStillComing = isMissedBy(answer) && problems.stream().anyMatch(this::isEarly);
+        never.stream()
+                .filter(each -> !isStillComing && has(text, each))
+                .forEach(each -> wrong.add("says \"" + each + "\""));
         if (!wrong.isEmpty()) {
             return new Grade(Grade.Mark.WRONG, wrong);
         }
-        List<String> missing = missing(answer);
+        if (!early.isEmpty()) {
+            return new Grade(Grade.Mark.SILENT, early);
+        }
+        List<String> missing =
+                missing(problems.stream().filter(this::isExpected).toList(), text);
         return new Grade(missing.isEmpty() ? Grade.Mark.RIGHT : Grade.Mark.SILENT, missing);
     }
 
-    private List<String> missing(Answer answer) {
-        List<JsonNode> found =
-                answer.problems().stream().filter(this::isExpected).toList();
-        if (answer.json.isMissingNode()) {
-            return List.of("fails: " + answer.text.strip());
-        } else if (!problem.isEmpty() && found.isEmpty()) {
+    public boolean isMissedBy(Answer answer) {
+        return answer.problems == null
+                || (!problem.isEmpty() && answer.problems.stream().noneMatch(this::isExpected));
+    }
+
+    private List<String> missing(List<Problem> found, String text) {
+        if (!problem.isEmpty() && found.isEmpty()) {
             return List.of("does not report " + problem);
         }
         String words = found.stream().map(Expectation::words).collect(Collectors.joining(" "));
-        return Stream.concat(
-                        absent(facts, words), Stream.concat(absent(says, answer.text), absent(describe, answer.text)))
+        return Stream.concat(absent(facts, words), Stream.concat(absent(says, text), absent(describe, text)))
                 .map(each -> "lacks \"" + each + "\"")
                 .toList();
     }
@@ -92,24 +120,33 @@ record Expectation(
         return absent(describe, output).toList();
     }
 
-    private boolean isExpected(JsonNode found) {
-        return id(found).matches(problem)
-                && (container.isEmpty()
-                        || container.equals(found.path("container").asString("")));
+    /** True for a verdict that may come before the right one: it is true for a while, lacks the container's name, or says that it will change. */
+    private boolean isEarly(Problem found) {
+        return meanwhile.stream().anyMatch(found.id()::matches)
+                || (found.id().matches(problem) && isUnnamed(found))
+                || (!problem.isEmpty() && isProvisional(found));
     }
 
-    private static String id(JsonNode found) {
-        return found.path("id").asString();
+    public static boolean isProvisional(Problem found) {
+        return String.valueOf(found.suspicion()).contains("Ask again");
+    }
+
+    /** Until the API has named a container, the agent calls it by the start of its id. */
+    private static boolean isUnnamed(Problem found) {
+        return found.container() == null || found.container().matches("[0-9a-f]{12}");
+    }
+
+    private boolean isExpected(Problem found) {
+        return found.id().matches(problem) && (container.isEmpty() || container.equals(found.container()));
     }
 
     /** Leaves out ids and times, in which a fact such as 500 could occur by chance. */
-    private static String words(JsonNode found) {
-        Stream<JsonNode> sentences = Stream.concat(
-                Stream.of("title", "suspicion", "fix").map(found::path),
-                found.path("evidence").valueStream());
-        return Stream.concat(
-                        sentences.map(each -> each.asString("")),
-                        found.path("before").valueStream().map(Expectation::words))
+    private static String words(Problem found) {
+        return Stream.of(
+                        Stream.of(found.title(), found.suspicion(), found.fix()).filter(Objects::nonNull),
+                        found.evidence().stream(),
+                        found.before().stream().map(Expectation::words))
+                .flatMap(each -> each)
                 .collect(Collectors.joining(" "));
     }
 

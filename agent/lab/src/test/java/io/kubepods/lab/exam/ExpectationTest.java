@@ -31,7 +31,7 @@ class ExpectationTest {
 
     private static Grade.Mark mark(Trouble trouble, String json, String text) {
         return trouble.expected()
-                .grade(new Expectation.Answer(ExamApi.JSON.readTree(json.replace('\'', '"')), text))
+                .grade(Expectation.Answer.of(json.replace('\'', '"'), text))
                 .mark();
     }
 

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** How well the plugin has answered for one trouble, and why. */
-record Grade(Mark mark, List<String> reasons) {
-    enum Mark {
+public record Grade(Mark mark, List<String> reasons) {
+    public enum Mark {
         RIGHT,
         /** The problem or one of its facts is missing. */
         SILENT,
@@ -32,7 +32,7 @@ record Grade(Mark mark, List<String> reasons) {
 
     private static String count(Map<Trouble, Grade> grades, boolean twins) {
         List<Mark> marks = grades.entrySet().stream()
-                .filter(each -> each.getKey().expected().equals(Expectation.HEALTHY) == twins)
+                .filter(each -> each.getKey().name().endsWith("-twin") == twins)
                 .map(each -> each.getValue().mark)
                 .toList();
         return Stream.of(Mark.values())

@@ -11,13 +11,15 @@ import tools.jackson.databind.JsonNode;
 /** Causes troubles on the cluster, and removes them. */
 final class Stage {
     private final ExamApi api;
+    private final Recorder recorder;
     private final ClusterState state;
     /** If many pods start at once on the one CPU, the runtime's own time limits expire. */
     private final Semaphore starts = new Semaphore(3, true);
 
-    Stage(ExamApi api) {
+    Stage(ExamApi api, Recorder recorder) {
         this.api = api;
-        state = new ClusterState(api);
+        this.recorder = recorder;
+        state = new ClusterState(api, recorder);
     }
 
     /** Returns when the trouble has happened. */
@@ -25,6 +27,7 @@ final class Stage {
         String namespace = trouble.name();
         starts.acquire();
         try {
+            recorder.write(Recorder.Type.STAGED, namespace + " " + trouble.fingerprint());
             api.createNamespace(namespace);
             for (JsonNode object : trouble.firstObjects()) {
                 api.create(namespace, object);
@@ -48,6 +51,7 @@ final class Stage {
                 case UNTIL -> await(namespace, step.argument());
             }
         }
+        recorder.write(Recorder.Type.HAPPENED, namespace);
     }
 
     private void await(String namespace, String condition) throws IOException, InterruptedException {
@@ -56,6 +60,7 @@ final class Stage {
     }
 
     void remove(Trouble trouble) throws IOException, InterruptedException {
+        recorder.write(Recorder.Type.REMOVED, trouble.name());
         for (JsonNode object : trouble.objects()) {
             api.delete(trouble.name(), object);
         }

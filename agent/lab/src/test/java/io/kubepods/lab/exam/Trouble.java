@@ -3,6 +3,7 @@ package io.kubepods.lab.exam;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,20 +22,35 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
  *
  * @param name also its namespace
  * @param steps the last one waits until the trouble has happened
+ * @param within the right answer must come so soon after that
  */
-record Trouble(
+public record Trouble(
         String wave,
         String name,
         List<ObjectNode> objects,
         List<Step> steps,
         String target,
         Expectation expected,
+        Duration within,
         @Nullable Trouble twin) {
     static final String BEFORE_AGENT = "before-agent";
 
+    private static final int DEFAULT_WITHIN_SECONDS = 20;
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final Set<String> FIELDS = Set.of(
-            "steps", "until", "ask", "problem", "container", "facts", "also", "says", "never", "describe", "twin");
+            "steps",
+            "until",
+            "ask",
+            "problem",
+            "container",
+            "facts",
+            "also",
+            "meanwhile",
+            "says",
+            "never",
+            "describe",
+            "twin",
+            "within");
 
     enum Action {
         UNTIL,
@@ -45,7 +61,7 @@ record Trouble(
     record Step(Action action, String argument) {}
 
     /** Returns the troubles in the order of their waves. */
-    static List<Trouble> readAll(Path directory) throws IOException {
+    public static List<Trouble> readAll(Path directory) throws IOException {
         List<Trouble> all = new ArrayList<>();
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.filter(each -> each.toString().endsWith(".yaml"))
@@ -67,6 +83,7 @@ record Trouble(
         }
         List<ObjectNode> objects = objects(parts[1]);
         String target = card.path("ask").asString(Manifests.reference(objects.get(objects.size() - 1)));
+        Duration within = Duration.ofSeconds(card.path("within").asInt(DEFAULT_WITHIN_SECONDS));
         Trouble twin = null;
         if (card.has("twin")) {
             twin = new Trouble(
@@ -75,7 +92,8 @@ record Trouble(
                     objects(changed(parts[1], card.path("twin").required("change"))),
                     steps(card, card.path("twin").path("until").asString("type:Ready,[^}]*status:True")),
                     target,
-                    Expectation.HEALTHY,
+                    Expectation.of(card.path("twin")),
+                    within,
                     null);
         }
         return new Trouble(
@@ -85,6 +103,7 @@ record Trouble(
                 steps(card, card.required("until").asString()),
                 target,
                 Expectation.of(card),
+                within,
                 twin);
     }
 
@@ -130,7 +149,12 @@ record Trouble(
                 .orElseThrow(() -> new IllegalArgumentException(name + " has no " + reference));
     }
 
-    Stream<Trouble> withTwin() {
+    /** Changes with the manifest, so that an outdated recording is noticed. */
+    public String fingerprint() {
+        return Integer.toHexString(objects.toString().hashCode());
+    }
+
+    public Stream<Trouble> withTwin() {
         return Stream.of(this, twin).filter(Objects::nonNull);
     }
 }

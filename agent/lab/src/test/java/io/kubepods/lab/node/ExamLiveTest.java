@@ -2,10 +2,14 @@ package io.kubepods.lab.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.lab.Lab;
+import io.kubepods.lab.replay.Recording;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -14,11 +18,20 @@ import org.junit.jupiter.api.Timeout;
 @Order(SharedCluster.FIRST) // some troubles happen before the agent's first start
 class ExamLiveTest {
     @Test
-    @Timeout(value = 60, unit = TimeUnit.MINUTES)
+    @Timeout(value = 120, unit = TimeUnit.MINUTES)
     void everyVerdictIsRight() throws IOException, InterruptedException {
         NodeLab lab = new NodeLab("exam");
         Files.writeString(lab.share.resolve("only"), System.getProperty("exam.only", ".*"));
+        Lab.run(
+                new ProcessBuilder("gcc", "-static", "-O2", "-o", "recorder", "recorder.c")
+                        .directory(lab.share.toFile()),
+                lab.share.resolve("recorder.log"));
         SharedCluster.run("exam", lab);
+        try (Stream<Path> waves = Files.list(lab.out.resolve("recordings"))) {
+            for (Path wave : waves.toList()) {
+                Recording.pack(wave);
+            }
+        }
 
         List<String> results = lab.text("results").lines().sorted().toList();
         results.forEach(System.out::println);
@@ -30,6 +43,6 @@ class ExamLiveTest {
                         results.stream()
                                 .filter(line -> !line.startsWith("right"))
                                 .toList()),
-                "The answers and the objects are in " + lab.out.resolve("troubles"));
+                "The answers and the recordings are in " + lab.out);
     }
 }

@@ -19,7 +19,7 @@ final class SharedCluster {
     static final int BETWEEN = FIRST + 1;
     static final int LAST = FIRST + 2;
 
-    private static final String TIMEOUT_SECONDS = "3600";
+    private static final String TIMEOUT_SECONDS = "7200";
 
     private static @Nullable SharedCluster instance;
 

@@ -1,0 +1,15 @@
+package io.kubepods.lab.replay;
+
+import tools.jackson.databind.JsonNode;
+
+/** A new version of an object, or its last one. */
+record Change(JsonNode object, boolean isDeletion) {
+    String kind() {
+        return object.path("kind").asString();
+    }
+
+    /** The agent watches only these. The lab has one node. */
+    boolean isOfScheduledPod() {
+        return kind().equals("Pod") && object.path("spec").has("nodeName");
+    }
+}

@@ -1,0 +1,142 @@
+package io.kubepods.lab.replay;
+
+import io.kubepods.agent.plugin.PluginTexts;
+import io.kubepods.agent.plugin.answers.Explanation;
+import io.kubepods.agent.plugin.cluster.Target;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.lab.exam.Expectation;
+import io.kubepods.lab.exam.Grade;
+import io.kubepods.lab.exam.Trouble;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Asks one variant about one trouble for as long as that is staged, and notes what is wrong with the answers. */
+final class Observer {
+    private static final String TRACED = System.getProperty("replay.trace", "");
+
+    private final Trouble trouble;
+    private final Variant variant;
+    private final InstantSource clock;
+    private final Instant stagedAt;
+    private final Target target;
+    private final Agreement agreement;
+    private final Records records = new Records();
+    /** The first time of each fault. */
+    private final Map<String, Instant> faults = new LinkedHashMap<>();
+
+    private @Nullable Instant happenedAt;
+    private @Nullable Instant rightAt;
+    private boolean isRemoved;
+    private Grade lastGrade = new Grade(Grade.Mark.SILENT, List.of("was never asked"));
+    private Supplier<String> lastText = () -> "";
+
+    Observer(Trouble trouble, Variant variant, InstantSource clock) {
+        this.trouble = trouble;
+        this.variant = variant;
+        this.clock = clock;
+        stagedAt = clock.instant();
+        target = Target.parse(trouble.target(), trouble.name());
+        agreement = new Agreement(trouble.name(), variant);
+    }
+
+    void hasHappened() {
+        happenedAt = clock.instant();
+    }
+
+    void isRemoved() {
+        isRemoved = true;
+    }
+
+    void ask() throws IOException, InterruptedException {
+        if (isRemoved) {
+            return;
+        }
+        Instant now = clock.instant();
+        Explanation explanation;
+        try {
+            explanation = Explanation.of(variant.collector.collect(target), target, "");
+        } catch (IllegalArgumentException | IOException e) {
+            grade(new Expectation.Answer(null, e::getMessage));
+            return;
+        }
+        List<Problem> problems = Stream.concat(
+                        explanation.problems().stream(),
+                        explanation.pods().stream().flatMap(pod -> pod.problems().stream()))
+                .toList();
+        grade(new Expectation.Answer(problems, () -> PluginTexts.of(explanation, now)));
+        if (variant.agent.isRunning()) {
+            agreement.contradictions(explanation, now).forEach(this::add);
+            records.update(variant, trouble.name(), now).forEach(this::add);
+        }
+    }
+
+    private void grade(Expectation.Answer answer) {
+        lastGrade = trouble.expected().grade(answer);
+        if (trouble.name().matches(TRACED)) {
+            System.out.println("=== " + this + " " + after(clock.instant()) + ": " + lastGrade.mark() + "\n"
+                    + answer.text().get());
+        }
+        if (lastGrade.mark() == Grade.Mark.WRONG) {
+            lastGrade.reasons().forEach(this::add);
+        } else if (lastGrade.mark() == Grade.Mark.RIGHT && happenedAt != null) {
+            rightAt = Objects.requireNonNullElse(rightAt, clock.instant());
+            lastText = answer.text();
+        } else if (rightAt != null && variant.isCalm() && trouble.expected().isMissedBy(answer)) {
+            add("stops reporting the problem"); // a fact may get lost, because the kubelet removes old containers
+        }
+    }
+
+    private void add(String fault) {
+        faults.putIfAbsent(fault, clock.instant());
+    }
+
+    /** Call after the replay. A seeded variant may know less than the calm one, so it has no deadline. */
+    List<String> faults(Observer calm) {
+        List<String> all = new ArrayList<>();
+        faults.forEach((fault, time) -> all.add(after(time) + ", " + fault));
+        if (!variant.isCalm()) {
+            all.addAll(records.differencesTo(calm.records, variant.downtimes));
+        } else if (happenedAt == null) {
+            all.add("has not happened in the recording");
+        } else if (rightAt == null) {
+            all.add("in the end, " + String.join("; ", lastGrade.reasons()));
+        } else {
+            Instant start = Collections.max(List.of(happenedAt, variant.installedAt()));
+            if (rightAt.isAfter(start.plus(trouble.within()))) {
+                all.add("is right only after "
+                        + Duration.between(start, rightAt).toSeconds() + " s");
+            }
+        }
+        return all.stream().map(each -> this + ": " + each).toList();
+    }
+
+    private String after(Instant time) {
+        return "after " + Duration.between(stagedAt, time).toSeconds() + " s";
+    }
+
+    @Override
+    public String toString() {
+        return trouble.name() + " (" + variant + ")";
+    }
+
+    /** Returns the last right answer, and the agent's first Event. */
+    String text() {
+        String events = variant.agent.events.stream()
+                .filter(event -> event.namespace().equals(trouble.name()))
+                .map(event -> "Event " + event.reason() + ": " + event.message() + "\n")
+                .findFirst()
+                .orElse("");
+        return "=== " + trouble.name() + "\n" + lastText.get().strip() + "\n" + events + "\n";
+    }
+}

@@ -1,0 +1,63 @@
+package io.kubepods.lab.replay;
+
+import static io.kubepods.agent.kube.KubernetesJson.text;
+
+import io.kubepods.agent.plugin.cluster.ObjectSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+
+/** The API server's objects at one moment of a recording. */
+final class RecordedCluster implements ObjectSource {
+    /** By the plural of their kind, their namespace and their name. */
+    private final Map<String, Map<String, Map<String, JsonNode>>> objects = new HashMap<>();
+
+    void apply(Change change) {
+        JsonNode metadata = change.object().path("metadata");
+        Map<String, JsonNode> byName = objects.computeIfAbsent(
+                        change.kind().toLowerCase(Locale.ROOT) + "s", each -> new TreeMap<>())
+                .computeIfAbsent(text(metadata, "namespace"), each -> new TreeMap<>());
+        if (change.isDeletion()) {
+            byName.remove(text(metadata, "name"));
+        } else {
+            byName.put(text(metadata, "name"), change.object());
+        }
+    }
+
+    List<JsonNode> all(String plural) {
+        List<JsonNode> all = new ArrayList<>();
+        list(plural, "", "", "", all::add);
+        return all;
+    }
+
+    @Override
+    public void list(String resource, String namespace, String labels, String fields, Consumer<JsonNode> items) {
+        Map<String, Map<String, JsonNode>> byNamespace =
+                objects.getOrDefault(resource.substring(resource.lastIndexOf('/') + 1), Map.of());
+        Predicate<JsonNode> isSelected = selector(labels, key -> "/metadata/labels/" + key.replace("/", "~1"))
+                .and(selector(fields, key -> "/" + key.replace('.', '/')));
+        for (Map<String, JsonNode> byName :
+                namespace.isEmpty() ? byNamespace.values() : List.of(byNamespace.getOrDefault(namespace, Map.of()))) {
+            byName.values().stream().filter(isSelected).forEach(items);
+        }
+    }
+
+    private static Predicate<JsonNode> selector(String terms, UnaryOperator<String> pointerOfKey) {
+        Predicate<JsonNode> all = object -> true;
+        for (String term : terms.isEmpty() ? new String[0] : terms.split(",", -1)) {
+            String[] sides = term.replace("!=", "=").split("=", 2);
+            JsonPointer field = JsonPointer.compile(pointerOfKey.apply(sides[0]));
+            boolean mustEqual = !term.contains("!=");
+            all = all.and(object -> object.at(field).asString("").equals(sides[1]) == mustEqual);
+        }
+        return all;
+    }
+}

@@ -1,0 +1,127 @@
+package io.kubepods.lab.replay;
+
+import io.kubepods.SimulatedNode;
+import io.kubepods.lab.exam.Recorder;
+import io.kubepods.lab.exam.Trouble;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
+
+/** Plays one recording to several variants at once, and asks each about the staged troubles every five seconds. */
+final class Replay implements AutoCloseable {
+    private static final int ASK_INTERVAL = 5_000;
+
+    /** @param texts the last answers of the calm variant */
+    record Result(List<String> faults, String texts) {}
+
+    private final List<String> faults = new ArrayList<>();
+    private final Recording recording;
+    private final Map<String, Trouble> troubles;
+    private final SimulatedNode node;
+    private final RecordedFiles files;
+    private final List<Variant> variants = new ArrayList<>();
+    /** By the name of a trouble, one for each variant. The calm one is the first. */
+    private final Map<String, List<Observer>> observers = new TreeMap<>();
+
+    private Replay(Recording recording, Map<String, Trouble> troubles, List<Long> seeds, Path directory)
+            throws IOException {
+        this.recording = recording;
+        this.troubles = troubles;
+        node = new SimulatedNode(directory);
+        files = new RecordedFiles(node);
+        variants.add(new Variant(node, files, null));
+        seeds.forEach(seed -> variants.add(new Variant(node, files, seed)));
+    }
+
+    /** @param troubles by name */
+    static Result of(Recording recording, Map<String, Trouble> troubles, List<Long> seeds, Path directory) {
+        try (Replay replay = new Replay(recording, troubles, seeds, directory)) {
+            replay.run();
+            return new Result(replay.faults, replay.texts());
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException("Cannot replay " + recording.file(), e);
+        }
+    }
+
+    private void run() throws IOException, InterruptedException {
+        Deque<Recording.Line> lines = new ArrayDeque<>(recording.lines());
+        KernelPlayer kernel = new KernelPlayer(recording.kernel(), node.clock, files);
+        long askAt = 0;
+        for (KernelPlayer.Step step; (step = kernel.next()) != KernelPlayer.Step.END; ) {
+            long now = TimeUnit.NANOSECONDS.toMillis(node.clock.nanos());
+            while (!lines.isEmpty() && lines.element().time() <= now) {
+                play(lines.remove());
+            }
+            for (Variant variant : variants) {
+                variant.run(step, now);
+            }
+            if (step == KernelPlayer.Step.ROUND && now >= askAt) {
+                askAt = now + ASK_INTERVAL - 500;
+                ask();
+            }
+        }
+        lines.forEach(this::play);
+        for (List<Observer> ofTrouble : observers.values()) {
+            ofTrouble.forEach(each -> faults.addAll(each.faults(ofTrouble.get(0))));
+        }
+    }
+
+    private void play(Recording.Line line) {
+        String name = line.content().split(" ", 2)[0];
+        switch (line.type()) {
+            case STAGED -> stage(name, line.content());
+            case HAPPENED -> observersOf(name).forEach(Observer::hasHappened);
+            case REMOVED -> observersOf(name).forEach(Observer::isRemoved);
+            default -> {
+                JsonNode content = line.type() == Recorder.Type.SUMMARY
+                        ? MissingNode.getInstance()
+                        : JsonMapper.shared().readTree(line.content());
+                variants.forEach(variant -> variant.receive(line, content));
+            }
+        }
+    }
+
+    private void stage(String name, String nameAndFingerprint) {
+        Trouble trouble = troubles.get(name);
+        if (trouble == null || !nameAndFingerprint.equals(name + " " + trouble.fingerprint())) {
+            faults.add(name + " has changed since it was recorded. Run: agent/lab/exam/record " + recording.name());
+        } else {
+            observers.put(
+                    name,
+                    variants.stream()
+                            .map(variant -> new Observer(trouble, variant, node.clock))
+                            .toList());
+        }
+    }
+
+    private List<Observer> observersOf(String trouble) {
+        return observers.getOrDefault(trouble, List.of());
+    }
+
+    private void ask() throws IOException, InterruptedException {
+        for (List<Observer> ofTrouble : observers.values()) {
+            for (Observer observer : ofTrouble) {
+                observer.ask();
+            }
+        }
+    }
+
+    private String texts() {
+        return observers.values().stream().map(each -> each.get(0).text()).collect(Collectors.joining());
+    }
+
+    @Override
+    public void close() {
+        variants.forEach(Variant::close);
+    }
+}

@@ -1,0 +1,84 @@
+package io.kubepods.lab.replay;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.GoldenFile;
+import io.kubepods.InMemory;
+import io.kubepods.lab.Lab;
+import io.kubepods.lab.exam.Recorder;
+import io.kubepods.lab.exam.Trouble;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Replays the recordings of the exam. {@code agent/lab/exam/README.md} has the rules and the options. */
+class ReplayTest {
+    private static final String ONLY = System.getProperty("replay.only", "");
+    private static final long MAX_BYTES = 15_000_000;
+
+    @TempDir(factory = InMemory.class)
+    private Path directory;
+
+    private final Map<String, Trouble> troubles;
+
+    ReplayTest() throws IOException {
+        troubles = Trouble.readAll(Lab.DIRECTORY.resolve("exam/troubles")).stream()
+                .flatMap(Trouble::withTwin)
+                .collect(Collectors.toMap(Trouble::name, each -> each));
+    }
+
+    /** The seeds are fixed, so that a commit always gets the same result. */
+    @Test
+    void everyAnswerIsRight() throws IOException {
+        String texts = replay(List.of(1L));
+        if (ONLY.isEmpty()) {
+            GoldenFile.check(Lab.DIRECTORY.resolve("exam/answers.txt"), texts);
+        }
+    }
+
+    @Test
+    @Tag("stress")
+    void restartsAndDelaysMakeNoAnswerWrong() throws IOException {
+        replay(Stream.of(System.getProperty("replay.seeds", "2,3,4,5,6,7,8,9").split(",", -1))
+                .map(Long::valueOf)
+                .toList());
+    }
+
+    @Test
+    void everyTroubleIsRecordedInLittleSpace() throws IOException {
+        Set<String> missing = new TreeSet<>(troubles.keySet());
+        long bytes = 0;
+        for (Recording recording : Recording.all()) {
+            bytes += Files.size(recording.file());
+            recording.lines().stream()
+                    .filter(line -> line.type() == Recorder.Type.HAPPENED)
+                    .forEach(line -> missing.remove(line.content()));
+        }
+        assertEquals(Set.of(), missing, "Record their waves with agent/lab/exam/record.");
+        assertTrue(bytes < MAX_BYTES, "The recordings have " + bytes + " bytes.");
+    }
+
+    /** Returns the texts of the calm variant. */
+    private String replay(List<Long> seeds) throws IOException {
+        List<Replay.Result> results = Recording.all().parallelStream()
+                .filter(recording -> ONLY.isEmpty() || recording.name().matches(ONLY))
+                .map(recording -> Replay.of(recording, troubles, seeds, directory.resolve(recording.name())))
+                .toList();
+        assertFalse(results.isEmpty(), "No recording matches " + ONLY);
+        List<String> faults =
+                results.stream().flatMap(each -> each.faults().stream()).toList();
+        assertTrue(faults.isEmpty(), () -> "\n" + String.join("\n", faults) + "\n");
+        return results.stream().map(Replay.Result::texts).collect(Collectors.joining());
+    }
+}
