@@ -26,8 +26,7 @@ final class GrowthFile {
 
     Optional<FloorHistories.State> read() {
         try {
-            return Optional.ofNullable(
-                    StateJson.MAPPER.readValue(Files.readAllBytes(file), FloorHistories.State.class));
+            return Optional.ofNullable(StateJson.MAPPER.readValue(StateJson.read(file), FloorHistories.State.class));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException | JacksonException e) {

@@ -3,6 +3,7 @@ package io.kubepods.agent;
 import io.kubepods.cgroup.Value;
 import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomIncident;
+import io.kubepods.termination.Instances;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
 import io.kubepods.termination.TerminationCount;
@@ -53,6 +54,11 @@ final class LaterState {
         removeUnreadable(file, copy, "/ooms/incidents", OomIncident.class);
         removeUnreadable(file, copy, "/terminations/records", Termination.class);
         removeUnreadable(file, copy, "/terminations/counts", TerminationCount.class);
+        if (copy.at("/terminations/instances") instanceof ObjectNode instances
+                && !makeReadable(instances, Instances.class)) {
+            copy.withObject("/terminations").remove("instances");
+            file.withObject("/terminations").remove("instances");
+        }
         return copy;
     }
 

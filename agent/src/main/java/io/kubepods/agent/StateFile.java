@@ -92,7 +92,7 @@ public final class StateFile {
         String problem;
         try {
             // Checks the version first, because other versions may have different fields.
-            JsonNode written = StateJson.MAPPER.readTree(Files.readAllBytes(file));
+            JsonNode written = StateJson.MAPPER.readTree(StateJson.read(file));
             int version = written.path("version").asInt(VERSION);
             if (version == VERSION) {
 

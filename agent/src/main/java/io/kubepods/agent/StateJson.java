@@ -4,7 +4,10 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.kubepods.history.Growth;
 import io.kubepods.json.Code;
+import java.io.IOException;
 import java.io.Serial;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -31,10 +34,21 @@ final class StateJson extends JacksonAnnotationIntrospector {
             .addModule(shapes())
             .build();
 
+    private static final long MAX_BYTES = 64 << 20;
+
     @Serial
     private static final long serialVersionUID = 1;
 
     private StateJson() {}
+
+    /** Refuses a file whose tree would not fit into the heap. Real files take a few megabytes at most. */
+    static byte[] read(Path file) throws IOException {
+        long most = Math.min(MAX_BYTES, Runtime.getRuntime().maxMemory() / 8);
+        if (Files.size(file) > most) {
+            throw new IOException("it has more than " + (most >> 20) + " MiB");
+        }
+        return Files.readAllBytes(file);
+    }
 
     /** The only code in the file is the shape of a growth, which is stored as the name of its constant. */
     private static SimpleModule shapes() {

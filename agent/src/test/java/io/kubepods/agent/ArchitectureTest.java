@@ -5,19 +5,18 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.core.domain.properties.HasReturnType.Predicates.rawReturnType;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.kubepods.advice.SideEffect;
-import io.kubepods.report.Reason;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -83,6 +82,8 @@ class ArchitectureTest {
                 .definedBy("io.kubepods.agent.demo")
                 .layer("client")
                 .definedBy("io.kubepods.agent.client")
+                .layer("objects")
+                .definedBy("io.kubepods.agent.plugin.objects")
                 .layer("evidence")
                 .definedBy("io.kubepods.agent.plugin.evidence")
                 .layer("cluster")
@@ -131,12 +132,14 @@ class ArchitectureTest {
                 .mayOnlyAccessLayers("kubelet")
                 .whereLayer("client")
                 .mayOnlyAccessLayers("http", "kube", "view", "node")
+                .whereLayer("objects")
+                .mayOnlyAccessLayers("kube", "pods", "node", "kubelet")
                 .whereLayer("evidence")
-                .mayOnlyAccessLayers("kube", "pods", "view", "node", "kubelet")
+                .mayOnlyAccessLayers("objects", "kube", "pods", "view", "node", "kubelet")
                 .whereLayer("cluster")
-                .mayOnlyAccessLayers("evidence", "client", "kube", "pods", "view", "node", "kubelet")
+                .mayOnlyAccessLayers("evidence", "objects", "client", "kube", "pods", "view", "node", "kubelet")
                 .whereLayer("answers")
-                .mayOnlyAccessLayers("cluster", "evidence", "kube", "view", "node", "kubelet")
+                .mayOnlyAccessLayers("cluster", "evidence", "objects", "kube", "view", "node", "kubelet")
                 .whereLayer("workloads")
                 .mayOnlyAccessLayers("cluster", "client", "kube", "pods", "view", "node", "kubelet")
                 .whereLayer("plugin")
@@ -145,6 +148,7 @@ class ArchitectureTest {
                         "answers",
                         "cluster",
                         "evidence",
+                        "objects",
                         "client",
                         "kube",
                         "view",
@@ -165,7 +169,7 @@ class ArchitectureTest {
     void thePluginJudgesWithoutRequestsAndClocks() {
         noClasses()
                 .that()
-                .resideInAnyPackage("..plugin.answers", "..plugin.evidence")
+                .resideInAnyPackage("..plugin.answers", "..plugin.evidence", "..plugin.objects")
                 .should()
                 .dependOnClassesThat(nameMatching(
                         "(io.kubepods|java.time).*\\.(Cluster|ObjectSource|Agents|Collector|InstantSource)"))
@@ -176,6 +180,18 @@ class ArchitectureTest {
                 .should()
                 .callMethod(Instant.class, "now")
                 .check(OURS);
+    }
+
+    /** The launcher decides by these classes what to archive. */
+    @Test
+    void theLauncherNamesClassesThatExist() throws IOException {
+        List<String> names = Pattern.compile("loaded (\\w+(/\\w+)+)")
+                .matcher(Files.readString(Path.of("../deploy/kubectl-kubepods")))
+                .results()
+                .map(found -> "io.kubepods." + found.group(1).replace('/', '.'))
+                .toList();
+        assertEquals(3, names.size());
+        names.forEach(name -> assertTrue(OURS.contain(name), name));
     }
 
     @Test
@@ -189,28 +205,5 @@ class ArchitectureTest {
                 .orShould()
                 .callMethodWhere(target(rawReturnType(nameMatching(trees))))
                 .check(OURS);
-    }
-
-    @Test
-    void everyReasonHasASentence() {
-        List<Class<?>> reasons = new ArrayList<>();
-        for (JavaClass report : OURS.getPackage("io.kubepods.report").getClasses()) {
-            for (JavaField field : report.getFields()) {
-                Set<JavaClass> types = field.getType().getAllInvolvedRawTypes();
-                if (types.contains(OURS.get(Reason.class))) {
-                    types.forEach(type -> reasons.add(type.reflect()));
-                }
-            }
-        }
-        reasons.removeAll(List.of(Reason.class, List.class));
-        assertTrue(reasons.contains(SideEffect.class));
-        reasons.addAll(List.of(SideEffect.class.getPermittedSubclasses()));
-        for (Class<?> reason : reasons) {
-            assertTrue(
-                    OURS.get(reason).getInstanceofChecksWithTypeOfSelf().stream()
-                            .anyMatch(check ->
-                                    check.getOwner().getOwner().getName().endsWith("Sentences")),
-                    reason + " has no sentence");
-        }
     }
 }

@@ -17,6 +17,7 @@ import io.kubepods.oom.log.OomKill.Scope;
 import io.kubepods.oom.log.OomMemory;
 import io.kubepods.termination.TerminationLog;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -305,5 +306,16 @@ class StateFileTest {
                 () -> StateFile.open(directory.resolve("nowhere/ooms.json"), directory.resolve("proc")));
         assertTrue(e.toString().contains("directory " + directory.resolve("nowhere")), e.toString());
         assertThrows(IOException.class, () -> StateFile.open(directory, directory.resolve("proc")));
+    }
+
+    @Test
+    void aHugeFileIsNotRead() throws IOException {
+        try (RandomAccessFile sparse = new RandomAccessFile(path.toFile(), "rw")) {
+            sparse.setLength(200_000_000);
+        }
+        try (CapturedLog log = new CapturedLog(StateFile.class)) {
+            assertEquals(Optional.empty(), file.read());
+            assertTrue(log.lines().get(0).contains("it has more than"), log.lines()::toString);
+        }
     }
 }

@@ -120,6 +120,9 @@ public final class Catalogue {
     private static final Map<String, Check.Kind> KINDS =
             CHECKS.stream().map(Check::kind).collect(Collectors.toMap(Check.Kind::id, kind -> kind));
 
+    private static final Map<String, Class<?>> CLASSES =
+            CHECKS.stream().collect(Collectors.toMap(check -> check.kind().id(), Check::getClass));
+
     private static final Map<Check, Check.Scope> SCOPES = CHECKS.stream()
             .collect(Collectors.toMap(check -> check, check -> check.kind().scope()));
 
@@ -130,8 +133,15 @@ public final class Catalogue {
         return Objects.requireNonNull(SCOPES.get(check));
     }
 
+    /** False for the id of a newer agent. */
+    public static boolean has(String id, Trait trait) {
+        Check.Kind kind = KINDS.get(id);
+        return kind != null && kind.traits().contains(trait);
+    }
+
     static boolean explains(Problem cause, Problem effect) {
         Check.Kind kind = KINDS.get(cause.id());
-        return kind != null && kind.explains().contains(effect.id());
+        Class<?> check = effect.id().equals(NotRunning.NOT_STARTED) ? NotRunning.class : CLASSES.get(effect.id());
+        return kind != null && check != null && kind.explains().contains(check);
     }
 }

@@ -17,14 +17,40 @@ public interface Check {
     }
 
     /**
-     * Describes the problem for core/PROBLEMS.md.
+     * A kind of problem. core/PROBLEMS.md has its words.
      *
      * @param when what it means, and when it is reported
-     * @param explains the ids of problems that this one causes, so that they are not listed beside it
+     * @param explains the checks whose problems this one causes, so that they are not listed beside it
      */
-    record Kind(String id, Scope scope, String when, String remedy, Set<String> explains) {
+    record Kind(
+            String id,
+            Scope scope,
+            String when,
+            String remedy,
+            Set<Class<? extends Check>> explains,
+            Set<Trait> traits) {
         public Kind(String id, Scope scope, String when, String remedy) {
             this(id, scope, when, remedy, Set.of());
+        }
+
+        public Kind(String id, Scope scope, String when, String remedy, Set<Class<? extends Check>> explains) {
+            this(id, scope, when, remedy, explains, Set.of());
+        }
+
+        public Problem.Builder problem(int severity, String title) {
+            return Problem.titled(title).id(id).severity(severity);
+        }
+
+        public Problem.Builder note(String title) {
+            return problem(0, title);
+        }
+
+        public boolean matches(Problem problem) {
+            return id.equals(problem.id());
+        }
+
+        public Kind with(Trait... all) {
+            return new Kind(id, scope, when, remedy, explains, Set.of(all));
         }
     }
 

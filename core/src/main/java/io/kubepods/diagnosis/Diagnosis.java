@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,17 +23,10 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
             .thenComparing(Problem::time, Comparator.nullsLast(Comparator.naturalOrder()))
             .reversed();
 
-    /** With a suspicion, these problems are themselves in doubt. For all others, only the cause is. */
-    private static final Set<String> UNPROVEN = Set.of(
-            "probe_failed",
-            "stopped_for_cgroup_drivers",
-            "oom_handler_killed",
-            "heap_too_large",
-            "shared_memory_full",
-            "volume_full");
+    private static final String FAILURE = "please report this bug: ";
 
     public static boolean isSuspected(Problem problem) {
-        return problem.suspicion() != null && UNPROVEN.contains(problem.id());
+        return problem.suspicion() != null && problem.has(Trait.MAY_BE_UNPROVEN);
     }
 
     /**
@@ -40,11 +34,17 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
      * @param ends from {@link Ends#summarize}
      */
     public static Diagnosis of(List<Facts> current, List<Problem> ends) {
+        return of(current, ends, bug -> {});
+    }
+
+    /** @param onFailure gets the exception of each check with a bug */
+    public static Diagnosis of(List<Facts> current, List<Problem> ends, Consumer<RuntimeException> onFailure) {
         List<Problem> found = new ArrayList<>(ends);
         Set<String> notChecked = new LinkedHashSet<>();
         for (Facts facts : current) {
             for (Check check : Catalogue.CHECKS) {
-                Check.Result result = applies(Catalogue.scope(check), facts) ? check.run(facts) : Check.Result.FINE;
+                Check.Result result =
+                        applies(Catalogue.scope(check), facts) ? run(check, facts, onFailure) : Check.Result.FINE;
                 Problem problem = result.problem();
                 if (problem != null) {
                     found.add(problem.toBuilder()
@@ -57,6 +57,25 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
             }
         }
         return ordered(found, notChecked);
+    }
+
+    /** A check with a bug costs only its own verdict. */
+    static Check.Result run(Check check, Facts facts, Consumer<RuntimeException> onFailure) {
+        try {
+            return check.run(facts);
+        } catch (RuntimeException bug) {
+            onFailure.accept(bug);
+            return new Check.Result(null, failure(check.kind().id(), bug));
+        }
+    }
+
+    /** Returns the entry under "Not checked". */
+    public static String failure(String check, RuntimeException bug) {
+        return check + " (" + FAILURE + bug.getClass().getSimpleName() + ")";
+    }
+
+    public boolean hasFailure() {
+        return notChecked.stream().anyMatch(each -> each.contains(FAILURE));
     }
 
     private static boolean applies(Check.Scope scope, Facts facts) {
@@ -88,7 +107,7 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
                 || effect.container() == null
                 || cause.container().equals(effect.container());
         if (cause.time() != null) {
-            return isSameSubject && effect.isNote() && Ends.CONSEQUENCES.contains(effect.id());
+            return isSameSubject && effect.isNote() && effect.has(Trait.FOLLOWS_TERMINATION);
         }
         return isSameSubject && !cause.isNote() && Catalogue.explains(cause, effect);
     }

@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis;
 
+import io.kubepods.diagnosis.checks.ends.Ended;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Lifecycle.RestartPolicy;
 import io.kubepods.kubelet.Pod;
@@ -14,7 +15,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,13 +25,12 @@ public final class Ends {
     /** An end has its full severity for this long. */
     public static final Duration JUST_NOW = Duration.ofMinutes(10);
 
-    /** What any end explains. */
-    static final Set<String> CONSEQUENCES = Set.of("restarted", "not_running");
-
     private static final Duration LATELY = Duration.ofHours(1);
 
     /** An end of at most this severity was planned, and is over when the pod runs again. */
     private static final int PLANNED = 10;
+
+    private static final int UNEXPLAINED = 50;
 
     private Ends() {}
 
@@ -94,29 +94,42 @@ public final class Ends {
 
     /** Returns the problem of one end, with those from just before it. */
     public static Problem problem(Termination end) {
+        return problem(end, bug -> {});
+    }
+
+    /** If a check has a bug, the next one decides. */
+    private static Problem problem(Termination end, Consumer<RuntimeException> onFailure) {
         EndedContainer only = end.disruption() == null && !end.containers().isEmpty()
                 ? end.containers().get(0)
                 : null;
         OomIncident oom = end.oom();
         String container = only != null ? only.container() : oom == null ? null : Known.text(oom.container());
         Facts facts = Facts.ofEnd(end, container);
+        Problem.Builder verdict = Problem.titled(
+                        "ended with the cause " + end.cause().label())
+                .id(Ended.ID)
+                .severity(UNEXPLAINED);
+        String failure = "";
         for (Check check : Catalogue.CHECKS) {
-            Problem found =
-                    Catalogue.scope(check) == Check.Scope.END ? check.run(facts).problem() : null;
+            Check.Result result = Catalogue.scope(check) == Check.Scope.END
+                    ? Diagnosis.run(check, facts, onFailure)
+                    : Check.Result.FINE;
+            Problem found = result.problem();
             if (found != null) {
-                Problem problem = found.toBuilder()
-                        .id(check.kind().id())
-                        .container(container, only == null ? null : only.containerId())
-                        .time(end.time())
-                        .build();
-                return problem.toBuilder()
-                        .before(before(end).stream()
-                                .filter(each -> !Catalogue.explains(problem, each))
-                                .toList())
-                        .build();
+                verdict = found.toBuilder().id(check.kind().id());
+                break;
             }
+            failure = result.notChecked() == null ? failure : "Not checked: " + result.notChecked() + ".";
         }
-        throw new IllegalStateException("no check for an end with the cause " + end.cause());
+        Problem problem = verdict.evidence(failure)
+                .container(container, only == null ? null : only.containerId())
+                .time(end.time())
+                .build();
+        return problem.toBuilder()
+                .before(before(end).stream()
+                        .filter(each -> !Catalogue.explains(problem, each))
+                        .toList())
+                .build();
     }
 
     /** Runs the checks on the facts from just before the end. */
@@ -134,10 +147,14 @@ public final class Ends {
      *
      * @param ends of one pod, the newest first
      */
-    public static List<Problem> summarize(List<Termination> ends, Instant now, Function<Termination, Since> since) {
+    public static List<Problem> summarize(
+            List<Termination> ends,
+            Instant now,
+            Function<Termination, Since> since,
+            Consumer<RuntimeException> onFailure) {
         Map<List<?>, Problem> byKind = new LinkedHashMap<>();
         for (Termination end : ends) {
-            Problem problem = problem(end);
+            Problem problem = problem(end, onFailure);
             Problem aged = problem.toBuilder()
                     .severity(aged(problem.severity(), Duration.between(end.time(), now), since.apply(end)))
                     .build();

@@ -58,6 +58,10 @@ public record Problem(
         return severity == 0;
     }
 
+    public boolean has(Trait trait) {
+        return Catalogue.has(id, trait);
+    }
+
     /** True if both are the same verdict on the same termination, whatever their age and count. */
     public boolean isSameEnd(Problem other) {
         return id.equals(other.id)

@@ -57,6 +57,8 @@ public final class NodeModel {
     private DiskSpace diskSpace = DiskSpace.OFF;
     private Supplier<Map<String, Long>> services = Map::of;
 
+    public final CheckFailures checkFailures = new CheckFailures();
+
     NodeModel(String kernel, int pageSize, NodeMemory memory, BlockDevices disks, Auditor auditor, HostReader host) {
         this.host = host;
         this.disks = disks;

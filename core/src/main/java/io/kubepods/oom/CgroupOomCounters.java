@@ -18,6 +18,13 @@ import org.jspecify.annotations.Nullable;
  * OOM counters of one cgroup (memory.events), and how many of its kills are already recorded. The kernel also counts what happens
  * below a cgroup, and keeps these counts if the child is removed. What a parent has counted and no child has therefore belongs to
  * a child that was created and removed between two reads, or was killed after its last read.
+ *
+ * <pre>
+ * found ──start()──▶ started ──a counter rises──▶ waiting ──a quiet tick, or ten ticks──▶ complete
+ *                     ▲   │                                                                  │
+ *                     └───┼──────────────────── the ledger records the kills ────────────────┘
+ *                         └──removed()──▶ removed ──its parent is complete──▶ complete ──▶ forgotten
+ * </pre>
  */
 final class CgroupOomCounters {
     /**

@@ -13,12 +13,8 @@ import io.kubepods.oom.OomHistory.Report;
 import io.kubepods.procfs.InitProcess;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -55,21 +51,15 @@ public final class OomLedger {
     private final List<CgroupOomCounters> awake = new ArrayList<>();
 
     private final OomTotals totals = new OomTotals();
+    private final OomChanges changes = new OomChanges();
+    private final OomNames names;
     private final OomHistory history;
     private final NestedCgroups nested;
     private final OomAttribution attribution;
     private final PodSource source;
 
-    /** Cgroups of a saved state that have not been found yet; null if no state was restored. */
-    private @Nullable Map<OomState.Identity, OomState.Account> saved;
-
-    private List<Long> savedPartlyRead = List.of();
-    private List<Long> savedLackingContainers = List.of();
-
-    /** True if a count has changed since the state was last saved. Cgroups without OOMs come and go without a save. */
-    private boolean isUnsaved;
-    /** True if other series may have to be exported. */
-    private boolean seriesChanged;
+    /** Null if no state was restored. */
+    private @Nullable SavedCgroups saved;
 
     /** The number of completed ticks. */
     private long ticks;
@@ -83,13 +73,14 @@ public final class OomLedger {
         this.history = history;
         this.nested = nested;
         this.source = source;
+        names = new OomNames(source, changes);
         attribution = new OomAttribution(history, this::addNeverRead);
     }
 
     /** Returns the counts to export. */
     public OomTotals totals(List<SliceState> shownSlices) {
-        if (seriesChanged) {
-            seriesChanged = false;
+        if (changes.seriesChanged) {
+            changes.seriesChanged = false;
             totals.updateSeries(shownSlices, all);
         }
         return totals;
@@ -127,20 +118,13 @@ public final class OomLedger {
             counters.pod.cgroupReturned();
         }
         if (saved != null) {
-            String uid = Objects.requireNonNullElse(cgroup.name().podUid(), "");
-            OomState.Account account = saved.remove(new OomState.Identity(cgroup.id(), uid, counters.containerId()));
-            if (account != null) {
-                account.restore(counters);
-            }
-            counters.isNewSinceSave =
-                    account == null && !hasStarted() && parent != null && !savedPartlyRead.contains(parent.id());
+            saved.restore(counters, hasStarted());
         }
     }
 
     /** True if the saved state has this pod, and the first tick has not found it yet. Its cgroups must be read even if they are empty. */
     public boolean awaits(String podUid) {
-        return saved != null
-                && saved.keySet().stream().anyMatch(cgroup -> cgroup.podUid().equals(podUid));
+        return saved != null && saved.hasPod(podUid);
     }
 
     private CgroupOomCounters add(Cgroup cgroup, @Nullable CgroupOomCounters above) {
@@ -152,8 +136,8 @@ public final class OomLedger {
             counters.counts = totals.sliceAdded(cgroup.path());
         }
         all.add(counters);
-        isUnsaved |= counters.pod == null && counters.isParent();
-        seriesChanged = true;
+        changes.isUnsaved |= counters.pod == null && counters.isParent();
+        changes.seriesChanged = true;
         wake(counters);
         return counters;
     }
@@ -179,51 +163,18 @@ public final class OomLedger {
         return counters;
     }
 
-    /** Adds cgroups that were removed while the agent was down, for their last kills. Call when all existing cgroups are known. */
-    private void addRemoved(Collection<OomState.Account> accounts) {
-        Map<Long, CgroupOomCounters> byId = new HashMap<>();
-        all.stream().filter(CgroupOomCounters::isParent).forEach(parent -> byId.put(parent.cgroup.id(), parent));
-        for (OomState.Account account : accounts) {
-            CgroupOomCounters parent = byId.get(account.parent());
-            if (parent == null || !account.containerId().isEmpty()) {
-                continue;
-            }
-            if (!account.podUid().isEmpty()) {
-                CgroupOomCounters pod = addRemoved(parent, "pod" + account.podUid(), account.id());
-                account.restore(pod);
-                byId.put(account.id(), pod);
-            } else { // a QoS slice, whose pods are counted in the slice above from now on
-                parent.kills.removed += account.goneKills();
-                parent.groupKills.removed += account.goneGroupKills();
-                parent.ooms.removed += account.goneOoms() + account.localOoms();
-                byId.put(account.id(), parent);
-            }
-        }
-        for (OomState.Account account : accounts) {
-            CgroupOomCounters pod = byId.get(account.parent());
-            if (pod != null && !account.containerId().isEmpty()) {
-                account.restore(addRemoved(pod, account.containerId(), account.id()));
-            }
-        }
-    }
-
     public void removed(Cgroup cgroup) {
         CgroupOomCounters counters = countersOf.remove(cgroup);
         if (counters != null) {
             counters.removed();
-            seriesChanged = true;
+            changes.seriesChanged = true;
             wake(counters);
         }
     }
 
     /** Continues the counts of a saved state. Call before the first tick. */
     public void restore(OomState state, long nanos) {
-        saved = new LinkedHashMap<>();
-        for (OomState.Account account : state.allAccounts()) {
-            saved.put(new OomState.Identity(account.id(), account.podUid(), account.containerId()), account);
-        }
-        savedPartlyRead = Objects.requireNonNullElse(state.partlyRead(), List.of());
-        savedLackingContainers = Objects.requireNonNullElse(state.lackingContainers(), List.of());
+        saved = new SavedCgroups(state);
         totals.restore(state, nanos);
         history.restore(state, nanos);
     }
@@ -231,10 +182,10 @@ public final class OomLedger {
     /** Returns the state to save, or null if it has not changed since the last call. */
     @Nullable
     public OomState save(String bootId) {
-        if (!isUnsaved || !hasStarted()) {
+        if (!changes.isUnsaved || !hasStarted()) {
             return null;
         }
-        isUnsaved = false;
+        changes.isUnsaved = false;
         List<OomState.Account> accounts = new ArrayList<>();
         List<OomState.Quiet> quiet = new ArrayList<>();
         for (CgroupOomCounters counters : all) {
@@ -265,12 +216,12 @@ public final class OomLedger {
     }
 
     public boolean isUnsaved() {
-        return isUnsaved;
+        return changes.isUnsaved;
     }
 
     /** Call if the last state could not be written, or {@link OomTotals.Counts#setFirst} has changed it: the next {@link #save} returns it. */
     public void markUnsaved() {
-        isUnsaved = true;
+        changes.isUnsaved = true;
     }
 
     /** Returns true after the first tick. It must find all cgroups: others would be taken for removed ones, and later for new ones. */
@@ -283,10 +234,9 @@ public final class OomLedger {
         now = nanos;
 
         if (!hasStarted()) {
-            isUnsaved = true;
+            changes.isUnsaved = true;
             if (saved != null) {
-                addRemoved(saved.values());
-                saved.clear();
+                saved.addRemoved(all, this::addRemoved);
             }
         }
         if (ticks <= awakeUntil) {
@@ -296,11 +246,11 @@ public final class OomLedger {
             forgetRemoved();
         }
         history.endTick(now);
-        isUnsaved |= history.updateNames(source);
+        changes.isUnsaved |= history.updateNames(source);
         int pods = totals.podCount();
         boolean changed = totals.endTick(source, now);
-        seriesChanged |= changed || totals.podCount() != pods;
-        isUnsaved |= changed;
+        changes.seriesChanged |= changed || totals.podCount() != pods;
+        changes.isUnsaved |= changed;
         ticks++;
     }
 
@@ -327,7 +277,7 @@ public final class OomLedger {
             if (predatesAgent && counters.hasStarted) {
                 history.earlierKills().add(counters);
             }
-            isUnsaved |= counters.hasStarted != hadStarted && counters.kills.now > 0;
+            changes.isUnsaved |= counters.hasStarted != hadStarted && counters.kills.now > 0;
         }
     }
 
@@ -340,7 +290,7 @@ public final class OomLedger {
                     recordKills(counters);
                 }
                 if (counters.age > TICKS_TO_START) {
-                    moveSandboxCountsToPod(counters);
+                    names.moveSandboxCountsToPod(counters);
                 }
                 continue;
             }
@@ -367,7 +317,7 @@ public final class OomLedger {
         boolean isLong = history.downtimeNanos() > SHORT_DOWNTIME_NANOS;
         return parent.pod == null
                 ? isLong || parent.cgroup.hasAbandonedChildren()
-                : isLong && savedLackingContainers.contains(parent.cgroup.id());
+                : isLong && Objects.requireNonNull(saved).lackedContainers(parent);
     }
 
     private void recordKills(CgroupOomCounters container) {
@@ -378,12 +328,12 @@ public final class OomLedger {
         }
         container.kills.recorded += kills;
         container.groupKills.recorded += groupKills;
-        isUnsaved = true;
-        seriesChanged = true; // there may be a new container name
+        changes.isUnsaved = true;
+        changes.seriesChanged = true; // there may be a new container name
         PodOoms pod = container.pod;
         OomTotals.Counts counts = new OomTotals.Counts();
         if (pod != null) {
-            updateName(container);
+            names.update(container);
             pod.unattributed.setKnown(); // dashboards find a pod by this series, even if its cgroup was never read
             counts = pod.countsFor(container, now);
         }
@@ -422,51 +372,21 @@ public final class OomLedger {
 
     /** Looks up the names of pods that have changed, and moves the counts of their containers to their names. */
     public void updateNames(List<PodState> changed) {
-        seriesChanged = true;
+        changes.seriesChanged = true;
         for (PodState pod : changed) {
             totals.updateName(pod.uid(), source);
             for (ContainerState container : pod.containers()) {
                 CgroupOomCounters counters = countersOf.get(container.cgroup());
                 if (counters != null) {
-                    updateName(counters);
+                    names.update(counters);
                 }
             }
         }
         totals.updateNamesOfDeleted(source);
         for (int i = 0; i < all.size(); i++) {
             if (all.get(i).isRemoved) {
-                updateName(all.get(i));
+                names.update(all.get(i));
             }
-        }
-    }
-
-    private void updateName(CgroupOomCounters counters) {
-        PodOoms pod = counters.pod;
-        if (counters.named != null || pod == null || counters.containerId().isEmpty()) {
-            return;
-        }
-        if (counters.isSandbox()) {
-            moveSandboxCountsToPod(counters);
-            return;
-        }
-        ContainerState container = counters.container;
-        String name = container != null && container.isNamed()
-                ? container.name()
-                : counters.isRemoved ? pod.nameOf(counters.containerId(), source) : null;
-        if (name != null) {
-            counters.named = name;
-            isUnsaved |= !counters.counts.isZero();
-            pod.container(name).add(counters.counts);
-            counters.counts = new OomTotals.Counts();
-            seriesChanged = true;
-        }
-    }
-
-    private void moveSandboxCountsToPod(CgroupOomCounters counters) {
-        if (counters.isSandbox() && counters.pod != null && !counters.counts.isZero()) {
-            counters.pod.unattributed.add(counters.counts);
-            counters.counts = new OomTotals.Counts();
-            isUnsaved = true;
         }
     }
 
@@ -477,7 +397,7 @@ public final class OomLedger {
             if (counters.isRemoved && counters.isComplete) {
                 all.remove(counters);
                 counters.close();
-                isUnsaved |= counters.kills.now > 0;
+                changes.isUnsaved |= counters.kills.now > 0;
                 PodOoms pod = counters.pod;
                 if (pod == null) {
                     if (counters.isParent()) {

@@ -2,7 +2,6 @@ package io.kubepods.report;
 
 import io.kubepods.advice.Basis;
 import io.kubepods.advice.ResourceSetting;
-import io.kubepods.advice.SideEffect;
 import io.kubepods.json.Code;
 import java.util.List;
 import java.util.stream.Stream;
@@ -34,7 +33,7 @@ public record AdviceReport(
             double savings,
             List<Setting> settings,
             List<Setting> podSettings,
-            List<Reason<SideEffect>> notes)
+            List<String> notes)
             implements PodName {
         /** Those of the pod come last. */
         public Stream<Setting> allSettings() {
@@ -55,7 +54,7 @@ public record AdviceReport(
             @Nullable String recommended,
             @Nullable String need,
             @Nullable Code<ResourceSetting.Change> change,
-            Reason<Basis> reason,
+            String reason,
             @Nullable Code<Basis.Kind> reasonCode) {
         public boolean is(ResourceSetting.Change direction) {
             return change != null && change.is(direction);

@@ -1,8 +1,5 @@
 package io.kubepods.report;
 
-import io.kubepods.advice.SideEffect;
-import io.kubepods.audit.Accepted;
-import io.kubepods.audit.Asked;
 import io.kubepods.audit.Audit;
 import io.kubepods.audit.EnforcedFile;
 import io.kubepods.audit.Finding;
@@ -10,8 +7,6 @@ import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.history.Timeline;
 import io.kubepods.json.Code;
-import io.kubepods.kubelet.OomScoreReason;
-import io.kubepods.kubelet.QosReason;
 import io.kubepods.kubelet.Resize;
 import io.kubepods.oom.OomCause;
 import java.time.Instant;
@@ -50,7 +45,7 @@ public record PodReport(
         List<Oom> ooms,
         List<FileCheck> files,
         List<Container> containers,
-        @Nullable Reason<MissingSpec> specUnknown,
+        @Nullable String specUnknown,
         List<Restarts> restarts,
         @Nullable Long unattributedMemoryBytes,
         @Nullable String unattributedMemory,
@@ -62,7 +57,7 @@ public record PodReport(
     /** The QoS class by the spec, by the pod's status and by its cgroup's directory, as the API spells it. */
     public record Qos(
             @Nullable String computed,
-            @Nullable Reason<QosReason> why,
+            @Nullable String why,
             @Nullable String status,
             @Nullable String directory) {}
 
@@ -74,8 +69,8 @@ public record PodReport(
      */
     public record FileCheck(
             Code<EnforcedFile> file,
-            @Nullable Reason<Asked> asked,
-            @Nullable Reason<Accepted> expected,
+            @Nullable String asked,
+            @Nullable String expected,
             @Nullable String kernel,
             Code<Audit.Verdict> verdict,
             @Nullable Boolean bypassed) {}
@@ -84,15 +79,12 @@ public record PodReport(
     public record Container(
             String container,
             List<FileCheck> files,
-            @Nullable Reason<OomScoreReason> oomScoreAdj,
+            @Nullable String oomScoreAdj,
             @Nullable Integer oomRank,
             @Nullable Long oomRanks,
             List<Found> findings) {}
 
     public record Found(Code<Finding> finding, String sentence) {}
-
-    /** @param sourceProblem the error message of the pods' source; null if the source works but does not have the pod */
-    public record MissingSpec(@Nullable String sourceProblem) {}
 
     /** @param running false if the container should run and does not, otherwise null */
     public record Restarts(
@@ -103,7 +95,7 @@ public record PodReport(
             String container,
             @Nullable Integer observedMinutes,
             List<AdviceReport.Setting> settings,
-            List<Reason<SideEffect>> notes) {}
+            List<String> notes) {}
 
     /** True if the pod has no cgroup on this node, so that only its terminations are known. */
     public boolean hasEnded() {

@@ -16,7 +16,6 @@ import io.kubepods.report.AdviceReport;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.PodReport;
-import io.kubepods.report.Reason;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -117,7 +116,7 @@ public final class AdviceReporter {
                 advice.podSettings().stream()
                         .map(each -> setting(each.nameInPod(), each))
                         .toList(),
-                Reason.all(advice.notes()));
+                advice.notes().stream().map(AdviceSentences::of).toList());
     }
 
     /** The container's block. */
@@ -127,7 +126,11 @@ public final class AdviceReporter {
         List<SideEffect> notes = Stream.concat(
                         advice.podSettings().stream().map(SideEffect.PodNeedsMore::new), advice.notes().stream())
                 .toList();
-        return new PodReport.Recommended(advice.container(), minutes(advice), settings(advice), Reason.all(notes));
+        return new PodReport.Recommended(
+                advice.container(),
+                minutes(advice),
+                settings(advice),
+                notes.stream().map(AdviceSentences::of).toList());
     }
 
     private static @Nullable Integer minutes(Recommendation advice) {
@@ -150,7 +153,7 @@ public final class AdviceReporter {
                 text(of, of.recommended()),
                 text(of, of.need()),
                 of.change() == null ? null : Code.of(of.change()),
-                Reason.of(of.reason()),
+                AdviceSentences.of(of.reason()),
                 Code.of(of.reason().kind()));
     }
 

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,19 +53,35 @@ final class NodeDiagnosis {
     }
 
     Diagnosis of(PodState pod) {
-        return Diagnosis.of(facts.of(pod), ends(pod.uid(), pod.namespace(), pod.name()));
+        return guarded(() ->
+                Diagnosis.of(facts.of(pod), ends(pod.uid(), pod.namespace(), pod.name()), model.checkFailures::add));
     }
 
     /** For a pod without a cgroup. */
     Diagnosis ofEnded(String uid, String namespace, String name) {
-        return Diagnosis.ordered(ends(uid, namespace, name), List.of());
+        return guarded(() -> Diagnosis.ordered(ends(uid, namespace, name), List.of()));
+    }
+
+    /** A bug outside the checks costs only the verdicts on one pod. */
+    Diagnosis guarded(Supplier<Diagnosis> diagnosis) {
+        try {
+            return diagnosis.get();
+        } catch (RuntimeException bug) {
+            model.checkFailures.add(bug);
+            return new Diagnosis(List.of(), List.of(), List.of(Diagnosis.failure("all problems", bug)));
+        }
     }
 
     /** Includes those of earlier pods with this name. */
     private List<Problem> ends(String uid, String namespace, String name) {
         List<Termination> own =
                 ends.stream().filter(end -> end.belongsTo(uid, namespace, name)).toList();
-        return Ends.summarize(own, now, end -> end.podUid().equals(uid) ? since(end) : Ends.Since.RUNS_AGAIN).stream()
+        return Ends.summarize(
+                        own,
+                        now,
+                        end -> end.podUid().equals(uid) ? since(end) : Ends.Since.RUNS_AGAIN,
+                        model.checkFailures::add)
+                .stream()
                 .map(problem -> LastDiskUse.addTo(problem, own, model.diskSpace()))
                 .toList();
     }

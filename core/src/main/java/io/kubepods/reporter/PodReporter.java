@@ -30,7 +30,6 @@ import io.kubepods.oom.OomHistory;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.UnattributedMemory;
 import io.kubepods.report.PodReport;
-import io.kubepods.report.Reason;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.Terminations;
 import java.time.Duration;
@@ -39,6 +38,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -48,6 +48,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes the {@link PodReport}. */
 public final class PodReporter {
+    private static final String NOT_LISTED =
+            "The list of pods does not have this pod. If the pod is new, try again in a few seconds.";
+
     private static final int MAX_OOMS = 3;
     /** A gap that names no pod would otherwise cast doubt on all later pods of its namespace. */
     private static final Duration WIDE_GAP_MATTERS = Duration.ofHours(1);
@@ -106,7 +109,7 @@ public final class PodReporter {
                                 .anyMatch(each -> each.cgroup().isOutsidePod()
                                         && !each.cgroup().isEmpty())),
                 asked.stream().map(each -> container(each, model)).toList(),
-                pod.pod() == null ? Reason.of(new PodReport.MissingSpec(Known.text(model.podsProblem()))) : null,
+                pod.pod() == null ? Objects.requireNonNullElse(Known.text(model.podsProblem()), NOT_LISTED) : null,
                 List.copyOf(restarts(pod, all, isAsked)),
                 whole == null ? null : Known.amount(UnattributedMemory.of(whole)),
                 lines(pod, diagnosis, each -> each.id().equals(LeftoverFiles.ID))
@@ -223,7 +226,7 @@ public final class PodReporter {
         boolean isKnown = spec.isKnown() && !spec.resize().isUnderWay();
         return new PodReport.Qos(
                 isKnown ? QosClass.computed(spec).apiName() : null,
-                isKnown ? Reason.of(QosReason.of(spec)) : null,
+                isKnown ? KubeletSentences.of(QosReason.of(spec)) : null,
                 Known.text(pod.qosOfStatus()),
                 Known.text(pod.qosOfDirectory()));
     }
@@ -239,7 +242,9 @@ public final class PodReporter {
         return new PodReport.Container(
                 container.name(),
                 files(container.audit(), false),
-                hasScore ? Reason.of(OomScoreAdj.reason(spec, spec.container(container.name()), memory)) : null,
+                hasScore
+                        ? KubeletSentences.of(OomScoreAdj.reason(spec, spec.container(container.name()), memory))
+                        : null,
                 Known.positive(container.oomRank()),
                 ranks(container.oomRank(), model.shownContainers().stream().map(ContainerState::oomRank)),
                 Stream.of(Finding.values())
@@ -261,8 +266,8 @@ public final class PodReporter {
         Asked asked = expected == null ? null : expected.asked();
         return new PodReport.FileCheck(
                 Code.of(file),
-                asked == null ? null : Reason.of(asked),
-                expected == null ? null : Reason.of(expected.accepted()),
+                asked == null ? null : KubeletSentences.of(asked),
+                expected == null ? null : expected.accepted().toString(),
                 audit.value(file) == Value.ABSENT ? null : content(audit, file),
                 Code.of(audit.verdict(file)),
                 isBypassed ? true : null);

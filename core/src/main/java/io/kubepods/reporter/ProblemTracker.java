@@ -49,7 +49,6 @@ public final class ProblemTracker {
 
     private final Function<String, @Nullable Pod> pods;
     private final Consumer<PodState> beforeDiagnosis;
-    private final Consumer<RuntimeException> onFailure;
 
     /** By the pod's uid. */
     private final Map<String, Tracked> tracked = new HashMap<>();
@@ -97,15 +96,10 @@ public final class ProblemTracker {
     /**
      * @param pods finds a pod by its uid; null if the API does not have it
      * @param beforeDiagnosis reads the files that only checks need
-     * @param onFailure gets the exception of a check with a bug
      */
-    public ProblemTracker(
-            Function<String, @Nullable Pod> pods,
-            Consumer<PodState> beforeDiagnosis,
-            Consumer<RuntimeException> onFailure) {
+    public ProblemTracker(Function<String, @Nullable Pod> pods, Consumer<PodState> beforeDiagnosis) {
         this.pods = pods;
         this.beforeDiagnosis = beforeDiagnosis;
-        this.onFailure = onFailure;
     }
 
     /** The number of problems that were left out, because there were too many. */
@@ -185,19 +179,16 @@ public final class ProblemTracker {
     }
 
     private List<Problem> diagnose(Subject subject, NodeDiagnosis node) {
-        try {
-            PodState state = subject.state;
-            if (state == null) {
-                subject.tracked.held.clear();
-                return node.ofEnded(subject.uid, subject.namespace, subject.name)
-                        .problems();
-            }
-            beforeDiagnosis.accept(state);
-            return node.of(state).problems();
-        } catch (RuntimeException e) {
-            onFailure.accept(e);
-            return List.of();
+        PodState state = subject.state;
+        if (state == null) {
+            subject.tracked.held.clear();
+            return node.ofEnded(subject.uid, subject.namespace, subject.name).problems();
         }
+        return node.guarded(() -> {
+                    beforeDiagnosis.accept(state);
+                    return node.of(state);
+                })
+                .problems();
     }
 
     /** Adds the problems that are still held. Ends are not held, because they do not come and go. */

@@ -18,6 +18,7 @@ import io.kubepods.kernel.PosixFiles;
 import io.kubepods.kernel.ValueReader;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSource;
+import io.kubepods.node.CheckFailures;
 import io.kubepods.node.ContainerState;
 import io.kubepods.node.Extra;
 import io.kubepods.node.NodeModel;
@@ -82,7 +83,6 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     private final Advisor advisor;
     private final RuntimeWatcher runtimeWatcher;
     private final ProblemTracker problems;
-    private final CheckFailures checkFailures = new CheckFailures();
     private int ticksToSearch;
 
     /** True if there is a new cgroup, which must be read before it is shown. */
@@ -131,8 +131,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
         RuntimeFinder runtimes = new RuntimeFinder(values, procfs);
         runtimeWatcher = new RuntimeWatcher(values, runtimes, procfs);
         advisor = new Advisor(model, pods, reader.cgroups(), runtimes);
-        problems = new ProblemTracker(
-                pods::find, pod -> reader.readForChecks(pod, sampledAt), e -> checkFailures.add(e, sampledAt));
+        problems = new ProblemTracker(pods::find, pod -> reader.readForChecks(pod, sampledAt));
     }
 
     /** Configure it before the first tick, and read it within {@link #sample}. */
@@ -186,7 +185,7 @@ public final class NodeSampler implements CgroupTree.Listener, AutoCloseable {
     }
 
     public CheckFailures checkFailures() {
-        return checkFailures;
+        return model.checkFailures;
     }
 
     /** Returns the last OOM incidents, the newest first. */

@@ -3,6 +3,7 @@ package io.kubepods.termination;
 import io.kubepods.history.Growth;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Lifecycle;
+import io.kubepods.kubelet.Pod;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +68,17 @@ public record EndedContainer(
                 null,
                 null,
                 null);
+    }
+
+    /** For an end of which only the pod's status is known. */
+    public static EndedContainer ofStatus(String id, Pod.Container status, @Nullable String stoppedFor) {
+        return new EndedContainer(
+                        status.name(), id, status.startedAt(), true, status.exit(), false, null, null, null, List.of())
+                .with(List.of(), stoppedFor, null, null);
+    }
+
+    public EndedContainer withoutProbes() {
+        return with(List.of(), stoppedFor, gracePeriodSeconds, earlierOomKills);
     }
 
     EndedContainer with(

@@ -188,6 +188,9 @@ final class Examiner {
             record(exit.pod, time, killer.isOomHandler() ? TerminationCause.KILLED : stated, killed, survived);
             return;
         }
+        if (stoppedFor == null && earlierKills == 0 && known.mayHaveBeenReplaced(exit.id, name, exit.status, time)) {
+            return;
+        }
         List<Lifecycle.Probe> probes = stoppedFor == null
                 ? Verdicts.suspects(exit.pod, exit.container, time, known.started(exit.id))
                 : List.of();

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What the versions of one pod have shown. Most reasons for an end are gone from the status by the time that it shows the end. */
 final class ScannedPod {
+    /** An upgrade of the agent takes less time. */
+    private static final Duration RECENT = Duration.ofMinutes(1);
+
     /** The ends that the API shows, by container id, or by uid for the whole pod. */
     final Map<String, Notice> notices = new HashMap<>();
 
@@ -35,7 +38,7 @@ final class ScannedPod {
 
         /** When it was first seen, if no agent has seen whether an edit of the pod concerned it. */
         @Nullable
-        Instant maybeOutdatedAt;
+        Instant unwatchedUntil;
 
         boolean hasFailedHook;
         /** True if a restart rule of another container has made the kubelet remove it. */
@@ -81,8 +84,13 @@ final class ScannedPod {
             Instances.Running before = inherited.running().get(Instances.key(id));
             if (before != null) {
                 compare(before, id, container.name(), now);
+                // The spec may have changed long after an old crash.
+                ContainerExit exit = container.exit();
+                if (exit != null && !exit.mayBeRequested() && Verdicts.hasEndedBy(container, now.minus(RECENT))) {
+                    instance(id).outdatedAt = null;
+                }
             } else if (first.lifecycle().wasEdited() && !instances.containsKey(id)) {
-                instance(id).maybeOutdatedAt = now;
+                instance(id).unwatchedUntil = now;
             }
         });
     }
@@ -207,12 +215,19 @@ final class ScannedPod {
         return instance(id).hasShownExit;
     }
 
-    /** True if the kubelet has or may have stopped the instance to start it again: with a new image or size, or with all others. */
+    /** True if the kubelet has stopped the instance to start it again: with a new image or size, or with all others. */
     boolean wasReplaced(String id, ContainerExit exit, Instant time) {
         Instance instance = instance(id);
-        return (instance.isReset && (exit.isLost() || exit.mayBeRequested()))
-                || isSoonAfter(instance.outdatedAt, time)
-                || (exit.mayBeRequested() && isSoonAfter(instance.maybeOutdatedAt, time));
+        return (instance.isReset && (exit.isLost() || exit.mayBeRequested())) || isSoonAfter(instance.outdatedAt, time);
+    }
+
+    /** True if the pod was edited at an unknown time, and the instance ended as if asked to before an agent had watched it. */
+    boolean mayHaveBeenReplaced(String id, String name, ContainerExit exit, Instant time) {
+        Instant unwatchedUntil = instance(id).unwatchedUntil;
+        return unwatchedUntil != null
+                && time.isBefore(unwatchedUntil.plus(StoppedPod.INEXACT))
+                && exit.mayBeRequested()
+                && last.lifecycle().container(name).restartsAfter(exit);
     }
 
     private boolean isSoonAfter(@Nullable Instant decision, Instant end) {

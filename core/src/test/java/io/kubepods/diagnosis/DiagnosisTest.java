@@ -2,10 +2,14 @@ package io.kubepods.diagnosis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.kubelet.Pod;
 import io.kubepods.termination.Termination;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,7 +61,9 @@ class DiagnosisTest {
         List<Termination> ends = List.of(FactsText.end("cause=" + cause + ", time=" + secondsAgo));
         assertEquals(
                 severity,
-                Ends.summarize(ends, FactsText.NOW, end -> since).get(0).severity());
+                Ends.summarize(ends, FactsText.NOW, end -> since, Assertions::fail)
+                        .get(0)
+                        .severity());
     }
 
     @Test
@@ -67,8 +73,29 @@ class DiagnosisTest {
                 .toList();
         assertEquals(
                 List.of("failed with exit code 1 (2 times, last 1 min ago)", "failed with exit code 2 (1 min ago)"),
-                Ends.summarize(ends, FactsText.NOW, end -> Ends.Since.DOWN).stream()
+                Ends.summarize(ends, FactsText.NOW, end -> Ends.Since.DOWN, Assertions::fail).stream()
                         .map(each -> ProblemLine.title(each, FactsText.NOW))
                         .toList());
+    }
+
+    @Test
+    void aCheckWithABugIsNotChecked() {
+        Check broken = new Check() {
+            @Override
+            public Kind kind() {
+                return new Kind("broken", Scope.POD, "", "");
+            }
+
+            @Override
+            public Result run(Facts facts) {
+                throw new ArithmeticException();
+            }
+        };
+        List<RuntimeException> bugs = new ArrayList<>();
+        Pod pod = new Pod("uid", "shop", "web", Map.of(), Pod.Info.UNKNOWN);
+        assertEquals(
+                new Check.Result(null, "broken (please report this bug: ArithmeticException)"),
+                Diagnosis.run(broken, Facts.ofSpec(FactsText.NOW, null, pod), bugs::add));
+        assertEquals(1, bugs.size());
     }
 }

@@ -6,7 +6,18 @@ import static java.util.Objects.requireNonNullElse;
 import io.kubepods.agent.pods.PodEvents.PodEvent;
 import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.ends.Evicted;
+import io.kubepods.diagnosis.checks.ends.Exited;
+import io.kubepods.diagnosis.checks.ends.Failed;
+import io.kubepods.diagnosis.checks.ends.GracePeriodExceeded;
+import io.kubepods.diagnosis.checks.ends.Killed;
+import io.kubepods.diagnosis.checks.ends.NodeOomKilled;
+import io.kubepods.diagnosis.checks.ends.OomHandlerKilled;
+import io.kubepods.diagnosis.checks.ends.OomKilled;
 import io.kubepods.diagnosis.checks.ends.ProbeFailed;
+import io.kubepods.diagnosis.checks.ends.StoppedForCgroupDrivers;
+import io.kubepods.diagnosis.checks.memory.MemoryGrows;
+import io.kubepods.diagnosis.checks.runtime.HeapFull;
 import io.kubepods.diagnosis.checks.storage.LastDiskUse;
 import io.kubepods.growth.Forecast;
 import io.kubepods.kubelet.Pod;
@@ -105,11 +116,11 @@ public final class VerdictEvents {
     /** Returns null if the pod's status and the kubelet's Events say as much. */
     private static @Nullable String reason(Termination end, Problem problem, boolean hasDiskUse) {
         return switch (problem.id()) {
-            case "oom_killed", "node_oom_killed" -> null;
-            case "oom_handler_killed" -> "OOMHandlerKill";
-            case "stopped_for_cgroup_drivers" -> "CgroupDriversDiffer";
-            case "grace_period_exceeded" -> "KilledAfterGracePeriod";
-            case "evicted" -> end.shortage() != null || hasDiskUse ? "EvictionCause" : null;
+            case OomKilled.ID, NodeOomKilled.ID -> null;
+            case OomHandlerKilled.ID -> "OOMHandlerKill";
+            case StoppedForCgroupDrivers.ID -> "CgroupDriversDiffer";
+            case GracePeriodExceeded.ID -> "KilledAfterGracePeriod";
+            case Evicted.ID -> end.shortage() != null || hasDiskUse ? "EvictionCause" : null;
             default -> knowsCause(end, problem) ? "ExitCause" : null;
         };
     }
@@ -119,11 +130,11 @@ public final class VerdictEvents {
                 .flatMap(each -> Stream.ofNullable(each.exit()))
                 .anyMatch(exit -> exit.isOomKilled());
         boolean hadFullHeap =
-                problem.before().stream().anyMatch(each -> each.id().equals("heap_full"));
+                problem.before().stream().anyMatch(each -> each.id().equals(HeapFull.ID));
         return switch (problem.id()) {
             case ProbeFailed.ID -> ProbeFailed.slowness(problem.before()).isPresent() || hadOomKillInStatus;
-            case "error" -> problem.suspicion() != null || hadFullHeap || hadOomKillInStatus;
-            case "killed", "exited" -> hadFullHeap || hadOomKillInStatus;
+            case Failed.ID -> problem.suspicion() != null || hadFullHeap || hadOomKillInStatus;
+            case Killed.ID, Exited.ID -> hadFullHeap || hadOomKillInStatus;
             default -> false;
         };
     }
@@ -156,7 +167,7 @@ public final class VerdictEvents {
     private boolean reportLeak(NodeModel model, ContainerState container, Instant now) {
         return PodReporter.problems(model, container.pod(), now).stream()
                 .filter(each ->
-                        each.id().equals("memory_grows") && container.name().equals(each.container()))
+                        each.id().equals(MemoryGrows.ID) && container.name().equals(each.container()))
                 .allMatch(problem -> events.offer(new PodEvent(
                         now,
                         container.pod().namespace(),

@@ -34,13 +34,17 @@ public final class KubernetesJson {
     private static final Logger log = LoggerFactory.getLogger(KubernetesJson.class);
     private static final int SHOWN = 60;
 
+    /** The parser holds a whole text in memory. The API server accepts no object above 3 MiB. */
+    private static final int MAX_TOKEN = 4 << 20;
+
     /**
      * Accepts all that the API server does. The managedFields of a pod can have names of any length, nested up to 10,000 deep. With
      * Jackson's defaults, one such pod would make the whole list unreadable.
      */
     public static final StreamReadConstraints CONSTRAINTS = StreamReadConstraints.builder()
-            .maxNameLength(Integer.MAX_VALUE)
-            .maxNumberLength(Integer.MAX_VALUE)
+            .maxNameLength(MAX_TOKEN)
+            .maxNumberLength(MAX_TOKEN)
+            .maxStringLength(MAX_TOKEN)
             .maxNestingDepth(10_100)
             .build();
 

@@ -3,6 +3,8 @@ package io.kubepods.agent.metrics;
 import io.kubepods.agent.exposition.MetricSource;
 import io.kubepods.agent.exposition.Scrape;
 import io.kubepods.agent.exposition.Table;
+import io.kubepods.diagnosis.Catalogue;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.node.ContainerState;
 import io.kubepods.node.Extra;
 import io.kubepods.node.NodeState;
@@ -32,8 +34,6 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class NodeMetrics implements MetricSource {
-    private static final Set<String> OF_NETWORK = Set.of("listen_overflows", "retransmissions");
-
     private final NodeSampler sampler;
     private final Table<ContainerState> containers;
     private final AdviceFamilies advice;
@@ -137,7 +137,9 @@ public final class NodeMetrics implements MetricSource {
         List<OngoingProblem> all = sampler.problems();
         return readsNetwork()
                 ? all
-                : all.stream().filter(each -> !OF_NETWORK.contains(each.id())).toList();
+                : all.stream()
+                        .filter(each -> !Catalogue.has(each.id(), Trait.OF_NETWORK))
+                        .toList();
     }
 
     private Set<Extra> extras(Scrape scrape) {

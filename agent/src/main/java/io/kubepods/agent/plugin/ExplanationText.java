@@ -4,8 +4,9 @@ import static io.kubepods.diagnosis.HumanUnits.count;
 
 import io.kubepods.agent.plugin.answers.Explanation;
 import io.kubepods.agent.plugin.answers.Explanation.Replica;
-import io.kubepods.agent.plugin.evidence.Events;
-import io.kubepods.agent.plugin.evidence.PluginKind;
+import io.kubepods.agent.plugin.evidence.TemplateDifference;
+import io.kubepods.agent.plugin.evidence.WorkloadProblems;
+import io.kubepods.agent.plugin.objects.Events;
 import io.kubepods.agent.view.AdviceText;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.ProblemText;
@@ -34,7 +35,8 @@ record ExplanationText(Terminal terminal, boolean isWide, int columns, String co
         List<Replica> pods = explanation.pods();
         // A failed Job or rollout follows from the problems of its pods.
         boolean isConsequence = pods.stream().anyMatch(pod -> !pod.problems().isEmpty())
-                && explanation.problems().stream().allMatch(each -> each.id().equals(PluginKind.WORKLOAD_FAILED.id()));
+                && explanation.problems().stream()
+                        .allMatch(each -> each.id().equals(WorkloadProblems.WORKLOAD_FAILED.id()));
         if (!isConsequence && (!explanation.problems().isEmpty() || pods.isEmpty())) {
             terminal.problems(ofWorkload(text, explanation));
         }
@@ -89,7 +91,7 @@ record ExplanationText(Terminal terminal, boolean isWide, int columns, String co
     /** The agent knows only the pod's values. Its block could lower those of the template, or change the ratio that an autoscaler keeps. */
     private static List<String> block(Replica pod, PodReport.Recommended advice) {
         boolean differs = Stream.concat(pod.problems().stream(), pod.notes().stream())
-                .anyMatch(each -> each.id().equals(PluginKind.DIFFERS_FROM_TEMPLATE.id())
+                .anyMatch(each -> each.id().equals(TemplateDifference.DIFFERS_FROM_TEMPLATE.id())
                         && advice.container().equals(each.container()));
         if (!differs) {
             return AdviceText.block(advice);

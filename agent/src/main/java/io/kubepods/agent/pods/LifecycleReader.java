@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** Reads what makes the kubelet stop and restart the containers of a pod. */
-final class LifecycleReader {
+public final class LifecycleReader {
     private LifecycleReader() {}
 
     static Lifecycle read(JsonNode pod) {
@@ -53,7 +53,7 @@ final class LifecycleReader {
                 ReadinessReader.read(pod));
     }
 
-    private static Lifecycle.Probe probe(String container, String type, JsonNode probe) {
+    public static Lifecycle.Probe probe(String container, String type, JsonNode probe) {
         int timeout = probe.path("timeoutSeconds").asInt(1);
         int delay = probe.path("initialDelaySeconds").asInt(0);
         int period = probe.path("periodSeconds").asInt(10);

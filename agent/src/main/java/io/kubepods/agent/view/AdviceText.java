@@ -97,7 +97,7 @@ public final class AdviceText {
     }
 
     static String reason(Setting setting) {
-        return setting.is(Change.LOWER) && isKept(setting) ? "may be too high" : Sentences.of(setting.reason());
+        return setting.is(Change.LOWER) && isKept(setting) ? "may be too high" : setting.reason();
     }
 
     static String observed(Container container) {
@@ -110,9 +110,7 @@ public final class AdviceText {
     }
 
     static List<String> notes(Container container, Code<Change> change) {
-        return change.is(Change.RAISE)
-                ? container.notes().stream().map(Sentences::of).toList()
-                : List.of();
+        return change.is(Change.RAISE) ? container.notes() : List.of();
     }
 
     /** Says how full the node would be with the recommended requests; "" if that is unknown or nothing changes. */
@@ -184,7 +182,7 @@ public final class AdviceText {
 
     static List<String> remarks(PodReport.Recommended container) {
         List<String> lines = new ArrayList<>();
-        container.notes().forEach(note -> lines.add(Sentences.of(note)));
+        lines.addAll(container.notes());
         if (container.settings().stream().anyMatch(each -> each.is(Change.LOWER) && isKept(each))) {
             lines.add(LOWER_VALUES);
         }

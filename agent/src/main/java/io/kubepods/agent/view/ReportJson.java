@@ -1,5 +1,7 @@
 package io.kubepods.agent.view;
 
+import static io.kubepods.agent.kube.KubernetesJson.text;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -10,26 +12,18 @@ import io.kubepods.agent.text.SafeText;
 import io.kubepods.json.Code;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodReport;
-import io.kubepods.report.Reason;
 import io.kubepods.report.TerminationReport;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.stream.Collectors;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.JsonParser;
 import tools.jackson.core.StreamWriteFeature;
-import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
-import tools.jackson.databind.SerializationContext;
-import tools.jackson.databind.ValueDeserializer;
-import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 import tools.jackson.dataformat.yaml.YAMLWriteFeature;
 
-/** Writes reports as JSON and reads them back. Unknown values are left out, and reasons are sentences. */
+/** Writes reports as JSON and reads them back. Unknown values are left out. */
 public final class ReportJson {
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
@@ -44,7 +38,6 @@ public final class ReportJson {
             .addMixIn(PodReport.Qos.class, QosFields.class)
             .addMixIn(IncidentReport.class, DroppedField.class)
             .addMixIn(TerminationReport.class, DroppedField.class)
-            .addModule(reasons())
             .build();
 
     interface PodFields {
@@ -108,21 +101,5 @@ public final class ReportJson {
     /** Ignores unknown fields. Throws a {@code JacksonException} if the text is not such a report. */
     public static <T extends Record> T read(String json, Class<T> type) {
         return MAPPER.readValue(json, type);
-    }
-
-    private static SimpleModule reasons() {
-        return new SimpleModule()
-                .addSerializer(Reason.class, new ValueSerializer<Object>() {
-                    @Override
-                    public void serialize(Object reason, JsonGenerator out, SerializationContext context) {
-                        out.writeString(Sentences.of((Reason<?>) reason));
-                    }
-                })
-                .addDeserializer(Reason.class, new ValueDeserializer<Reason<?>>() {
-                    @Override
-                    public Reason<?> deserialize(JsonParser in, DeserializationContext context) {
-                        return new Reason.Quoted<>(context.readValue(in, String.class));
-                    }
-                });
     }
 }

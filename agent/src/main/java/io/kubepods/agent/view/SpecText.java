@@ -3,7 +3,6 @@ package io.kubepods.agent.view;
 import io.kubepods.audit.Audit;
 import io.kubepods.kubelet.Resize;
 import io.kubepods.report.PodReport;
-import io.kubepods.report.Reason;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,10 +35,10 @@ public final class SpecText {
     private void spec(PodReport pod) {
         PodReport.Qos qos = pod.qos();
         if (pod.specUnknown() != null) {
-            line(Sentences.of(pod.specUnknown()));
+            line(pod.specUnknown());
         }
         if (qos.why() != null) {
-            line(Sentences.of(qos.why()));
+            line(qos.why());
         }
         mismatch(qos.computed(), qos.status(), "The API server reports QoS class");
         mismatch(qos.computed(), qos.directory(), "The pod's cgroup belongs to QoS class");
@@ -63,7 +62,7 @@ public final class SpecText {
             line("Container " + container.container());
             files(container.files());
             if (container.oomScoreAdj() != null) {
-                line("  oom_score_adj " + Sentences.of(container.oomScoreAdj()));
+                line("  oom_score_adj " + container.oomScoreAdj());
             }
             if (container.oomRank() != null) {
                 line("  When the node is out of memory: killed as number " + container.oomRank() + " of "
@@ -107,8 +106,8 @@ public final class SpecText {
         return file.verdict().is(Audit.Verdict.DRIFT) || file.verdict().is(Audit.Verdict.DIFFERS);
     }
 
-    private static String dash(@Nullable Reason<?> reason) {
-        return reason == null ? "-" : Sentences.of(reason);
+    private static String dash(@Nullable String reason) {
+        return reason == null ? "-" : reason;
     }
 
     private void line(String line) {

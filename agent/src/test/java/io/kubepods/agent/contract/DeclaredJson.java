@@ -2,7 +2,6 @@ package io.kubepods.agent.contract;
 
 import io.kubepods.agent.view.ReportJson;
 import io.kubepods.json.Code;
-import io.kubepods.report.Reason;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -33,7 +32,6 @@ final class DeclaredJson {
             Map.entry(int[].class, new int[] {1}),
             Map.entry(long[].class, new long[] {1}),
             Map.entry(Instant.class, Instant.EPOCH),
-            Map.entry(Reason.class, new Reason.Quoted<>("*")),
             Map.entry(JsonNode.class, JsonMapper.shared().createObjectNode()));
 
     /** The value that each enum has in the current report. */

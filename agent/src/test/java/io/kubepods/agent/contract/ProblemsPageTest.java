@@ -1,7 +1,7 @@
 package io.kubepods.agent.contract;
 
 import io.kubepods.GoldenFile;
-import io.kubepods.agent.plugin.evidence.PluginKind;
+import io.kubepods.agent.plugin.evidence.PluginCatalogue;
 import io.kubepods.diagnosis.Catalogue;
 import io.kubepods.diagnosis.Check;
 import java.io.IOException;
@@ -38,9 +38,7 @@ class ProblemsPageTest {
                 HEAD
                         + section("Why it ended", kinds.stream().filter(kind -> kind.scope() == Check.Scope.END))
                         + section("What is wrong now", kinds.stream().filter(kind -> kind.scope() != Check.Scope.END))
-                        + section(
-                                "What only the plugin finds",
-                                Stream.of(PluginKind.values()).map(PluginKind::kind)));
+                        + section("What only the plugin finds", PluginCatalogue.KINDS.stream()));
     }
 
     private static String section(String title, Stream<Check.Kind> kinds) {

@@ -159,4 +159,32 @@ class PluginEvidenceTest {
         addEvent("Pod", "web-0", "reason: Killing, message: Container app failed liveness probe");
         cluster.run("top").has("web-0/app .* killed because its liveness");
     }
+
+    @Test
+    void aProbeMayHaveTheHighestNumbers() throws IOException {
+        cluster.addPod(
+                "web",
+                "web-0",
+                "oak",
+                "containers: [{name: app, livenessProbe: {periodSeconds: 2147483647, failureThreshold: 2147483647}}]");
+        cluster.addAgent("oak", Map.of("/api/v1/oom", "incidents: []", "/api/v1/terminations", """
+                terminations: [{time: '%s', namespace: shop, pod: web-0, podUid: u, cause: error, sentence: It failed.,
+                  containers: [{container: app, containerId: a, startedAt: %s, ended: true, exit: {code: 1, reason: Error}}]}]
+                """.formatted(
+                        Instant.now(), LONG_AGO)));
+        addEvent("Pod", "web-0", "reason: Unhealthy, message: 'Liveness probe failed: connection refused'");
+        addEvent("Pod", "web-0", "reason: Killing, message: Container app failed liveness probe");
+        cluster.run("incidents -A").exits(0).has("killed because its liveness probe failed");
+    }
+
+    @Test
+    void manyDeletedPodsTakeFewRequests() throws IOException {
+        cluster.add("{kind: Job, metadata: {namespace: shop, name: batch}}");
+        cluster.addAgent("oak", Map.of("/api/v1/oom", "incidents: []", "/api/v1/terminations", "terminations: []"));
+        for (int i = 0; i < 100; i++) {
+            addEvent("Pod", "batch-" + i + "-bcdfg", "reason: Started, source: {component: kubelet, host: oak}");
+        }
+        cluster.run("explain job/batch").exits(0);
+        assertEquals(2, cluster.asked.size());
+    }
 }

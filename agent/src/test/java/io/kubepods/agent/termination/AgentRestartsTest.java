@@ -4,6 +4,7 @@ import static io.kubepods.PlainNode.containerPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +76,36 @@ class AgentRestartsTest extends EndsNode {
         installAgent();
         end("generation: " + generation, spec("image", 2), restartedAfter(code));
         assertEquals(causes, causes());
+    }
+
+    @Test
+    void aKillThatAFirstAgentWatchesCountsInAnEditedPod() {
+        installAgent();
+        show("generation: 2", spec("image", 2), mains(running("main", 1)));
+        ticks(30);
+        end("generation: 2", spec("image", 2), restartedAfter(137));
+        assertEquals("killed", causes());
+    }
+
+    @Test
+    void aNewImageDoesNotHideAnOldCrash() throws IOException {
+        runFirstVersion("image");
+        agent.stop();
+        pods.put(pod(1, "", spec("image", 2), restartedAfter(1)));
+        node.clock.advanceSeconds(350);
+        startAgent();
+        ticks(15);
+        assertEquals("error", causes());
+    }
+
+    @Test
+    void damageInTheInstancesCostsNoRecord() throws IOException {
+        end("", ALWAYS, restartedAfter(1));
+        agent.stop();
+        pods.put(pod(1, "", ALWAYS, mains(running("main", 2))));
+        Files.writeString(stateFile, Files.readString(stateFile).replace("resizeWaits", "damaged"));
+        startAgent();
+        assertEquals(1, counted());
     }
 
     /** The kubelet removes a dead container from the status soon after the next one has started. */

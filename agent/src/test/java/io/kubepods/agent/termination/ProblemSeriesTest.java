@@ -10,7 +10,6 @@ import io.kubepods.agent.pods.ApiPods;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.reporter.ProblemTracker;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -120,21 +119,17 @@ class ProblemSeriesTest extends EndsNode {
         run(2);
         use(1_000, containerPath(1, 1), containerPath(2, 2));
         ticks(2);
-        List<RuntimeException> failures = new ArrayList<>();
-        ProblemTracker tracker = new ProblemTracker(
-                sampler::pod,
-                pod -> {
-                    if (pod.name().equals("p1")) {
-                        throw new IllegalStateException("a bug");
-                    }
-                },
-                failures::add);
+        ProblemTracker tracker = new ProblemTracker(sampler::pod, pod -> {
+            if (pod.name().equals("p1")) {
+                throw new IllegalStateException("a bug");
+            }
+        });
         assertEquals(
                 List.of("p2"),
                 sampler.sample(model -> tracker.update(model, List.of(), List.of(), now(), nanos())).stream()
                         .map(each -> each.pod())
                         .toList());
-        assertEquals(1, failures.size());
+        assertEquals(1, sampler.checkFailures().count());
     }
 
     /** Returns the label values of each series. */

@@ -10,6 +10,7 @@ import io.kubepods.advice.Basis;
 import io.kubepods.advice.Basis.Kind;
 import io.kubepods.agent.support.PodsFileScenario;
 import io.kubepods.report.AdviceReport;
+import io.kubepods.reporter.AdviceSentences;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;

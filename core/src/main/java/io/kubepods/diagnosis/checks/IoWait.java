@@ -8,6 +8,7 @@ import static io.kubepods.diagnosis.HumanUnits.percent;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.host.Host;
 import io.kubepods.node.Measurements;
 import java.util.ArrayList;
@@ -22,11 +23,12 @@ public final class IoWait implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "io_wait",
-                Scope.RUNNING_CONTAINER,
-                "In at least 10 % of the last minute, all tasks of the container waited for I/O. If it lacks memory for its files, that is reported instead."
-                        + " A pod or system service is named if it causes two thirds of the load of a busy disk that the pod uses.",
-                "Look at the latency of its volumes, and at other pods that use the same disks.");
+                        "io_wait",
+                        Scope.RUNNING_CONTAINER,
+                        "In at least 10 % of the last minute, all tasks of the container waited for I/O. If it lacks memory for its files, that is reported instead."
+                                + " A pod or system service is named if it causes two thirds of the load of a busy disk that the pod uses.",
+                        "Look at the latency of its volumes, and at other pods that use the same disks.")
+                .with(Trait.SLOWS_PROGRAM);
     }
 
     @Override

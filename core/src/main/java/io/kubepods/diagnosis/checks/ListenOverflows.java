@@ -5,16 +5,18 @@ import static io.kubepods.diagnosis.HumanUnits.count;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 
 public final class ListenOverflows implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "listen_overflows",
-                Scope.POD,
-                "The kernel dropped attempts to connect, because the program did not accept connections fast enough. This is only a note unless one"
-                        + " of them is known to be of the last hour.",
-                "Let the program accept connections in a thread of its own, raise its backlog, or start more replicas.");
+                        "listen_overflows",
+                        Scope.POD,
+                        "The kernel dropped attempts to connect, because the program did not accept connections fast enough. This is only a note unless one"
+                                + " of them is known to be of the last hour.",
+                        "Let the program accept connections in a thread of its own, raise its backlog, or start more replicas.")
+                .with(Trait.SLOWS_PROGRAM, Trait.OF_NETWORK);
     }
 
     @Override

@@ -5,6 +5,7 @@ import static io.kubepods.diagnosis.HumanUnits.duration;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.kubelet.Unready;
 import java.time.Duration;
 
@@ -15,11 +16,12 @@ public final class NotReady implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                ID,
-                Scope.POD_AND_CONTAINERS,
-                "A running container is not ready, so Services send the pod no traffic. A new container first gets the time that its probes"
-                        + " allow, and at least 30 s. A readiness gate gets two minutes.",
-                "The plugin shows the probe's answer or the gate.");
+                        ID,
+                        Scope.POD_AND_CONTAINERS,
+                        "A running container is not ready, so Services send the pod no traffic. A new container first gets the time that its probes"
+                                + " allow, and at least 30 s. A readiness gate gets two minutes.",
+                        "The plugin shows the probe's answer or the gate.")
+                .with(Trait.OF_STATUS);
     }
 
     @Override

@@ -5,22 +5,27 @@ import static io.kubepods.diagnosis.HumanUnits.duration;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.Unready;
 import java.time.Duration;
 import java.util.Objects;
 
 public final class NotRunning implements Check {
+    /** The plugin's id for the same problem. */
+    public static final String NOT_STARTED = "not_started";
+
     private static final String FIX = "The pod's Events say what it waits for.";
 
     @Override
     public Kind kind() {
         return new Kind(
-                "not_running",
-                Scope.CONTAINER,
-                "A container waits because of an error, or for more than two minutes. The plugin reports this as `not_started`. A note if"
-                        + " a main container only has no cgroup, has not succeeded, and the agent knows of no abnormal end.",
-                FIX);
+                        "not_running",
+                        Scope.CONTAINER,
+                        "A container waits because of an error, or for more than two minutes. The plugin reports this as `not_started`. A note if"
+                                + " a main container only has no cgroup, has not succeeded, and the agent knows of no abnormal end.",
+                        FIX)
+                .with(Trait.OF_STATUS, Trait.FOLLOWS_TERMINATION);
     }
 
     @Override

@@ -3,14 +3,18 @@ package io.kubepods.diagnosis.checks;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.kubelet.Resize;
 
 public final class ResizeInfeasible implements Check {
+    public static final String ID = "resize_infeasible";
+
     private static final String FIX = "Undo the resize, or replace the pod.";
 
     @Override
     public Kind kind() {
-        return new Kind("resize_infeasible", Scope.POD, "The kubelet has rejected a resize of the pod for good.", FIX);
+        return new Kind(ID, Scope.POD, "The kubelet has rejected a resize of the pod for good.", FIX)
+                .with(Trait.OF_SPEC);
     }
 
     @Override

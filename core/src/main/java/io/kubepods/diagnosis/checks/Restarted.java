@@ -3,17 +3,21 @@ package io.kubepods.diagnosis.checks;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.kubelet.Pod;
 import java.util.Objects;
 
 public final class Restarted implements Check {
+    public static final String ID = "restarted";
+
     @Override
     public Kind kind() {
         return new Kind(
-                "restarted",
-                Scope.CONTAINER,
-                "A note: the container was restarted, but the agent knows of no abnormal end. Its spec may have changed.",
-                "`kubectl logs --previous` has the log of the last instance.");
+                        ID,
+                        Scope.CONTAINER,
+                        "A note: the container was restarted, but the agent knows of no abnormal end. Its spec may have changed.",
+                        "`kubectl logs --previous` has the log of the last instance.")
+                .with(Trait.FOLLOWS_TERMINATION);
     }
 
     @Override

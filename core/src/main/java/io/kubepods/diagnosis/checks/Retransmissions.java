@@ -5,6 +5,7 @@ import static io.kubepods.diagnosis.HumanUnits.percent;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 
 public final class Retransmissions implements Check {
     private static final long MANY_SEGMENTS = 1_000;
@@ -13,10 +14,11 @@ public final class Retransmissions implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "retransmissions",
-                Scope.POD,
-                "Since it started, the pod has sent at least 1,000 TCP segments again, and at least 2 % of all. Attempts to connect do not count.",
-                "Look for lost packets on the way to its clients and servers.");
+                        "retransmissions",
+                        Scope.POD,
+                        "Since it started, the pod has sent at least 1,000 TCP segments again, and at least 2 % of all. Attempts to connect do not count.",
+                        "Look for lost packets on the way to its clients and servers.")
+                .with(Trait.SLOWS_PROGRAM, Trait.OF_NETWORK);
     }
 
     @Override

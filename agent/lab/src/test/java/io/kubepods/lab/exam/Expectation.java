@@ -61,6 +61,9 @@ public record Expectation(
     }
 
     private static List<String> patterns(JsonNode card, String field) {
+        if (card.has(field) && !card.get(field).isArray()) {
+            throw new IllegalArgumentException(field + " must be a list: " + card);
+        }
         return card.path(field)
                 .valueStream()
                 .map(each -> Pattern.compile(each.asString()).pattern())
@@ -102,7 +105,9 @@ public record Expectation(
 
     public boolean isMissedBy(Answer answer) {
         return answer.problems == null
-                || (!problem.isEmpty() && answer.problems.stream().noneMatch(this::isExpected));
+                || (problem.isEmpty()
+                        ? !answer.problems.isEmpty()
+                        : answer.problems.stream().noneMatch(this::isExpected));
     }
 
     private List<String> missing(List<Problem> found, String text) {

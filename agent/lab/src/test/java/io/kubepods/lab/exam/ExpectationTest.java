@@ -61,7 +61,10 @@ class ExpectationTest {
 
     @Test
     void aTypoIsRefused() {
-        for (String file : List.of(FILE.replace("facts", "fact"), FILE.replace("{serve 500:", "{serve 501:"))) {
+        for (String file : List.of(
+                FILE.replace("facts", "fact"),
+                FILE.replace("[its log]", "its log"),
+                FILE.replace("{serve 500:", "{serve 501:"))) {
             assertThrows(IllegalArgumentException.class, () -> Trouble.parse("calm", "liveness", file));
         }
     }

@@ -78,7 +78,9 @@ public record Trouble(
     static Trouble parse(String wave, String name, String text) {
         String[] parts = text.split("(?m)^---\n", 2);
         JsonNode card = YAML.readTree(parts[0]);
-        if (!FIELDS.containsAll(card.propertyNames())) {
+        if (!FIELDS.containsAll(card.propertyNames())
+                || !Set.of("change", "until", "meanwhile")
+                        .containsAll(card.path("twin").propertyNames())) {
             throw new IllegalArgumentException(name + " has an unknown field: " + card.propertyNames());
         }
         List<ObjectNode> objects = objects(parts[1]);

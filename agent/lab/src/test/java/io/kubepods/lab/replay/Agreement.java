@@ -56,6 +56,7 @@ final class Agreement {
     private final Map<List<String>, Instant> explained = new HashMap<>();
 
     private int checkedEvents;
+    private String summary = "";
     private List<Object> lastState = List.of();
     private Instant lastAskedAt = Instant.EPOCH;
 
@@ -87,12 +88,29 @@ final class Agreement {
             lastAskedAt = now;
             TopReport top = TopReport.of(variant.collector.collect(selection, TROUBLE, ALL_ROWS), TROUBLE, ALL_ROWS);
             Incidents incidents = Incidents.of(variant.collector.collect(selection, Instant.EPOCH), Instant.EPOCH);
+            summary = "top: "
+                    + distinct(top.containers().stream()
+                            .flatMap(row -> row.container().problems().stream())
+                            .map(Problem::id))
+                    + ", incidents: "
+                    + distinct(incidents.incidents().stream()
+                            .map(each -> each.problems().get(0).id()))
+                    + ", metric: " + distinct(series.stream().map(OngoingProblem::id)) + "\n";
             for (Replica pod : pods) {
                 compareTop(pod, top, found);
                 compareIncidents(pod, incidents, found);
             }
         }
         return found;
+    }
+
+    /** For the golden file, because a source that says nothing contradicts nothing. */
+    String summary() {
+        return summary;
+    }
+
+    private static List<String> distinct(Stream<String> ids) {
+        return ids.distinct().sorted().toList();
     }
 
     private static Stream<Problem> verdicts(Replica pod) {

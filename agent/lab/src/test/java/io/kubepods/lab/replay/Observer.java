@@ -38,6 +38,7 @@ final class Observer {
     private @Nullable Instant happenedAt;
     private @Nullable Instant rightAt;
     private boolean isRemoved;
+    private int answers;
     private Grade lastGrade = new Grade(Grade.Mark.SILENT, List.of("was never asked"));
     private Supplier<String> lastText = () -> "";
 
@@ -76,6 +77,7 @@ final class Observer {
                 .toList();
         grade(new Expectation.Answer(problems, () -> PluginTexts.of(explanation, now)));
         if (variant.agent.isRunning()) {
+            answers++;
             agreement.contradictions(explanation, now).forEach(this::add);
             records.update(variant, trouble.name(), now).forEach(this::add);
         }
@@ -92,8 +94,8 @@ final class Observer {
         } else if (lastGrade.mark() == Grade.Mark.RIGHT && happenedAt != null) {
             rightAt = Objects.requireNonNullElse(rightAt, clock.instant());
             lastText = answer.text();
-        } else if (rightAt != null && variant.isCalm() && trouble.expected().isMissedBy(answer)) {
-            add("stops reporting the problem"); // a fact may get lost, because the kubelet removes old containers
+        } else if (rightAt != null && variant.isPlain() && trouble.expected().isMissedBy(answer)) {
+            add("is no longer right"); // a fact may get lost, because the kubelet removes old containers
         }
     }
 
@@ -101,12 +103,14 @@ final class Observer {
         faults.putIfAbsent(fault, clock.instant());
     }
 
-    /** Call after the replay. A seeded variant may know less than the calm one, so it has no deadline. */
-    List<String> faults(Observer calm) {
+    /** Call after the replay. A seeded variant may know less than the plain one, so it has no deadline. */
+    List<String> faults(Observer plain) {
         List<String> all = new ArrayList<>();
         faults.forEach((fault, time) -> all.add(after(time) + ", " + fault));
-        if (!variant.isCalm()) {
-            all.addAll(records.differencesTo(calm.records, variant.downtimes));
+        if (answers == 0) {
+            all.add("never gets an answer with the agent");
+        } else if (!variant.isPlain()) {
+            all.addAll(records.differencesTo(plain.records, variant.downtimes));
         } else if (happenedAt == null) {
             all.add("has not happened in the recording");
         } else if (rightAt == null) {
@@ -130,13 +134,13 @@ final class Observer {
         return trouble.name() + " (" + variant + ")";
     }
 
-    /** Returns the last right answer, and the agent's first Event. */
+    /** Returns the last right answer, what the other sources said last, and the agent's first Event. */
     String text() {
         String events = variant.agent.events.stream()
                 .filter(event -> event.namespace().equals(trouble.name()))
                 .map(event -> "Event " + event.reason() + ": " + event.message() + "\n")
                 .findFirst()
                 .orElse("");
-        return "=== " + trouble.name() + "\n" + lastText.get().strip() + "\n" + events + "\n";
+        return "=== " + trouble.name() + "\n" + lastText.get().strip() + "\n" + agreement.summary() + events + "\n";
     }
 }

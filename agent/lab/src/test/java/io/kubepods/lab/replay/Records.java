@@ -70,21 +70,21 @@ final class Records {
         return faults;
     }
 
-    List<String> differencesTo(Records calm, List<Variant.Downtime> downtimes) {
+    List<String> differencesTo(Records plain, List<Variant.Downtime> downtimes) {
         List<String> faults = new ArrayList<>();
         ever.forEach((key, end) -> {
-            Termination same = calm.ever.get(key);
-            if (same == null && calm.hadTimeSince(this, key)) {
-                faults.add("records " + text(end) + ", which the calm agent does not");
+            Termination same = plain.ever.get(key);
+            if (same == null && plain.hadTimeSince(this, key)) {
+                faults.add("records " + text(end) + ", which the plain agent does not");
             } else if (same != null && same.cause() != end.cause() && end.cause() != TerminationCause.UNKNOWN) {
                 faults.add(
                         "records " + text(end) + " instead of " + same.cause().label());
             }
         });
-        calm.ever.forEach((key, end) -> {
+        plain.ever.forEach((key, end) -> {
             if (!ever.containsKey(key)
-                    && hadTimeSince(calm, key)
-                    && (listedPods.toString().contains(key) || !mayHaveMissed(calm, key, downtimes))) {
+                    && hadTimeSince(plain, key)
+                    && (listedPods.toString().contains(key) || !mayHaveMissed(plain, key, downtimes))) {
                 faults.add("never records " + text(end));
             }
         });
@@ -92,9 +92,9 @@ final class Records {
     }
 
     /** True if the termination happened while this agent was down, or if the agent was killed before it could examine it. */
-    private static boolean mayHaveMissed(Records calm, String key, List<Variant.Downtime> downtimes) {
-        Instant time = Objects.requireNonNull(calm.ever.get(key)).time();
-        Instant examined = calm.foundAt.getOrDefault(key, time).plus(TIME_TO_RECORD);
+    private static boolean mayHaveMissed(Records plain, String key, List<Variant.Downtime> downtimes) {
+        Instant time = Objects.requireNonNull(plain.ever.get(key)).time();
+        Instant examined = plain.foundAt.getOrDefault(key, time).plus(TIME_TO_RECORD);
         return downtimes.stream()
                 .anyMatch(each -> each.to().plus(ROUNDING).isAfter(time)
                         && each.from().isBefore(each.isCrash() ? examined : time.plus(ROUNDING)));

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.MissingNode;
 final class Replay implements AutoCloseable {
     private static final int ASK_INTERVAL = 5_000;
 
-    /** @param texts the last answers of the calm variant */
+    /** @param texts the last answers of the plain variant */
     record Result(List<String> faults, String texts) {}
 
     private final List<String> faults = new ArrayList<>();
@@ -30,7 +30,7 @@ final class Replay implements AutoCloseable {
     private final SimulatedNode node;
     private final RecordedFiles files;
     private final List<Variant> variants = new ArrayList<>();
-    /** By the name of a trouble, one for each variant. The calm one is the first. */
+    /** By the name of a trouble, one for each variant. The plain one is the first. */
     private final Map<String, List<Observer>> observers = new TreeMap<>();
 
     private Replay(Recording recording, Map<String, Trouble> troubles, List<Long> seeds, Path directory)

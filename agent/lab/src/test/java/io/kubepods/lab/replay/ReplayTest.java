@@ -69,7 +69,7 @@ class ReplayTest {
         assertTrue(bytes < MAX_BYTES, "The recordings have " + bytes + " bytes.");
     }
 
-    /** Returns the texts of the calm variant. */
+    /** Returns the texts of the plain variant. */
     private String replay(List<Long> seeds) throws IOException {
         List<Replay.Result> results = Recording.all().parallelStream()
                 .filter(recording -> ONLY.isEmpty() || recording.name().matches(ONLY))

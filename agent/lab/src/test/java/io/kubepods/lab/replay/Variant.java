@@ -41,7 +41,7 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One agent and its API server during a replay. The calm variant does what the exam's agent did. A seeded one restarts its agent again and
+ * One agent and its API server during a replay. The plain variant does what the exam's agent did. A seeded one restarts its agent again and
  * again, and delays the updates of pods and Events. Times are monotonic, in milliseconds.
  */
 final class Variant implements AutoCloseable {
@@ -83,7 +83,7 @@ final class Variant implements AutoCloseable {
 
     record Downtime(Instant from, Instant to, boolean isCrash) {}
 
-    /** @param seed null for the calm variant */
+    /** @param seed null for the plain variant */
     Variant(SimulatedNode node, RecordedFiles files, @Nullable Long seed) {
         this.seed = seed;
         this.node = node;
@@ -111,10 +111,10 @@ final class Variant implements AutoCloseable {
     }
 
     private Delay delay() {
-        return new Delay(random, isCalm() ? 0 : random.nextInt(LONGEST_DELAY));
+        return new Delay(random, isPlain() ? 0 : random.nextInt(LONGEST_DELAY));
     }
 
-    boolean isCalm() {
+    boolean isPlain() {
         return seed == null;
     }
 
@@ -201,7 +201,7 @@ final class Variant implements AutoCloseable {
         summaryAt = now;
         agent.start();
         startAt = NEVER;
-        stopAt = isCalm() ? NEVER : now + 1 + random.nextInt(longestUptime);
+        stopAt = isPlain() ? NEVER : now + 1 + random.nextInt(longestUptime);
     }
 
     private void stop(long now) {
@@ -265,7 +265,7 @@ final class Variant implements AutoCloseable {
 
     @Override
     public String toString() {
-        return isCalm() ? "calm" : "seed " + seed;
+        return isPlain() ? "plain" : "seed " + seed;
     }
 
     @Override

@@ -70,6 +70,6 @@ public record Incidents(Instant since, Coverage coverage, List<Incident> inciden
         List<Incident> newestFirst = Stream.concat(terminations, ooms)
                 .sorted(Comparator.comparing(Incident::time).reversed())
                 .toList();
-        return new Incidents(since, snapshot.coverage(), newestFirst);
+        return new Incidents(since, snapshot.coverage().withFailedChecks(evidence.failed), newestFirst);
     }
 }

@@ -16,11 +16,11 @@ final class RowTerminations {
     private final TerminationEvidence evidence;
     private final Instant now;
 
-    RowTerminations(Snapshot snapshot) {
+    RowTerminations(Snapshot snapshot, TerminationEvidence evidence) {
         byPod = snapshot.agents().terminations().stream()
                 .map(Snapshot.OnNode::value)
                 .collect(Collectors.groupingBy(TerminationReport.Entry::podPath));
-        evidence = new TerminationEvidence(snapshot);
+        this.evidence = evidence;
         now = snapshot.time();
     }
 

@@ -4,11 +4,12 @@ import static io.kubepods.agent.kube.KubernetesJson.text;
 
 import io.kubepods.agent.plugin.cluster.ClusterPod;
 import io.kubepods.agent.plugin.cluster.Snapshot;
-import io.kubepods.agent.plugin.evidence.Events;
 import io.kubepods.agent.plugin.evidence.PodEvidence;
+import io.kubepods.agent.plugin.objects.Events;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.NotReady;
 import io.kubepods.kubelet.ContainerSpec;
 import io.kubepods.report.ContainerReport;
@@ -20,18 +21,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** The problems that {@code top} takes from the pods' status. A pod may have no node yet, and an older agent does not report them. */
 final class StatusRows {
-    /** The ids of agents for the same facts. Their watch may be behind. */
-    private static final Set<String> OF_STATUS = Set.of(NotReady.ID, "not_running");
-
     private record Troubled(ClusterPod pod, String qosClass, List<Problem> problems) {}
 
     private final Map<String, Troubled> byPod = new LinkedHashMap<>();
+    /** The pods for which a check has failed. */
+    final Set<String> failed = new TreeSet<>();
+
     private final Set<String> listed = new HashSet<>();
     /** The paths of containers. */
     private final Set<String> idle;
@@ -57,12 +59,16 @@ final class StatusRows {
 
     private void add(ClusterPod pod, JsonNode json, Events events) {
         listed.add(pod.podPath());
+        Diagnosis diagnosis =
+                PodEvidence.ofStatus(json, events, name -> idle.contains(pod.podPath() + "/" + name), now);
+        if (diagnosis.hasFailure()) {
+            failed.add(pod.podPath());
+        }
         // An agent knows more about ends, but needs some seconds to record one.
-        List<Problem> problems =
-                PodEvidence.ofStatus(json, events, name -> idle.contains(pod.podPath() + "/" + name), now).stream()
-                        .filter(each -> each.time() == null
-                                || each.time().plus(PodEvidence.UNRECORDED).isAfter(now))
-                        .toList();
+        List<Problem> problems = diagnosis.problems().stream()
+                .filter(each -> each.time() == null
+                        || each.time().plus(PodEvidence.UNRECORDED).isAfter(now))
+                .toList();
         if (!problems.isEmpty()) {
             byPod.put(pod.podPath(), new Troubled(pod, text(json.path("status"), "qosClass"), problems));
         }
@@ -77,7 +83,7 @@ final class StatusRows {
         Troubled troubled = byPod.get(row.podPath());
         if (troubled == null) {
             List<Problem> others = row.problems().stream()
-                    .filter(each -> !listed.contains(row.podPath()) || !OF_STATUS.contains(each.id()))
+                    .filter(each -> !listed.contains(row.podPath()) || !each.has(Trait.OF_STATUS))
                     .toList();
             return others.equals(row.problems()) ? row : with(row, Diagnosis.ordered(others, List.of()), now);
         }
@@ -85,7 +91,7 @@ final class StatusRows {
         List<Problem> own = about(troubled, row.container());
         List<Problem> all = new ArrayList<>(row.problems());
         boolean hasEnd = all.stream().anyMatch(each -> each.time() != null);
-        all.removeIf(each -> OF_STATUS.contains(each.id()));
+        all.removeIf(each -> each.has(Trait.OF_STATUS));
         own.stream()
                 .filter(each -> each.time() == null || !hasEnd)
                 .filter(each -> all.stream().noneMatch(known -> known.id().equals(each.id())))

@@ -2,17 +2,22 @@ package io.kubepods.agent.plugin.answers;
 
 import io.kubepods.agent.plugin.cluster.Snapshot;
 import io.kubepods.agent.plugin.cluster.Snapshot.ListedPod;
-import io.kubepods.agent.plugin.evidence.Events;
 import io.kubepods.agent.plugin.evidence.PodEvidence;
+import io.kubepods.agent.plugin.objects.Events;
 import io.kubepods.agent.view.ReportedProblems;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.report.TerminationReport;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.MissingNode;
 
 /** Joins an agent's records with their pods' status and Events, as {@code explain} does. */
 final class TerminationEvidence {
+    /** The pods for which that has failed. */
+    final Set<String> failed = new TreeSet<>();
+
     private final Snapshot snapshot;
     private final Map<String, ListedPod> pods;
 
@@ -29,6 +34,12 @@ final class TerminationEvidence {
             return ReportedProblems.of(end);
         }
         ListedPod pod = pods.get(end.podPath());
-        return PodEvidence.ofEnd(end, pod == null ? MissingNode.getInstance() : pod.json(), events, snapshot.time());
+        try {
+            return PodEvidence.ofEnd(
+                    end, pod == null ? MissingNode.getInstance() : pod.json(), events, snapshot.time());
+        } catch (RuntimeException bug) {
+            failed.add(end.podPath());
+            return ReportedProblems.of(end);
+        }
     }
 }

@@ -38,7 +38,8 @@ public record TopReport(
         Snapshot.Rows fetched = snapshot.agents().rows();
         StatusRows statuses = new StatusRows(snapshot);
         List<Row> rows = new ArrayList<>();
-        RowTerminations terminations = new RowTerminations(snapshot);
+        TerminationEvidence evidence = new TerminationEvidence(snapshot);
+        RowTerminations terminations = new RowTerminations(snapshot, evidence);
         fetched.kept().forEach(each -> rows.add(new Row(each.node(), statuses.join(terminations.check(each.value())))));
         rows.addAll(statuses.rest());
 
@@ -49,9 +50,11 @@ public record TopReport(
                 .forEach(pod -> withoutData.put(pod.podPath(), pod.status()));
         rows.forEach(row -> withoutData.remove(row.container.podPath()));
 
+        statuses.failed.addAll(evidence.failed);
+        Coverage coverage = snapshot.coverage().withFailedChecks(statuses.failed);
         return new TopReport(
                 snapshot.time(),
-                order == ContainerOrder.EVICTION ? snapshot.coverage().with(EVICTION_ORDER) : snapshot.coverage(),
+                order == ContainerOrder.EVICTION ? coverage.with(EVICTION_ORDER) : coverage,
                 rows.size() + fetched.omitted(),
                 (int) rows.stream().filter(row -> row.container.trouble() > 0).count() + fetched.omittedInTrouble(),
                 fetched.nodeMemory(),

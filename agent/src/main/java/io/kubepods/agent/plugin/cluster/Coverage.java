@@ -1,5 +1,6 @@
 package io.kubepods.agent.plugin.cluster;
 
+import io.kubepods.diagnosis.HumanUnits;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,6 +20,14 @@ public record Coverage(int nodes, Map<String, String> unanswered, List<String> n
                 nodes,
                 unanswered,
                 Stream.concat(notes.stream(), Stream.of(note)).toList());
+    }
+
+    /** @param pods those for which a check has failed because of a bug */
+    public Coverage withFailedChecks(Set<String> pods) {
+        return pods.isEmpty()
+                ? this
+                : with("Not checked in full: " + HumanUnits.count(pods.size(), "pod") + ", such as "
+                        + pods.iterator().next() + ". Please report this bug, with the output of explain.");
     }
 
     /** Marks these nodes' answers as incomplete. */

@@ -3,9 +3,9 @@ package io.kubepods.agent.plugin.cluster;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
 import io.kubepods.agent.plugin.cluster.Snapshot.ListedPod;
-import io.kubepods.agent.plugin.evidence.Controller;
-import io.kubepods.agent.plugin.evidence.Event;
-import io.kubepods.agent.plugin.evidence.Events;
+import io.kubepods.agent.plugin.objects.Controller;
+import io.kubepods.agent.plugin.objects.Event;
+import io.kubepods.agent.plugin.objects.Events;
 import io.kubepods.kubelet.Workload;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -8,6 +8,7 @@ import io.kubepods.agent.plugin.cluster.Snapshot.OnNode;
 import io.kubepods.agent.plugin.evidence.PodEvidence;
 import io.kubepods.agent.pods.PodReader;
 import io.kubepods.agent.view.AgentVersion.Ability;
+import io.kubepods.diagnosis.checks.ends.OomKilled;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.report.ContainerOrder;
 import io.kubepods.report.ContainerReport;
@@ -30,8 +31,6 @@ import tools.jackson.databind.JsonNode;
 
 /** Fetches the rows of {@code top}, and the pods and Events that can add to them. */
 final class RowCollector {
-    private static final int MAX_CHANGING = 200;
-
     private final Collector sources;
     private final Selection selection;
     private final Comparator<OnNode<ContainerReport>> order;
@@ -141,7 +140,9 @@ final class RowCollector {
     private void addTerminations(String node, Agents.Connection agent, List<ContainerReport> rows)
             throws IOException, InterruptedException {
         Set<String> pods = rows.stream()
-                .filter(row -> row.problems().stream().anyMatch(problem -> problem.time() != null))
+                .filter(row -> row.problems().stream()
+                        .anyMatch(problem ->
+                                problem.time() != null && !problem.id().equals(OomKilled.ID)))
                 .map(ContainerReport::podPath)
                 .collect(Collectors.toSet());
         if (!pods.isEmpty()) {
@@ -156,7 +157,6 @@ final class RowCollector {
         Instant recent = sources.clock().instant().minus(PodEvidence.UNRECORDED);
         Stream<String> changing = objects.pods().stream()
                 .filter(each -> !each.pod().node().isEmpty() && isStartingOrHasStopped(each.json(), recent))
-                .limit(MAX_CHANGING)
                 .map(each -> each.pod().pod());
         return Stream.concat(
                         changing, terminations.stream().map(each -> each.value().pod()))

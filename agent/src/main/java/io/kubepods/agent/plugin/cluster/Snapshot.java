@@ -1,7 +1,7 @@
 package io.kubepods.agent.plugin.cluster;
 
-import io.kubepods.agent.plugin.evidence.Controller;
-import io.kubepods.agent.plugin.evidence.Events;
+import io.kubepods.agent.plugin.objects.Controller;
+import io.kubepods.agent.plugin.objects.Events;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.NodeReport;

@@ -5,22 +5,25 @@ import static io.kubepods.agent.kube.KubernetesJson.text;
 import io.kubepods.agent.kube.KubernetesJson;
 import io.kubepods.agent.plugin.cluster.Snapshot.ListedPod;
 import io.kubepods.agent.plugin.cluster.Snapshot.OnNode;
-import io.kubepods.agent.plugin.evidence.Controller;
-import io.kubepods.agent.plugin.evidence.Events;
+import io.kubepods.agent.plugin.objects.Controller;
+import io.kubepods.agent.plugin.objects.Events;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodReport;
+import io.kubepods.report.TerminationReport;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -29,6 +32,12 @@ final class TargetCollector {
     /** Each takes a request. A CronJob can have many Jobs. */
     private static final int MAX_OWNERS = 10;
 
+    /** Of one node. Each takes a port forwarding, and a Job can leave Events about hundreds. */
+    private static final int MAX_DELETED = 5;
+
+    private static final String REMEMBERED =
+            " Agents remember a deleted pod for an hour, and only if it ended abnormally.";
+
     private final Collector sources;
     private final Target target;
     private final String namespace;
@@ -36,6 +45,7 @@ final class TargetCollector {
     private final List<ClusterPod> others = new ArrayList<>();
     private final Queue<OnNode<PodReport>> reports = new ConcurrentLinkedQueue<>();
     private final Queue<OnNode<IncidentReport.Incident>> ooms = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger skipped = new AtomicInteger();
     private @Nullable String error;
 
     TargetCollector(Collector sources, Target target) {
@@ -63,11 +73,16 @@ final class TargetCollector {
         addOwners(pods);
         addNodes();
         objects.addWorkloads(namespace, workloads);
+        if (skipped.get() > 0) {
+            coverage = coverage.with("Older deleted pods with terminations are left out: " + skipped
+                    + ". See kubectl kubepods incidents.");
+        }
         if (!events.isReadable()) {
             coverage = coverage.with("Deleted pods may be missing without the permission to list events.");
         }
         boolean isKnown = !pods.isEmpty() || !workloads.isEmpty() || !reports.isEmpty() || !ooms.isEmpty();
-        Snapshot.FromApi api = objects.result(isKnown ? "" : target.notFound(others) + elsewhere());
+        Snapshot.FromApi api = objects.result(
+                isKnown ? "" : target.notFound(others) + (events.all().isEmpty() ? elsewhere() : REMEMBERED));
         return new Snapshot(
                 sources.clock().instant(),
                 coverage,
@@ -124,11 +139,7 @@ final class TargetCollector {
     /** Asks all agents if nothing else is known about the name. */
     private Coverage askAgents(Map<String, Set<String>> byNode, boolean hasNoObject)
             throws IOException, InterruptedException {
-        Agents.Question question = (node, agent) -> {
-            for (String pod : byNode.getOrDefault(node, Set.of(target.name()))) {
-                ask(agent, node, namespace + "/" + pod);
-            }
-        };
+        Agents.Question question = (node, agent) -> ask(agent, node, byNode.getOrDefault(node, Set.of(target.name())));
         try {
             return byNode.isEmpty() && hasNoObject && target.mayBePod()
                     ? sources.agents().askAll(question)
@@ -145,16 +156,43 @@ final class TargetCollector {
         }
     }
 
-    private void ask(Agents.Connection agent, String node, String path) throws IOException, InterruptedException {
-        Optional<PodReport> report = agent.find("/api/v1/explain?pod=" + Cluster.encode(path), PodReport.class)
-                .filter(each -> each.podPath().equals(path)); // the agent also matches the start of a name
-        if (report.isPresent()) {
-            reports.add(new OnNode<>(node, report.get()));
-        } else {
+    private void ask(Agents.Connection agent, String node, Set<String> pods) throws IOException, InterruptedException {
+        Set<String> withoutReport =
+                pods.stream().map(pod -> namespace + "/" + pod).collect(Collectors.toCollection(LinkedHashSet::new));
+        for (String path : worthAsking(agent, withoutReport)) {
+            agent.find("/api/v1/explain?pod=" + Cluster.encode(path), PodReport.class)
+                    .filter(each -> each.podPath().equals(path)) // the agent also matches the start of a name
+                    .ifPresent(report -> {
+                        reports.add(new OnNode<>(node, report));
+                        withoutReport.remove(path);
+                    });
+        }
+        if (!withoutReport.isEmpty()) {
             agent.report("/api/v1/oom", IncidentReport.class).incidents().stream()
-                    .filter(oom -> oom.podPath().equals(path))
+                    .filter(oom -> withoutReport.contains(oom.podPath()))
                     .forEach(oom -> ooms.add(new OnNode<>(node, oom)));
         }
+    }
+
+    /** Of many deleted pods, keeps only those with the newest terminations. */
+    private List<String> worthAsking(Agents.Connection agent, Set<String> paths)
+            throws IOException, InterruptedException {
+        Set<String> deleted = new HashSet<>(paths);
+        objects.pods().forEach(each -> deleted.remove(each.pod().podPath()));
+        if (deleted.size() <= MAX_DELETED) {
+            return List.copyOf(paths);
+        }
+        List<String> ended = agent.find("/api/v1/terminations", TerminationReport.class).stream()
+                .flatMap(report -> report.terminations().stream())
+                .map(TerminationReport.Entry::podPath)
+                .filter(deleted::contains)
+                .distinct()
+                .toList();
+        skipped.addAndGet(Math.max(0, ended.size() - MAX_DELETED));
+        return Stream.concat(
+                        paths.stream().filter(path -> !deleted.contains(path)),
+                        ended.stream().limit(MAX_DELETED))
+                .toList();
     }
 
     private void addOwners(List<ClusterPod> pods) throws InterruptedException {
@@ -186,14 +224,14 @@ final class TargetCollector {
                 .equals("True");
     }
 
-    private String elsewhere() throws IOException, InterruptedException {
-        String otherwise = " Check -n. Agents remember a deleted pod for an hour, and only if it ended abnormally.";
+    private String elsewhere() throws InterruptedException {
+        String otherwise = " Check -n." + REMEMBERED;
         try {
             return sources.cluster().pods("", "", "metadata.name=" + target.name()).stream()
                     .map(pod -> " There is such a pod with -n " + pod.namespace() + ".")
                     .findFirst()
                     .orElse(otherwise);
-        } catch (Cluster.ForbiddenException e) {
+        } catch (IOException e) {
             return otherwise;
         }
     }

@@ -3,6 +3,10 @@ package io.kubepods.agent.plugin.evidence;
 import static io.kubepods.agent.plugin.evidence.PodEvidence.UNRECORDED;
 import static io.kubepods.diagnosis.HumanUnits.duration;
 
+import io.kubepods.agent.plugin.objects.Api;
+import io.kubepods.agent.plugin.objects.ApiPod;
+import io.kubepods.agent.plugin.objects.Event;
+import io.kubepods.agent.plugin.objects.Events;
 import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.kubelet.ContainerExit;
@@ -51,57 +55,21 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
                 .build();
     }
 
-    /** Returns null if the report has no record of it. */
-    static @Nullable End ofAgent(Problem problem, PodReport report) {
+    /** Is empty if the report has no record of it. */
+    static Optional<End> ofAgent(Problem problem, PodReport report) {
         return report.terminations().stream()
                 .filter(entry -> entry.problems().stream().anyMatch(problem::isSameEnd))
                 .findFirst()
-                .map(entry -> ofAgent(problem, entry))
-                .orElse(null);
+                .map(entry -> ofAgent(problem, entry));
     }
 
     static End ofAgent(Problem problem, TerminationReport.Entry entry) {
         return new End(problem, facts(entry), true);
     }
 
-    /** A released agent has only a sentence, which includes the fix. */
-    static End ofReleasedAgent(TerminationReport.Entry entry, @Nullable ApiPod pod, Instant now) {
-        Termination facts = facts(entry);
-        Problem plain = aged(facts, pod, now);
-        boolean wasThrottled = entry.containers().stream().anyMatch(EndedContainer::wasThrottled);
-        boolean suspectsProbe = entry.suspicion() != null
-                && facts.disruption() == null
-                && entry.containers().stream().anyMatch(each -> !each.probes().isEmpty())
-                && facts.cause() != TerminationCause.OOM;
-        Problem problem = withoutEvidence(plain)
-                .title(facts.cause() == TerminationCause.OOM ? "OOM-killed" : plain.title())
-                .id(suspectsProbe ? ProbeKill.ID : plain.id())
-                .evidence(entry.sentence())
-                .suspicion(entry.suspicion())
-                .fix("")
-                .before(wasThrottled ? plain.before() : List.of())
-                .build();
-        return new End(problem, facts, true);
-    }
-
-    private static Termination facts(TerminationReport.Entry entry) {
-        List<EndedContainer> containers = entry.containers().stream()
-                .map(each -> new EndedContainer(
-                        each.container(),
-                        each.containerId(),
-                        each.startedAt(),
-                        each.ended(),
-                        each.exit(),
-                        each.watched(),
-                        each.throttledRatio(),
-                        each.contentionRatio(),
-                        null,
-                        List.of(),
-                        each.stoppedFor(),
-                        each.gracePeriodSeconds(),
-                        each.earlierOomKills(),
-                        each.killer()))
-                .toList();
+    static Termination facts(TerminationReport.Entry entry) {
+        List<EndedContainer> containers =
+                entry.containers().stream().map(EndedContainer::withoutProbes).toList();
         Optional<TerminationCause> cause = entry.cause().in(TerminationCause.class);
         return new Termination(
                 entry.time(),
@@ -162,8 +130,7 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
                     && exit != null
                     && exit.finishedAt() != null
                     && ofInstance(pod, id, instance) == null) {
-                EndedContainer container = new EndedContainer(
-                        instance.name(), id, instance.startedAt(), true, exit, false, null, null, null, List.of());
+                EndedContainer container = EndedContainer.ofStatus(id, instance, null);
                 Termination end = termination(
                         exit.finishedAt(), pod.parsed().uid(), TerminationCause.EXITED, List.of(container), null);
                 ends.add(new End(unrecorded(end, pod), end, false));
@@ -201,7 +168,7 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
         return problem.build();
     }
 
-    private static Problem.Builder withoutEvidence(Problem problem) {
+    static Problem.Builder withoutEvidence(Problem problem) {
         return Problem.titled(problem.title())
                 .id(problem.id())
                 .severity(problem.severity())
@@ -227,21 +194,7 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
         }
         TerminationCause cause = isOom ? TerminationCause.OOM : cause(pod, instance, exit, time);
         String stoppedFor = cause == TerminationCause.STOPPED ? EndedContainer.SANDBOX : null;
-        EndedContainer container = new EndedContainer(
-                instance.name(),
-                id,
-                instance.startedAt(),
-                true,
-                exit,
-                false,
-                null,
-                null,
-                null,
-                List.of(),
-                stoppedFor,
-                null,
-                null,
-                null);
+        EndedContainer container = EndedContainer.ofStatus(id, instance, stoppedFor);
         return cause == null ? null : termination(time, pod.parsed().uid(), cause, List.of(container), null);
     }
 
@@ -305,8 +258,9 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
         return new Termination(time, "", "", uid, cause, containers, null, disruption, null, List.of());
     }
 
-    private static Problem aged(Termination end, @Nullable ApiPod pod, Instant now) {
-        return Ends.summarize(List.of(end), now, each -> since(each, pod)).get(0);
+    static Problem aged(Termination end, @Nullable ApiPod pod, Instant now) {
+        return Ends.summarize(List.of(end), now, each -> since(each, pod), bug -> {})
+                .get(0);
     }
 
     private static Ends.Since since(Termination end, @Nullable ApiPod pod) {

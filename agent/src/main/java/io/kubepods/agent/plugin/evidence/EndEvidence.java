@@ -4,7 +4,16 @@ import static io.kubepods.agent.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 import static io.kubepods.diagnosis.HumanUnits.duration;
 
+import io.kubepods.agent.plugin.objects.Api;
+import io.kubepods.agent.plugin.objects.ApiPod;
+import io.kubepods.agent.plugin.objects.Event;
+import io.kubepods.agent.plugin.objects.Events;
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.checks.Restarted;
+import io.kubepods.diagnosis.checks.ends.Ended;
 import io.kubepods.diagnosis.checks.ends.Stopped;
 import io.kubepods.diagnosis.checks.limits.SharedMemoryFull;
 import io.kubepods.kubelet.ContainerExit;
@@ -22,11 +31,18 @@ import tools.jackson.databind.node.MissingNode;
 
 /** Proves or refutes what is suspected about an end, and adds the messages that only the plugin may show. */
 final class EndEvidence {
+    static final Kind HOOK_FAILED = new Kind(
+                    "hook_failed",
+                    Check.Scope.POD,
+                    "The kubelet killed the container, because its `postStart` hook failed.",
+                    "Fix the hook. The kubelet's log has its output.")
+            .with(Trait.KILLED_BY_KUBELET);
+
     /** Ends for which SIGTERM from the kubelet is a possible cause. */
     private static final Set<TerminationCause> EXITS =
             Set.of(TerminationCause.KILLED, TerminationCause.ERROR, TerminationCause.EXITED, TerminationCause.UNKNOWN);
 
-    private static final String HOOK_FAILED = "killed because its postStart hook failed";
+    private static final String HOOK_TITLE = "killed because its postStart hook failed";
     private static final Pattern PLANNED = Pattern.compile("definition changed|resize requires restart");
 
     /** If the status never shows an end, the kubelet has noticed it late. Its Events can be this late too. */
@@ -111,7 +127,7 @@ final class EndEvidence {
         }
         if (disruption != null && disruption.reason().equals("DeadlineExceeded")) {
             String seconds = pod == null ? "" : text(pod.spec(), "activeDeadlineSeconds");
-            return problem.id(PluginKind.DEADLINE_EXCEEDED.id())
+            return problem.id(WorkloadProblems.DEADLINE_EXCEEDED.id())
                     .evidence(seconds.isEmpty() ? "" : "Its activeDeadlineSeconds is " + seconds + ".");
         }
         return problem;
@@ -121,7 +137,7 @@ final class EndEvidence {
         Problem.Builder problem = end.problem().toBuilder();
         if (EndedContainer.POST_START_HOOK.equals(instance.stoppedFor())) {
             Events hooks = events.ofContainer(instance.container()).withReason("FailedPostStartHook");
-            return problem.id(PluginKind.HOOK_FAILED.id()).title(HOOK_FAILED).evidence(hooks.sentence(now));
+            return problem.id(HOOK_FAILED.id()).title(HOOK_TITLE).evidence(hooks.sentence(now));
         }
         return problem.evidence(events.withReason("SandboxChanged").sentence(now));
     }
@@ -147,8 +163,8 @@ final class EndEvidence {
             return replace(
                     end,
                     instance,
-                    PluginKind.HOOK_FAILED
-                            .problem(0, HOOK_FAILED)
+                    HOOK_FAILED
+                            .problem(0, HOOK_TITLE)
                             .evidence(hooks.sentence(now))
                             .fix("Fix the hook. Kubernetes keeps its output out of Events; the kubelet's log has it."));
         }
@@ -160,7 +176,7 @@ final class EndEvidence {
                 .where(event -> PLANNED.matcher(event.message()).find());
         if (!planned.isEmpty()) {
             return Problem.titled("restarted because its spec changed")
-                    .id("restarted")
+                    .id(Restarted.ID)
                     .container(problem.container(), problem.containerId())
                     .evidence(planned.sentence(now));
         }
@@ -205,8 +221,8 @@ final class EndEvidence {
 
     private static Problem.Builder provisional(End end) {
         Problem problem = end.problem();
-        return Problem.titled("has just ended, and the cause is not known yet")
-                .id("ended")
+        return Problem.titled("ended, and the cause is not known yet")
+                .id(Ended.ID)
                 .container(problem.container(), problem.containerId())
                 .time(problem.time())
                 .evidence("The kubelet may have stopped it. Ask again in a few seconds.");

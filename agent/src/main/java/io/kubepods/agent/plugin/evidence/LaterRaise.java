@@ -2,7 +2,10 @@ package io.kubepods.agent.plugin.evidence;
 
 import static io.kubepods.agent.kube.KubernetesJson.elements;
 
+import io.kubepods.agent.plugin.objects.ApiPod;
+import io.kubepods.agent.plugin.objects.Controller;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.ends.OomKilled;
 import io.kubepods.kubelet.QuantityText;
 import io.kubepods.oom.OomCause;
 import io.kubepods.report.PodReport;
@@ -34,7 +37,7 @@ final class LaterRaise {
     }
 
     private static boolean isAtOwnLimit(Problem problem, PodReport report) {
-        return problem.id().equals("oom_killed")
+        return problem.id().equals(OomKilled.ID)
                 && report.terminations().stream()
                         .filter(end -> end.time().equals(problem.time()))
                         .flatMap(end -> Stream.ofNullable(end.oomCause()))
@@ -62,7 +65,7 @@ final class LaterRaise {
 
     /** The kernel rounds a limit down to whole pages, of up to 64Ki. */
     private static Optional<String> limitAbove(JsonNode container, long bytes) {
-        long limit = Settings.amount(container, "limits", Problem.MEMORY);
+        long limit = Difference.amount(container, "limits", Problem.MEMORY);
         return limit - bytes >= 64 << 10 ? Optional.of(QuantityText.bytes(limit)) : Optional.empty();
     }
 }

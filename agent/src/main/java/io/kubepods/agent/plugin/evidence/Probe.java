@@ -1,8 +1,11 @@
 package io.kubepods.agent.plugin.evidence;
 
+import io.kubepods.agent.plugin.objects.Event;
+import io.kubepods.agent.plugin.objects.Events;
+import io.kubepods.agent.pods.LifecycleReader;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.ends.ProbeFailed;
-import java.time.Duration;
+import io.kubepods.kubelet.Lifecycle;
 import java.util.List;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -45,28 +48,9 @@ record Probe(String type, JsonNode spec, Events failures) {
         return !spec.isMissingNode();
     }
 
-    int threshold() {
-        return spec.path("failureThreshold").asInt(3);
-    }
-
-    private long period() {
-        return spec.path("periodSeconds").asInt(10);
-    }
-
-    private long delay() {
-        return spec.path("initialDelaySeconds").asInt(0);
-    }
-
-    /** The least age at which it can have failed often enough. */
-    Duration earliestFailure() {
-        return Duration.ofSeconds(delay() + (threshold() - 1) * period());
-    }
-
-    /** A container that never passes has failed often enough by this age. */
-    Duration latestFirstFailure() {
-        return Duration.ofSeconds(delay()
-                + (threshold() + 1L)
-                        * Math.max(period(), spec.path("timeoutSeconds").asInt(1)));
+    /** Has Kubernetes' defaults if the probe does not exist. */
+    Lifecycle.Probe times() {
+        return LifecycleReader.probe("", type, spec);
     }
 
     /** Returns "" if they are unknown. */
@@ -74,9 +58,8 @@ record Probe(String type, JsonNode spec, Events failures) {
         if (!exists()) {
             return "";
         }
-        return "The " + type + " probe allows " + threshold() + " × " + period() + " s"
-                + (delay() == 0 ? "" : " after a delay of " + delay() + " s") + ", with a timeout of "
-                + spec.path("timeoutSeconds").asInt(1) + " s.";
+        return "The " + type + " probe allows " + times().allowance() + ", with a timeout of "
+                + times().timeoutSeconds() + " s.";
     }
 
     /** Sets the fix for a probe that timed out. If the container was slow, that is the fix for its slowness. */

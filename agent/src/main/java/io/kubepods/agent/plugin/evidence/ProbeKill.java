@@ -1,6 +1,9 @@
 package io.kubepods.agent.plugin.evidence;
 
+import io.kubepods.agent.plugin.objects.Event;
+import io.kubepods.agent.plugin.objects.Events;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.ends.ProbeFailed;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,9 +62,9 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
     /** Both times of the age are rounded down, so it may be a second too low. */
     private boolean canHaveEnded(Probe probe) {
         Duration age = Duration.between(startedAt, endedAt).plusSeconds(1);
-        boolean isOver =
-                probe.type().equals("startup") && age.minus(TIME_TO_STOP).compareTo(probe.latestFirstFailure()) > 0;
-        return !probe.exists() || (age.compareTo(probe.earliestFailure()) >= 0 && !isOver);
+        boolean isOver = probe.type().equals("startup")
+                && age.minus(TIME_TO_STOP).compareTo(probe.times().latestFirstFailure()) > 0;
+        return !probe.exists() || (age.compareTo(probe.times().earliestFailure()) >= 0 && !isOver);
     }
 
     /** Returns why Events cannot refute a kill; null if they can. */
@@ -106,8 +109,8 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
                 .evidence(probe.settings());
         boolean timedOut = failure != null && Probe.timedOut(failure);
         if (probe.type().equals("startup")) {
-            Optional<Problem> slow = ProbeFailed.slowness(before)
-                    .filter(each -> timedOut || each.id().endsWith("throttled"));
+            Optional<Problem> slow =
+                    ProbeFailed.slowness(before).filter(each -> timedOut || each.has(Trait.STEADY_THROTTLING));
             return problem.fix(
                             "If it needs longer to start, raise the startup probe's failureThreshold. Otherwise read its log."
                                     + slow.map(each -> " It may also start faster: " + each.fix())
@@ -121,7 +124,7 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
                 && Probe.wasRefused(failure)
                 && probe.exists()
                 && !spec.has("startupProbe")
-                && kill.last().isBefore(startedAt.plus(probe.latestFirstFailure()));
+                && kill.last().isBefore(startedAt.plus(probe.times().latestFirstFailure()));
         return problem.fix(
                 neverListened
                         ? "If it needs longer to start, give it a startupProbe. Otherwise check the probe's port."

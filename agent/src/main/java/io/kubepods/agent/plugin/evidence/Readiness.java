@@ -3,6 +3,10 @@ package io.kubepods.agent.plugin.evidence;
 import static io.kubepods.agent.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
+import io.kubepods.agent.plugin.objects.Api;
+import io.kubepods.agent.plugin.objects.ApiPod;
+import io.kubepods.agent.plugin.objects.Event;
+import io.kubepods.agent.plugin.objects.Events;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.NotReady;
 import io.kubepods.kubelet.Unready;
@@ -11,26 +15,26 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Says why a pod whose containers run is not ready. */
-final class Readiness {
+final class Readiness implements PodCheck {
 
     private static final Duration FIRST_PROBES = Duration.ofSeconds(30);
 
-    private Readiness() {}
-
-    /** @param known the pod's other problems */
-    static List<Problem> problems(ApiPod pod, List<Problem> known) {
+    @Override
+    public Stream<Problem> run(KnownPod known) {
+        if (!known.shouldRunOnNode()) {
+            return Stream.empty();
+        }
+        ApiPod pod = known.api();
         List<Problem> found = new ArrayList<>();
         for (Unready unready : pod.parsed().lifecycle().unready()) {
             if (unready.container().isEmpty()) {
                 found.add(gates(pod, unready));
             } else if (unready.waiting() == null) {
-                List<Problem> own = known.stream()
-                        .filter(each -> unready.container().equals(each.container()))
-                        .toList();
-                container(pod, unready, own)
+                container(known, unready)
                         .ifPresent(problem -> found.add(
                                 problem.container(unready.container(), null).build()));
             }
@@ -47,10 +51,11 @@ final class Readiness {
                     .fixedBy(Problem.OPERATOR)
                     .build());
         }
-        return found;
+        return found.stream();
     }
 
-    private static Optional<Problem.Builder> container(ApiPod pod, Unready unready, List<Problem> known) {
+    private static Optional<Problem.Builder> container(KnownPod known, Unready unready) {
+        ApiPod pod = known.api();
         String name = unready.container();
         JsonNode status = pod.statusOf(name);
         JsonNode spec = pod.specOf(name);
@@ -65,22 +70,24 @@ final class Readiness {
                 && spec.has("startupProbe")
                 && status.path("restartCount").asInt(0) == 0
                 && failure != null
-                && failure.count() >= probe.threshold()
+                && failure.count() >= probe.times().threshold()
                 && pod.isOlder(failure.first(), FIRST_PROBES);
         if (!unready.isOverdue(pod.now()) && !failsAfterStartup) {
             Instant startedAt = Api.time(status.at("/state/running"), "startedAt", pod.now());
             if (!hasStarted && blocksOthers(pod, name) && pod.isOlder(startedAt, Startup.LONG_INIT)) {
-                return Optional.of(PluginKind.NOT_STARTED
+                return Optional.of(Startup.NOT_STARTED
                         .problem(Startup.SLOW, "this sidecar has been starting for " + pod.since(startedAt))
                         .evidence("The pod's other containers start only when its startup probe has succeeded.")
                         .evidence(probe.failures().sentence(pod.now()))
                         .fix("If that is longer than usual, see what it waits for: kubectl logs -c " + name + "."));
             }
-            return Optional.of(PluginKind.STARTING
+            return Optional.of(Startup.STARTING
                     .note("starting for " + pod.since(unready.since()) + ", not ready yet")
                     .evidence(probe.failures().sentence(pod.now())));
         }
-        if (!hasStarted && known.stream().anyMatch(each -> each.id().equals(ProbeKill.ID) && !each.isNote())) {
+        if (!hasStarted
+                && (known.wasKilledByProbe(name)
+                        || BeingKilled.problem(known, name).isPresent())) {
             return Optional.empty();
         }
         if (!probe.exists()) {
@@ -95,8 +102,7 @@ final class Readiness {
                         .sentence(pod.now()))
                 .evidence(probe.settings());
         if (failure != null && Probe.timedOut(failure)) {
-            return Optional.of(Probe.fixTimeout(
-                    problem, known.stream().filter(each -> each.time() == null).toList()));
+            return Optional.of(Probe.fixTimeout(problem, known.measured(name)));
         }
         return Optional.of(problem.fix(
                 "Read its log to see why it fails the probe, and check the probe's port, path or command."));
@@ -111,7 +117,7 @@ final class Readiness {
         Problem.Builder problem = unready.isOverdue(pod.now())
                 ? notReady(pod, unready.since(), ": a readiness gate is closed")
                         .fix("Look at the controller that should set this condition.")
-                : PluginKind.STARTING.note("waiting for a readiness gate");
+                : Startup.STARTING.note("waiting for a readiness gate");
         problem.evidence(Api.says(text(Api.condition(pod.json(), "Ready", "False"), "message")));
         objects(pod.spec(), "readinessGates")
                 .map(gate -> Api.condition(pod.json(), text(gate, "conditionType"), "False"))

@@ -3,28 +3,47 @@ package io.kubepods.agent.plugin.evidence;
 import static io.kubepods.agent.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
+import io.kubepods.agent.plugin.objects.Api;
+import io.kubepods.agent.plugin.objects.ApiPod;
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.QuantityText;
 import java.time.Duration;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Says why a pod has no node. */
-final class Scheduling {
+final class Scheduling implements PodCheck {
+    static final Kind UNSCHEDULABLE = new Kind(
+            "unschedulable",
+            Check.Scope.POD,
+            "The pod has no node: none fits, it has scheduling gates, or no scheduler has handled it for 30 s.",
+            "The verdict quotes the scheduler. Change what the pod asks for, or add a node that fits.");
+
     private static final Duration USUAL = Duration.ofSeconds(30);
     private static final int SEVERITY = 70;
 
-    private Scheduling() {}
+    @Override
+    public List<Kind> kinds() {
+        return List.of(UNSCHEDULABLE);
+    }
 
-    static Problem problem(ApiPod pod) {
+    @Override
+    public Stream<Problem> run(KnownPod pod) {
+        return pod.shouldRun() && pod.api().node().isEmpty() ? Stream.of(problem(pod.api())) : Stream.empty();
+    }
+
+    private static Problem problem(ApiPod pod) {
         String waited = "not scheduled for " + pod.since(pod.created());
         List<String> gates = objects(pod.spec(), "schedulingGates")
                 .map(gate -> text(gate, "name"))
                 .toList();
         if (!gates.isEmpty()) {
-            return PluginKind.UNSCHEDULABLE
+            return UNSCHEDULABLE
                     .problem(SEVERITY / 2, waited + ": it has scheduling gates")
                     .evidence(Api.quote("The scheduler ignores it until these are removed", String.join(", ", gates)))
                     .fix("Look at the controller that should remove them from spec.schedulingGates.")
@@ -34,7 +53,7 @@ final class Scheduling {
         if (!refusal.isMissingNode()) {
             String nominated = text(pod.status(), "nominatedNodeName");
             boolean isFull = text(refusal, "reason").equals("Unschedulable");
-            return PluginKind.UNSCHEDULABLE
+            return UNSCHEDULABLE
                     .problem(SEVERITY, waited + (isFull ? ": no node fits" : ""))
                     .evidence(Api.says(text(refusal, "message")))
                     .evidence(demands(pod))
@@ -46,9 +65,9 @@ final class Scheduling {
                     .build();
         }
         if (!pod.isOlder(pod.created(), USUAL)) {
-            return PluginKind.STARTING.note(waited).build();
+            return Startup.STARTING.note(waited).build();
         }
-        return PluginKind.UNSCHEDULABLE
+        return UNSCHEDULABLE
                 .problem(SEVERITY, waited + ": no scheduler has decided on it")
                 .evidence(pod.events().sentence(pod.now()))
                 .fix("Check that the scheduler "

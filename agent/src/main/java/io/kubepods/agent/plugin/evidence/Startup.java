@@ -3,7 +3,14 @@ package io.kubepods.agent.plugin.evidence;
 import static io.kubepods.agent.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
+import io.kubepods.agent.plugin.objects.Api;
+import io.kubepods.agent.plugin.objects.ApiPod;
+import io.kubepods.agent.plugin.objects.Event;
+import io.kubepods.agent.plugin.objects.Events;
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.NotRunning;
 import io.kubepods.diagnosis.checks.host.CgroupDrivers;
 import io.kubepods.kubelet.Unready;
 import java.time.Duration;
@@ -12,10 +19,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Says why the containers of a pod on a node have not started. */
-final class Startup {
+final class Startup implements PodCheck {
+    static final Kind NOT_STARTED = new Kind(
+            NotRunning.NOT_STARTED,
+            Check.Scope.POD,
+            "A container cannot start because of its image, its configuration, a volume or the pod's sandbox. Also reported if the setup"
+                    + " takes two minutes, or an init container or the start of a sidecar takes one minute.",
+            "The verdict quotes the kubelet, which keeps trying.");
+    static final Kind STARTING =
+            new Kind("starting", Check.Scope.POD, "A note: the pod is starting, and is not late.", "Wait.");
+
     /** A first failed attempt to mount a volume or to create the sandbox is common. */
     private static final Duration FIRST_RETRIES = Duration.ofSeconds(15);
 
@@ -28,10 +46,22 @@ final class Startup {
 
     private static final String RETRIES = "Fix what the message names. The kubelet keeps trying.";
 
-    private Startup() {}
+    @Override
+    public List<Kind> kinds() {
+        return List.of(NOT_STARTED, STARTING);
+    }
+
+    @Override
+    public Stream<Problem> run(KnownPod pod) {
+        Set<String> ended = pod.known().stream()
+                .filter(each -> each.time() != null)
+                .flatMap(each -> Stream.ofNullable(each.container()))
+                .collect(Collectors.toSet());
+        return pod.shouldRunOnNode() ? problems(pod.api(), ended).stream() : Stream.empty();
+    }
 
     /** @param ended the containers whose end is a problem already */
-    static List<Problem> problems(ApiPod pod, Set<String> ended) {
+    private static List<Problem> problems(ApiPod pod, Set<String> ended) {
         List<Problem> found = new ArrayList<>();
         List<Unready> creating = new ArrayList<>();
         for (Unready container : pod.parsed().lifecycle().unready()) {
@@ -69,7 +99,7 @@ final class Startup {
                 .filter(event -> message.contains(
                         event.message().replaceFirst("^(Error|Failed to \\w+ image \"[^\"]*\"): ", "")))
                 .isPresent();
-        return PluginKind.NOT_STARTED
+        return NOT_STARTED
                 .problem(FAILED, "not started for " + pod.since(container.since()) + ": " + reason)
                 .container(container.container(), null)
                 .evidence(Api.says(message))
@@ -90,7 +120,7 @@ final class Startup {
                 event -> event.isWarning() && event.last().isAfter(progress) && Warnings.blocksSetup(event));
         Event obstacle = obstacles.newest().orElse(null);
         if (obstacle != null && pod.isOlder(container.since(), FIRST_RETRIES)) {
-            Problem.Builder problem = PluginKind.NOT_STARTED.problem(FAILED, waited + ": " + obstacle.reason());
+            Problem.Builder problem = NOT_STARTED.problem(FAILED, waited + ": " + obstacle.reason());
             // The newest one may only say that a wait has timed out.
             obstacles.all().stream().limit(2).forEach(each -> problem.evidence(each.sentence(pod.now())));
             if (obstacle.message().contains(NOT_A_SLICE)) {
@@ -103,8 +133,7 @@ final class Startup {
             return problem.fix(RETRIES).build();
         }
         if (!container.isOverdue(pod.now())) {
-            return PluginKind.STARTING
-                    .note("starting for " + pod.since(container.since()))
+            return STARTING.note("starting for " + pod.since(container.since()))
                     .evidence(events.sentence(pod.now()))
                     .build();
         }
@@ -112,7 +141,7 @@ final class Startup {
                 && !events.ofContainer(container.container())
                         .withReason("Started")
                         .isEmpty();
-        return PluginKind.NOT_STARTED
+        return NOT_STARTED
                 .problem(SLOW, waited + ": " + container.waiting())
                 .evidence(events.sentence(pod.now()))
                 .suspicion(isInHook ? "The postStart hook of " + container.container() + " has not returned." : null)
@@ -131,11 +160,11 @@ final class Startup {
         }
         String title = "this init container has been running for " + pod.since(startedAt);
         Problem.Builder problem = pod.isOlder(startedAt, LONG_INIT)
-                ? PluginKind.NOT_STARTED
+                ? NOT_STARTED
                         .problem(SLOW, title)
                         .evidence("The pod's other containers start only when it has completed.")
                         .fix("If that is longer than usual, see what it waits for: kubectl logs -c " + name + ".")
-                : PluginKind.STARTING.note(title);
+                : STARTING.note(title);
         return Optional.of(problem.container(name, null).build());
     }
 
@@ -143,9 +172,9 @@ final class Startup {
         Instant since =
                 Api.time(Api.condition(pod.json(), "PodScheduled", "True"), "lastTransitionTime", pod.created());
         if (!pod.isOlder(since, LONG_ADMISSION)) {
-            return PluginKind.STARTING.note("starting for " + pod.since(since)).build();
+            return STARTING.note("starting for " + pod.since(since)).build();
         }
-        return PluginKind.NOT_STARTED
+        return NOT_STARTED
                 .problem(FAILED, "not started for " + pod.since(since) + ": no kubelet has reported on it")
                 .evidence(Api.says(text(pod.status(), "message")))
                 .fix("Check that the node " + pod.node() + " exists, and that its kubelet runs.")

@@ -2,6 +2,12 @@ package io.kubepods.agent.plugin.evidence;
 
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
+import io.kubepods.agent.plugin.objects.Api;
+import io.kubepods.agent.plugin.objects.ApiPod;
+import io.kubepods.agent.plugin.objects.Event;
+import io.kubepods.agent.plugin.objects.Events;
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.NotReady;
 import io.kubepods.report.PodReport;
@@ -16,7 +22,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** Passes on the warnings among a pod's Events that no problem accounts for. */
-final class Warnings {
+final class Warnings implements Amendment {
+    static final Kind WARNING = new Kind(
+            "warning",
+            Check.Scope.POD,
+            "A note: a warning among the pod's Events that no problem accounts for, such as a probe that fails now and then.",
+            "Read it.");
+
     private static final int MAX_NOTES = 3;
 
     /** These keep a pod from starting, and are over once it runs. A running pod can get FailedMount too. */
@@ -46,13 +58,21 @@ final class Warnings {
     /** Failures this soon after the start of a container are part of it. */
     private static final Duration START = Duration.ofSeconds(30);
 
-    private Warnings() {}
+    @Override
+    public List<Kind> kinds() {
+        return List.of(WARNING);
+    }
+
+    @Override
+    public void apply(KnownPod pod, List<Problem> problems) {
+        problems.addAll(notes(pod.api(), problems));
+    }
 
     static boolean blocksSetup(Event event) {
         return OF_SETUP.contains(event.reason());
     }
 
-    static List<Problem> notes(ApiPod pod, List<Problem> known) {
+    private static List<Problem> notes(ApiPod pod, List<Problem> known) {
         Map<List<String>, Problem> notes = new LinkedHashMap<>();
         for (Event event : pod.events().all()) {
             String sentence = event.sentence(pod.now());
@@ -61,8 +81,7 @@ final class Warnings {
             if (event.isWarning() && !isQuoted && isNews(pod, event, known)) {
                 notes.putIfAbsent(
                         List.of(event.container(), event.reason()),
-                        PluginKind.WARNING
-                                .note("a warning of Kubernetes: " + event.reason())
+                        WARNING.note("a warning of Kubernetes: " + event.reason())
                                 .container(event.container().isEmpty() ? null : event.container(), null)
                                 .evidence(sentence)
                                 .build());
@@ -81,8 +100,7 @@ final class Warnings {
             if (!isKnown) {
                 notes.putIfAbsent(
                         event.reason(),
-                        PluginKind.WARNING
-                                .note("an earlier verdict of the agent")
+                        WARNING.note("an earlier verdict of the agent")
                                 .evidence(event.sentence(now))
                                 .build());
             }

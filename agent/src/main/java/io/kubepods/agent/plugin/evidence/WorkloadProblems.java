@@ -4,6 +4,12 @@ import static io.kubepods.agent.kube.KubernetesJson.text;
 import static io.kubepods.diagnosis.HumanUnits.ago;
 import static io.kubepods.diagnosis.HumanUnits.count;
 
+import io.kubepods.agent.plugin.objects.Api;
+import io.kubepods.agent.plugin.objects.Controller;
+import io.kubepods.agent.plugin.objects.Event;
+import io.kubepods.agent.plugin.objects.Events;
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +20,29 @@ import tools.jackson.databind.JsonNode;
 
 /** Reads the problems of a workload from its conditions and Events. */
 public final class WorkloadProblems {
+    static final Kind DEADLINE_EXCEEDED = new Kind(
+            "deadline_exceeded",
+            Check.Scope.POD,
+            "A Job or pod was stopped at its `activeDeadlineSeconds`.",
+            "Raise the deadline, or find out why the work took longer.");
+    public static final Kind WORKLOAD_FAILED = new Kind(
+            "workload_failed",
+            Check.Scope.POD,
+            "A Job has failed, a rollout has passed its progress deadline or waits without pods, or a CronJob cannot start its Jobs.",
+            "Fix the problems of its pods, or what the controller's message names.");
+    static final Kind PODS_NOT_CREATED = new Kind(
+            "pods_not_created",
+            Check.Scope.POD,
+            "A controller cannot create pods, for example because of a quota, an admission rule or a missing service account.",
+            "The verdict quotes the API server's refusal. The controller keeps trying.");
+    static final Kind WORKLOAD_IDLE = new Kind(
+            "workload_idle",
+            Check.Scope.POD,
+            "A note: the workload is suspended, paused, scaled to 0, or has nothing to run now.",
+            "Nothing, if that is intended.");
+
+    static final List<Kind> KINDS = List.of(DEADLINE_EXCEEDED, WORKLOAD_FAILED, PODS_NOT_CREATED, WORKLOAD_IDLE);
+
     private static final int FAILED = 80;
     private static final int WAITS = 40;
     private static final Duration LONG_RECREATE = Duration.ofMinutes(1);
@@ -59,14 +88,14 @@ public final class WorkloadProblems {
                 && status.path("replicas").asInt(0) < wanted) {
             failedCreate("It has " + ready);
         } else if (!stalled.isMissingNode()) {
-            add(PluginKind.WORKLOAD_FAILED
+            add(WORKLOAD_FAILED
                     .problem(FAILED, workload + " is stuck in its rollout")
                     .evidence(Api.quote(text(stalled, "reason"), text(stalled, "message")))
                     .evidence("It has " + ready + " Pods with the new template: "
                             + status.path("updatedReplicas").asInt(0) + ".")
                     .fix("Fix the problems of its new pods, or go back: kubectl rollout undo."));
         } else if (wanted > 0 && waitsForOldPods()) {
-            add(PluginKind.WORKLOAD_FAILED
+            add(WORKLOAD_FAILED
                     .problem(WAITS, workload + " starts no new pod while an old one is left")
                     .evidence("Its strategy is Recreate. It has " + ready)
                     .fix("Let the old pods end sooner: see their preStop hooks, grace period and node."));
@@ -109,7 +138,7 @@ public final class WorkloadProblems {
         if (!failed.isMissingNode()) {
             add(failedJob(failed).time(Api.time(failed, "lastTransitionTime")));
         } else if (!condition("Complete", "True").isMissingNode()) {
-            add(PluginKind.COMPLETED.note(
+            add(Completion.COMPLETED.note(
                     workload + " completed " + ago(Api.time(status, "completionTime", now), now)));
         } else if (spec.path("suspend").asBoolean(false)) {
             idle("is suspended");
@@ -126,7 +155,7 @@ public final class WorkloadProblems {
     private Problem.Builder failedJob(JsonNode failed) {
         String says = Api.says(text(failed, "message"));
         if (text(failed, "reason").equals("DeadlineExceeded")) {
-            return PluginKind.DEADLINE_EXCEEDED
+            return DEADLINE_EXCEEDED
                     .problem(
                             FAILED,
                             workload + " was stopped at its deadline of " + text(spec, "activeDeadlineSeconds") + " s")
@@ -136,7 +165,7 @@ public final class WorkloadProblems {
                             .orElse("Its controller deletes the pods that still run then."))
                     .fix("Raise its activeDeadlineSeconds, or find out why it took longer.");
         }
-        return PluginKind.WORKLOAD_FAILED
+        return WORKLOAD_FAILED
                 .problem(FAILED, workload + " failed with " + text(failed, "reason"))
                 .evidence(says)
                 .evidence("Failed pods: " + status.path("failed").asInt(0) + ".")
@@ -168,14 +197,14 @@ public final class WorkloadProblems {
                         "FailedCreate", "MissSchedule", "UnparseableSchedule", "InvalidSchedule", "UnknownTimeZone")
                 .where(event -> event.last().isAfter(created));
         if (!obstacles.isEmpty()) {
-            add(PluginKind.WORKLOAD_FAILED
+            add(WORKLOAD_FAILED
                     .problem(FAILED, workload + " has not started its Job")
                     .evidence(obstacles.sentence(now))
                     .fix("Fix what the message names."));
         } else if (status.path("active").isEmpty()) {
             idle("runs no Job now; its schedule is " + text(spec, "schedule"));
         } else if (!since.withReason("JobAlreadyActive").isEmpty()) {
-            add(PluginKind.WARNING
+            add(Warnings.WARNING
                     .note(workload + " skips runs")
                     .evidence(since.withReason("JobAlreadyActive").sentence(now)));
         }
@@ -197,7 +226,7 @@ public final class WorkloadProblems {
 
     private void cannotCreate(String message, String state) {
         add(
-                PluginKind.PODS_NOT_CREATED
+                PODS_NOT_CREATED
                         .problem(FAILED, workload + " cannot create pods")
                         .evidence(message)
                         .evidence(state)
@@ -206,7 +235,7 @@ public final class WorkloadProblems {
     }
 
     private void idle(String why) {
-        add(PluginKind.WORKLOAD_IDLE.note(workload + " " + why));
+        add(WORKLOAD_IDLE.note(workload + " " + why));
     }
 
     private JsonNode condition(String type, String value) {

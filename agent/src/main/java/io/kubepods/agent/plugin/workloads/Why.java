@@ -1,10 +1,9 @@
 package io.kubepods.agent.plugin.workloads;
 
 import io.kubepods.advice.Basis;
-import io.kubepods.agent.view.Sentences;
 import io.kubepods.json.Code;
 import io.kubepods.report.AdviceReport;
-import io.kubepods.report.Reason;
+import io.kubepods.reporter.AdviceSentences;
 import java.util.Objects;
 
 /** The reason for a value: a stable code for programs, and words for people. */
@@ -13,7 +12,7 @@ record Why(String code, String text) {
     static final Why NOT_SET = new Why("not_set", "");
 
     static Why of(AdviceReport.Setting setting) {
-        return new Why(Objects.toString(setting.reasonCode(), "older_agent"), Sentences.of(setting.reason()));
+        return new Why(Objects.toString(setting.reasonCode(), "older_agent"), setting.reason());
     }
 
     /** @param label of the metric for withheld values */
@@ -22,7 +21,7 @@ record Why(String code, String text) {
                 label,
                 new Code<Basis.Kind>(label)
                         .in(Basis.Kind.class)
-                        .map(kind -> Sentences.of(Reason.of(new Basis(kind))))
+                        .map(kind -> AdviceSentences.of(new Basis(kind)))
                         .orElse("no advice: " + label));
     }
 

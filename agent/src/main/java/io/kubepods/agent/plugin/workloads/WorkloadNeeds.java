@@ -7,7 +7,6 @@ import io.kubepods.agent.plugin.cluster.ClusterPod;
 import io.kubepods.agent.plugin.cluster.ObjectSource;
 import io.kubepods.agent.pods.QuantityReader;
 import io.kubepods.agent.view.AgentVersion;
-import io.kubepods.agent.view.Sentences;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.Resources;
@@ -141,7 +140,7 @@ final class WorkloadNeeds {
         if (container.notes.size()
                 < replica.notes().size()) { // those of one replica, because they differ only in numbers
             container.notes.clear();
-            replica.notes().forEach(note -> container.notes.add(Sentences.of(note)));
+            container.notes.addAll(replica.notes());
         }
         container.observedByAgents = Collections.max(List.of(
                 container.observedByAgents,

@@ -2,6 +2,7 @@ package io.kubepods.agent.plugin.evidence;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.agent.plugin.objects.Controller;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,5 +1,13 @@
 package io.kubepods.agent.plugin.evidence;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kubepods.agent.plugin.objects.Controller;
+import io.kubepods.diagnosis.Problem;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +69,26 @@ class PodEvidenceTest {
                 .agent(THROTTLED)
                 .event("Unhealthy", "Readiness probe failed: dial tcp: i/o timeout", 80, 2, 8);
         scene.expect("throttled not_ready", "Raise its limits.cpu. A higher timeoutSeconds");
+    }
+
+    @Test
+    void driftDoesNotMakeAProbeTimeOut() {
+        unready(90, "readinessProbe: {}")
+                .agent(THROTTLED.replace("id: throttled", "id: drift"))
+                .event("Unhealthy", "Readiness probe failed: dial tcp: i/o timeout", 80, 2, 8)
+                .expect("drift not_ready", "Find out why the program answers late", "!also helps");
+    }
+
+    @Test
+    void aCheckWithABugChangesNothing() {
+        List<Problem> problems = new ArrayList<>(List.of(Problem.titled("slow").build()));
+        Set<String> notChecked = new HashSet<>();
+        PodEvidence.step("Startup", problems, notChecked, copy -> {
+            copy.clear();
+            throw new IllegalStateException();
+        });
+        assertEquals(1, problems.size());
+        assertEquals(Set.of("Startup (please report this bug: IllegalStateException)"), notChecked);
     }
 
     @Test

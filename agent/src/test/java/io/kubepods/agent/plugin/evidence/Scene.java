@@ -2,6 +2,9 @@ package io.kubepods.agent.plugin.evidence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.agent.plugin.objects.Controller;
+import io.kubepods.agent.plugin.objects.Event;
+import io.kubepods.agent.plugin.objects.Events;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.ReportJson;
 import io.kubepods.diagnosis.Diagnosis;

@@ -1,5 +1,8 @@
 package io.kubepods.agent.plugin.evidence;
 
+import io.kubepods.agent.plugin.objects.Controller;
+import io.kubepods.agent.plugin.objects.Event;
+import io.kubepods.agent.plugin.objects.Events;
 import io.kubepods.diagnosis.Diagnosis;
 import java.util.List;
 import java.util.stream.Stream;

@@ -6,7 +6,9 @@ import static io.kubepods.diagnosis.HumanUnits.percent;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.IoWait;
+import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.host.CpuStolen;
 import io.kubepods.node.Measurements;
 import java.util.Comparator;
@@ -23,11 +25,12 @@ public final class CpuContention implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "cpu_contention",
-                Scope.RUNNING_CONTAINER,
-                "In at least a quarter of the last minute, the container waited for CPUs that others used. Throttling does not count. If steal time explains it, that is reported instead.",
-                "Raise `requests.cpu`, which decides its share of a busy node, or limit the pods that use more than they request.",
-                Set.of("listen_overflows"));
+                        "cpu_contention",
+                        Scope.RUNNING_CONTAINER,
+                        "In at least a quarter of the last minute, the container waited for CPUs that others used. Throttling does not count. If steal time explains it, that is reported instead.",
+                        "Raise `requests.cpu`, which decides its share of a busy node, or limit the pods that use more than they request.",
+                        Set.of(ListenOverflows.class))
+                .with(Trait.SLOWS_PROGRAM, Trait.OF_NODE);
     }
 
     @Override

@@ -5,6 +5,8 @@ import static io.kubepods.diagnosis.HumanUnits.percent;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.node.Measurements;
 import java.util.Objects;
@@ -14,11 +16,12 @@ public final class PodThrottled implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "pod_throttled",
-                Scope.RUNNING_CONTAINER,
-                "Like `throttled`, but by the CPU limit that the pod's containers share. The container's own counters may show nothing.",
-                "Raise the pod's CPU limit. That is `spec.resources.limits.cpu`, or else the sum of the containers' `limits.cpu`.",
-                Set.of("listen_overflows"));
+                        "pod_throttled",
+                        Scope.RUNNING_CONTAINER,
+                        "Like `throttled`, but by the CPU limit that the pod's containers share. The container's own counters may show nothing.",
+                        "Raise the pod's CPU limit. That is `spec.resources.limits.cpu`, or else the sum of the containers' `limits.cpu`.",
+                        Set.of(ListenOverflows.class))
+                .with(Trait.SLOWS_PROGRAM, Trait.STEADY_THROTTLING);
     }
 
     @Override

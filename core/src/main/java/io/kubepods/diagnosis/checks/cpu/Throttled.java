@@ -6,6 +6,8 @@ import static io.kubepods.diagnosis.HumanUnits.percent;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
 import io.kubepods.node.Measurements;
 import java.util.Objects;
@@ -26,11 +28,12 @@ public final class Throttled implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "throttled",
-                Scope.RUNNING_CONTAINER,
-                "The container used up its own CPU limit in at least 5 % of the periods of the last minute, and waited for at least 0.6 s.",
-                "Raise `limits.cpu`, or let the program run fewer threads at once. `advise` has a value.",
-                Set.of("listen_overflows"));
+                        "throttled",
+                        Scope.RUNNING_CONTAINER,
+                        "The container used up its own CPU limit in at least 5 % of the periods of the last minute, and waited for at least 0.6 s.",
+                        "Raise `limits.cpu`, or let the program run fewer threads at once. `advise` has a value.",
+                        Set.of(ListenOverflows.class))
+                .with(Trait.SLOWS_PROGRAM, Trait.STEADY_THROTTLING);
     }
 
     @Override

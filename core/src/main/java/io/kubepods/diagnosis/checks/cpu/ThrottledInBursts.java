@@ -6,6 +6,7 @@ import static io.kubepods.diagnosis.HumanUnits.percent;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
 import io.kubepods.node.Measurements;
 import java.util.Objects;
@@ -27,7 +28,7 @@ public final class ThrottledInBursts implements Check {
                 "Less than a quarter of all periods were throttled, but at least half of them in one second of the last minute, or in 36 seconds"
                         + " of the last hour. Requests that arrive in such a second are slow, although averages look fine.",
                 "Raise `limits.cpu` until it covers the bursts. The request can stay.",
-                Set.of("listen_overflows"));
+                Set.of(ListenOverflows.class));
     }
 
     @Override

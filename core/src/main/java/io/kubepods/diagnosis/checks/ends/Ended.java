@@ -8,12 +8,14 @@ import java.util.Objects;
 
 /** Takes every end that no other check does, so it must be the last of them. */
 public final class Ended implements Check {
+    public static final String ID = "ended";
+
     private static final String FIX = "Look at its log, and at the Events of the pod and of its node.";
 
     @Override
     public Kind kind() {
         return new Kind(
-                "ended",
+                ID,
                 Scope.END,
                 "The pod's status does not say how the container ended, for example after a restart of the node.",
                 FIX);

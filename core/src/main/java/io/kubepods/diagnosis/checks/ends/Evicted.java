@@ -12,10 +12,12 @@ import io.kubepods.termination.TerminationCause;
 import java.util.Objects;
 
 public final class Evicted implements Check {
+    public static final String ID = "evicted";
+
     @Override
     public Kind kind() {
         return new Kind(
-                "evicted",
+                ID,
                 Scope.END,
                 "The kubelet ended the pod, because the node was short of memory, disk space or process ids, or the pod used more storage than its limit.",
                 "Give each pod requests that cover its use. For memory, `explain` names the pods that grew.");

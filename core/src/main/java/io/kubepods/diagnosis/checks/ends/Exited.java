@@ -7,12 +7,14 @@ import io.kubepods.termination.EndedContainer;
 import io.kubepods.termination.TerminationCause;
 
 public final class Exited implements Check {
+    public static final String ID = "exited";
+
     private static final String FIX = "Keep the program in the foreground, or run it as a Job.";
 
     @Override
     public Kind kind() {
         return new Kind(
-                "exited",
+                ID,
                 Scope.END,
                 "The container exited with code 0, but its restart policy says that it should keep running.",
                 FIX);

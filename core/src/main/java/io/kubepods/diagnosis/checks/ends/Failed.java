@@ -7,10 +7,12 @@ import io.kubepods.termination.EndedContainer;
 import io.kubepods.termination.TerminationCause;
 
 public final class Failed implements Check {
+    public static final String ID = "error";
+
     @Override
     public Kind kind() {
         return new Kind(
-                "error",
+                ID,
                 Scope.END,
                 "The program exited with an error, or crashed.",
                 "Read its log. The plugin shows its termination message.");

@@ -7,6 +7,8 @@ import io.kubepods.termination.Termination;
 import java.util.Objects;
 
 public final class GracePeriodExceeded implements Check {
+    public static final String ID = "grace_period_exceeded";
+
     private static final String FIX =
             "Let the program end on SIGTERM. A shell as the first process does not pass the signal on: use exec."
                     + " If the program or its preStop hook needs more time, raise terminationGracePeriodSeconds.";
@@ -14,7 +16,7 @@ public final class GracePeriodExceeded implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "grace_period_exceeded",
+                ID,
                 Scope.END,
                 "The pod was deleted, as in a rollout, and a container still ran at the end of the grace period. The kubelet killed it, which"
                         + " cuts off what it was doing. No metric counts these ends.",

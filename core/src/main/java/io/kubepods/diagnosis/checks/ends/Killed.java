@@ -7,12 +7,14 @@ import io.kubepods.termination.EndedContainer;
 import io.kubepods.termination.TerminationCause;
 
 public final class Killed implements Check {
+    public static final String ID = "killed";
+
     private static final String FIX = "Read its log and the pod's Events.";
 
     @Override
     public Kind kind() {
         return new Kind(
-                "killed",
+                ID,
                 Scope.END,
                 "The container ended with the exit code of SIGKILL or SIGTERM, but no OOM kill or probe explains it.",
                 FIX);

@@ -21,14 +21,10 @@ final class LimitEvidence {
 
     private LimitEvidence() {}
 
-    static boolean isLimit(Problem before) {
-        return SUSPICIONS.containsKey(before.id());
-    }
-
     static Problem.Builder add(Problem.Builder problem, Facts facts) {
         Termination end = Objects.requireNonNull(facts.end());
         for (Problem before : Ends.before(end)) {
-            if (isLimit(before)) {
+            if (SUSPICIONS.containsKey(before.id())) {
                 return problem.suspicion(SUSPICIONS.get(before.id()))
                         .fix(before.fix())
                         .fixedBy(before.fixedBy());

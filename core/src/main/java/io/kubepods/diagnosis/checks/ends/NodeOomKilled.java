@@ -6,21 +6,25 @@ import io.kubepods.cgroup.Value;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
 import java.util.Objects;
 
 public final class NodeOomKilled implements Check {
+    public static final String ID = "node_oom_killed";
+
     @Override
     public Kind kind() {
         return new Kind(
-                "node_oom_killed",
-                Scope.END,
-                "The kernel killed a process of a pod that was within its own limits. The node, all pods together, or its QoS class ran out of"
-                        + " memory before the kubelet could evict a pod.",
-                "Raise the pods' `requests.memory` to what they use, and limit those that grew.",
-                OomEvidence.EXPLAINS);
+                        ID,
+                        Scope.END,
+                        "The kernel killed a process of a pod that was within its own limits. The node, all pods together, or its QoS class ran out of"
+                                + " memory before the kubelet could evict a pod.",
+                        "Raise the pods' `requests.memory` to what they use, and limit those that grew.",
+                        OomEvidence.EXPLAINS)
+                .with(Trait.OF_NODE);
     }
 
     @Override

@@ -4,7 +4,13 @@ import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.count;
 
 import io.kubepods.cgroup.Value;
+import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.IoWait;
+import io.kubepods.diagnosis.checks.memory.MemoryHigh;
+import io.kubepods.diagnosis.checks.memory.NodeMemoryShort;
+import io.kubepods.diagnosis.checks.memory.Reclaiming;
+import io.kubepods.diagnosis.checks.runtime.HeapTooLarge;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.oom.OomCause;
 import io.kubepods.oom.OomIncident;
@@ -18,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** What the kernel log, the history and the status say about an OOM kill. */
 final class OomEvidence {
     /** What always happens just before a kill. */
-    static final Set<String> EXPLAINS =
-            Set.of("reclaiming", "node_memory_short", "memory_high", "io_wait", "heap_too_large");
+    static final Set<Class<? extends Check>> EXPLAINS =
+            Set.of(Reclaiming.class, NodeMemoryShort.class, MemoryHigh.class, IoWait.class, HeapTooLarge.class);
 
     private OomEvidence() {}
 

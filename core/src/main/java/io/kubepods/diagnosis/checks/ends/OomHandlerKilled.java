@@ -3,6 +3,7 @@ package io.kubepods.diagnosis.checks.ends;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.termination.EndedContainer;
 import io.kubepods.termination.Killer;
 import io.kubepods.termination.Termination;
@@ -10,20 +11,23 @@ import io.kubepods.termination.TerminationCause;
 import java.util.Objects;
 
 public final class OomHandlerKilled implements Check {
+    public static final String ID = "oom_handler_killed";
+
     /** @param log where the handler says why it has acted */
     private record Words(String name, String proof, String hint, String log, String settings) {}
 
     @Override
     public Kind kind() {
         return new Kind(
-                "oom_handler_killed",
-                Scope.END,
-                "A program on the node killed the container for memory, before the kernel did. Talos' OOM handler says so in the kernel log, and"
-                        + " systemd-oomd marks the cgroup. earlyoom is only suspected: if its service runs, and less than 15 % of the memory were"
-                        + " available. The metrics count such an end as `killed`, not as an OOM.",
-                "Read the handler's log. If the node was short of memory, raise the pods' `requests.memory` to what they use. Otherwise change the"
-                        + " handler's settings.",
-                OomEvidence.EXPLAINS);
+                        ID,
+                        Scope.END,
+                        "A program on the node killed the container for memory, before the kernel did. Talos' OOM handler says so in the kernel log, and"
+                                + " systemd-oomd marks the cgroup. earlyoom is only suspected: if its service runs, and less than 15 % of the memory were"
+                                + " available. The metrics count such an end as `killed`, not as an OOM.",
+                        "Read the handler's log. If the node was short of memory, raise the pods' `requests.memory` to what they use. Otherwise change the"
+                                + " handler's settings.",
+                        OomEvidence.EXPLAINS)
+                .with(Trait.MAY_BE_UNPROVEN);
     }
 
     @Override

@@ -15,12 +15,14 @@ import io.kubepods.termination.TerminationCause;
 import java.util.Objects;
 
 public final class OomKilled implements Check {
+    public static final String ID = "oom_killed";
+
     private static final String FIND_OUT = "Find out what fills the memory, or raise ";
 
     @Override
     public Kind kind() {
         return new Kind(
-                "oom_killed",
+                ID,
                 Scope.END,
                 "The kernel killed a process at the memory limit of its container, of its pod, or of a cgroup inside the container. The"
                         + " kernel's counters decide, because the pod's status can be wrong in both directions.",

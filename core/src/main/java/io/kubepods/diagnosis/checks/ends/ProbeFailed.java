@@ -4,7 +4,7 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.checks.host.CgroupDrivers;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.kubelet.Lifecycle;
 import io.kubepods.termination.EndedContainer;
 import io.kubepods.termination.Termination;
@@ -12,7 +12,6 @@ import io.kubepods.termination.TerminationCause;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** After a failed probe the kubelet sends SIGTERM, which a program can answer with any exit code. Only Events prove that a probe has failed. */
@@ -21,17 +20,15 @@ public final class ProbeFailed implements Check {
     /** Less is unlikely to make a probe miss its timeout several times in a row. */
     private static final int SLOW = 15;
 
-    private static final Set<String> NOT_SLOW =
-            Set.of("throttled_in_bursts", CgroupDrivers.ID, "cpu_hog", "memory_hog", "disk_hog");
-
     @Override
     public Kind kind() {
         return new Kind(
-                ID,
-                Scope.END,
-                "The kubelet killed the container, because its liveness or startup probe failed. The agent only suspects this: after a signal, an exit"
-                        + " with 0, or any end of a container that was very slow. The plugin proves or refutes it with the pod's Events.",
-                "If the container was slow, fix that or raise the probe's `timeoutSeconds`. For a slow start, raise the startup probe's `failureThreshold`.");
+                        ID,
+                        Scope.END,
+                        "The kubelet killed the container, because its liveness or startup probe failed. The agent only suspects this: after a signal, an exit"
+                                + " with 0, or any end of a container that was very slow. The plugin proves or refutes it with the pod's Events.",
+                        "If the container was slow, fix that or raise the probe's `timeoutSeconds`. For a slow start, raise the startup probe's `failureThreshold`.")
+                .with(Trait.KILLED_BY_KUBELET, Trait.MAY_BE_UNPROVEN);
     }
 
     @Override
@@ -79,9 +76,7 @@ public final class ProbeFailed implements Check {
         if (!probe.isStartup() || probe.failureThreshold() == null || probe.periodSeconds() == null) {
             return "It has a " + probe.type() + " probe with a timeout of " + probe.timeoutSeconds() + " s.";
         }
-        Integer delay = probe.initialDelaySeconds();
-        return "Its startup probe allows " + probe.failureThreshold() + " × " + probe.periodSeconds() + " s"
-                + (delay == null || delay == 0 ? "." : " after a delay of " + delay + " s.");
+        return "Its startup probe allows " + probe.allowance() + ".";
     }
 
     private static String fix(Lifecycle.Probe probe, @Nullable Problem slow) {
@@ -97,8 +92,7 @@ public final class ProbeFailed implements Check {
     /** Returns the problem from before an end that can have made a probe time out. */
     public static Optional<Problem> slowness(List<Problem> before) {
         return before.stream()
-                .filter(each -> !NOT_SLOW.contains(each.id()) && each.severity() >= SLOW)
-                .filter(each -> !LimitEvidence.isLimit(each))
+                .filter(each -> each.has(Trait.SLOWS_PROGRAM) && each.severity() >= SLOW)
                 .findFirst();
     }
 }

@@ -3,6 +3,7 @@ package io.kubepods.diagnosis.checks.ends;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.host.CgroupDrivers;
 import io.kubepods.termination.EndedContainer;
 import io.kubepods.termination.Killer;
@@ -11,15 +12,18 @@ import java.util.Set;
 
 /** The kubelet stops a pod if its cgroup lacks a controller (SyncPod of kubelet.go, and Validate of cm/cgroup_v2_manager_linux.go, 1.34). */
 public final class StoppedForCgroupDrivers implements Check {
+    public static final String ID = "stopped_for_cgroup_drivers";
+
     @Override
     public Kind kind() {
         return new Kind(
-                "stopped_for_cgroup_drivers",
-                Scope.END,
-                "A container outside its pod's cgroup ended after a signal, or with exit code 0. If the cgroup drivers differ, the pod's cgroup is"
-                        + " empty. systemd may then take controllers away from it, and the kubelet restarts the pod to repair that.",
-                CgroupDrivers.FIX,
-                Set.of(CgroupDrivers.ID));
+                        ID,
+                        Scope.END,
+                        "A container outside its pod's cgroup ended after a signal, or with exit code 0. If the cgroup drivers differ, the pod's cgroup is"
+                                + " empty. systemd may then take controllers away from it, and the kubelet restarts the pod to repair that.",
+                        CgroupDrivers.FIX,
+                        Set.of(CgroupDrivers.class))
+                .with(Trait.MAY_BE_UNPROVEN);
     }
 
     @Override

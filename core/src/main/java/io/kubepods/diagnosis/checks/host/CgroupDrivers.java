@@ -5,7 +5,6 @@ import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 
 public final class CgroupDrivers implements Check {
-    public static final String ID = "cgroup_drivers_differ";
     public static final String CAUSE = "the cgroup drivers of the kubelet and the container runtime differ";
     public static final String FIX =
             "Set SystemdCgroup = true in the runc options of containerd's config.toml. Then restart containerd and the node's pods.";
@@ -15,7 +14,7 @@ public final class CgroupDrivers implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                ID,
+                "cgroup_drivers_differ",
                 Scope.POD,
                 EVIDENCE + " The limits of the pod, and of all pods together, do not apply to them.",
                 FIX);

@@ -8,6 +8,8 @@ import static java.util.Objects.requireNonNullElse;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.host.Host;
 import io.kubepods.node.LimitUse;
 import io.kubepods.node.Measurements;
@@ -25,12 +27,13 @@ public final class CpuStolen implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                ID,
-                Scope.RUNNING_CONTAINER,
-                "In the last minute, the hypervisor took at least 10 % of the node's CPU time, and a quarter of the time in which a CPU had work"
-                        + " (steal time). It is not reported for a container that is ready and idle.",
-                FIX,
-                Set.of("listen_overflows"));
+                        ID,
+                        Scope.RUNNING_CONTAINER,
+                        "In the last minute, the hypervisor took at least 10 % of the node's CPU time, and a quarter of the time in which a CPU had work"
+                                + " (steal time). It is not reported for a container that is ready and idle.",
+                        FIX,
+                        Set.of(ListenOverflows.class))
+                .with(Trait.SLOWS_PROGRAM);
     }
 
     @Override

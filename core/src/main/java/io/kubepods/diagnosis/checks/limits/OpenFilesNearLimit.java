@@ -3,6 +3,7 @@ package io.kubepods.diagnosis.checks.limits;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.limits.Limits;
 import io.kubepods.node.LimitUse;
 import java.util.Set;
@@ -18,7 +19,7 @@ public final class OpenFilesNearLimit implements Check {
                 "A process of the container has 90 % of the file descriptors that its limit allows. At the limit, it cannot open files or accept"
                         + " connections. This needs the level `standard`, and before Linux 6.2 often `full`.",
                 "Look for files and connections that are never closed, or raise the limit with `ulimit -n`.",
-                Set.of("listen_overflows"));
+                Set.of(ListenOverflows.class));
     }
 
     @Override

@@ -6,6 +6,7 @@ import static io.kubepods.diagnosis.HumanUnits.limit;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.limits.SharedMemory;
 import io.kubepods.node.LimitUse;
 import java.util.Objects;
@@ -20,11 +21,12 @@ public final class SharedMemoryFull implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "shared_memory_full",
-                Scope.POD,
-                "90 % of the pod's `/dev/shm` are used. It has 64 MiB unless a volume replaces it. Below the level `full` and before Linux 5.12,"
-                        + " the agent can only suspect this, if the pod's shared memory has just that size.",
-                "Mount an `emptyDir` with `medium: Memory` at `/dev/shm`, or raise its `sizeLimit`.");
+                        "shared_memory_full",
+                        Scope.POD,
+                        "90 % of the pod's `/dev/shm` are used. It has 64 MiB unless a volume replaces it. Below the level `full` and before Linux 5.12,"
+                                + " the agent can only suspect this, if the pod's shared memory has just that size.",
+                        "Mount an `emptyDir` with `medium: Memory` at `/dev/shm`, or raise its `sizeLimit`.")
+                .with(Trait.MAY_BE_UNPROVEN);
     }
 
     @Override

@@ -7,12 +7,10 @@ import io.kubepods.limits.Limits;
 import io.kubepods.node.LimitUse;
 
 public final class ThreadsNearLimit implements Check {
-    static final String ID = "threads_near_limit";
-
     @Override
     public Kind kind() {
         return new Kind(
-                ID,
+                "threads_near_limit",
                 Scope.POD_AND_CONTAINERS,
                 "The pod or a container has 90 % of the threads that its `pids.max` allows. At the limit, it cannot start threads or processes.",
                 "Look for a leak of threads or for zombies. The node's operator can raise the kubelet's `podPidsLimit`, or the runtime's limit for a container.");

@@ -28,7 +28,7 @@ public final class ThreadsRefused implements Check {
                 "The kernel refused a new thread or process at the `pids.max` of the container, of its pod, or of all pods. After five minutes"
                         + " without a refusal this is only a note.",
                 "Look for a leak of threads or for zombies. The node's operator can raise the limit.",
-                Set.of(ThreadsNearLimit.ID));
+                Set.of(ThreadsNearLimit.class));
     }
 
     @Override

@@ -14,17 +14,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 public final class MemoryGrows implements Check {
+    public static final String ID = "memory_grows";
+
     private static final long SOON_SECONDS = Duration.ofHours(1).toSeconds();
 
     @Override
     public Kind kind() {
         return new Kind(
-                "memory_grows",
+                ID,
                 Scope.RUNNING_CONTAINER,
                 "The container's memory that cannot be reclaimed [grows steadily](README.md#memory-that-grows), and will reach the limit of"
                         + " the container, the pod or the node. It is a note while the limit is far away.",
                 "Look for a leak, or for a cache without a bound. A higher limit only delays the kill.",
-                Set.of("memory_near_limit", "pod_memory_near_limit"));
+                Set.of(MemoryNearLimit.class, PodMemoryNearLimit.class));
     }
 
     @Override

@@ -5,6 +5,11 @@ import static io.kubepods.diagnosis.HumanUnits.limit;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.checks.IoWait;
+import io.kubepods.diagnosis.checks.ListenOverflows;
+import io.kubepods.diagnosis.checks.cpu.CpuContention;
+import io.kubepods.diagnosis.checks.host.DiskHog;
 import io.kubepods.node.Reclaim;
 import java.util.Set;
 
@@ -12,12 +17,13 @@ public final class MemoryHigh implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "memory_high",
-                Scope.RUNNING_CONTAINER,
-                "The container waits for memory or rereads its files at `memory.high`, which the kubelet's MemoryQoS sets between its request"
-                        + " and its limit. Above that value, the kernel slows it down instead of killing it.",
-                "Raise `limits.memory` or `requests.memory`. If the two are equal, MemoryQoS sets no `memory.high`.",
-                Set.of("io_wait", "disk_hog", "cpu_contention", "listen_overflows"));
+                        "memory_high",
+                        Scope.RUNNING_CONTAINER,
+                        "The container waits for memory or rereads its files at `memory.high`, which the kubelet's MemoryQoS sets between its request"
+                                + " and its limit. Above that value, the kernel slows it down instead of killing it.",
+                        "Raise `limits.memory` or `requests.memory`. If the two are equal, MemoryQoS sets no `memory.high`.",
+                        Set.of(IoWait.class, DiskHog.class, CpuContention.class, ListenOverflows.class))
+                .with(Trait.SLOWS_PROGRAM);
     }
 
     @Override

@@ -3,6 +3,11 @@ package io.kubepods.diagnosis.checks.memory;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.checks.Drift;
+import io.kubepods.diagnosis.checks.NotRunning;
+import io.kubepods.diagnosis.checks.ends.OomKilled;
+import io.kubepods.diagnosis.checks.ends.StartFailed;
 import io.kubepods.kubelet.QuantityText;
 import io.kubepods.kubelet.Resources;
 import java.math.BigDecimal;
@@ -18,19 +23,19 @@ public final class MemoryUnit implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "memory_unit",
-                Scope.POD_AND_CONTAINERS,
-                "A memory limit is below 1Mi, or a request below 100k. `512m` means 0.512 bytes, and `512` means 512 bytes.",
-                "Write `512Mi`.",
-                Set.of(
-                        "leftover_files",
-                        "memory_near_limit",
-                        "pod_memory_near_limit",
-                        "drift",
-                        "oom_killed",
-                        "start_failed",
-                        "not_running",
-                        "not_started"));
+                        "memory_unit",
+                        Scope.POD_AND_CONTAINERS,
+                        "A memory limit is below 1Mi, or a request below 100k. `512m` means 0.512 bytes, and `512` means 512 bytes.",
+                        "Write `512Mi`.",
+                        Set.of(
+                                LeftoverFiles.class,
+                                MemoryNearLimit.class,
+                                PodMemoryNearLimit.class,
+                                Drift.class,
+                                OomKilled.class,
+                                StartFailed.class,
+                                NotRunning.class))
+                .with(Trait.OF_SPEC);
     }
 
     @Override

@@ -6,7 +6,11 @@ import static io.kubepods.diagnosis.HumanUnits.limit;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.IoWait;
+import io.kubepods.diagnosis.checks.ListenOverflows;
+import io.kubepods.diagnosis.checks.cpu.CpuContention;
+import io.kubepods.diagnosis.checks.host.DiskHog;
 import io.kubepods.node.Measurements;
 import io.kubepods.node.Reclaim;
 import java.util.Comparator;
@@ -23,12 +27,13 @@ public final class NodeMemoryShort implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "node_memory_short",
-                Scope.RUNNING_CONTAINER,
-                "The container waits 10 % of the time for memory, or rereads its files, although it is not at a limit of its own or of its pod."
-                        + " The machine is full, or all pods together have reached their limit.",
-                "Free memory on the node. Give pods requests that cover what they use, and reserve enough for the system.",
-                Set.of("io_wait", "disk_hog", "cpu_contention", "listen_overflows"));
+                        "node_memory_short",
+                        Scope.RUNNING_CONTAINER,
+                        "The container waits 10 % of the time for memory, or rereads its files, although it is not at a limit of its own or of its pod."
+                                + " The machine is full, or all pods together have reached their limit.",
+                        "Free memory on the node. Give pods requests that cover what they use, and reserve enough for the system.",
+                        Set.of(IoWait.class, DiskHog.class, CpuContention.class, ListenOverflows.class))
+                .with(Trait.SLOWS_PROGRAM, Trait.OF_NODE);
     }
 
     @Override

@@ -6,6 +6,12 @@ import static io.kubepods.diagnosis.HumanUnits.percent;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.checks.IoWait;
+import io.kubepods.diagnosis.checks.ListenOverflows;
+import io.kubepods.diagnosis.checks.cpu.CpuContention;
+import io.kubepods.diagnosis.checks.host.CpuHog;
+import io.kubepods.diagnosis.checks.host.DiskHog;
 import io.kubepods.kubelet.PodMemoryLimit;
 import io.kubepods.node.Measurements;
 import io.kubepods.node.Reclaim;
@@ -25,12 +31,13 @@ public final class Reclaiming implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "reclaiming",
-                Scope.RUNNING_CONTAINER,
-                "At its own or its pod's memory limit, the container reads the same files again and again, or waits 5 % of the last minute or five minutes for memory"
-                        + " with hardly any page cache left. If it only passes new files through its cache, that wait is a note.",
-                "Raise `limits.memory`, or the pod's limit if that is the one it reaches. `advise` has a value.",
-                Set.of("io_wait", "disk_hog", "cpu_contention", "cpu_hog", "listen_overflows"));
+                        "reclaiming",
+                        Scope.RUNNING_CONTAINER,
+                        "At its own or its pod's memory limit, the container reads the same files again and again, or waits 5 % of the last minute or five minutes for memory"
+                                + " with hardly any page cache left. If it only passes new files through its cache, that wait is a note.",
+                        "Raise `limits.memory`, or the pod's limit if that is the one it reaches. `advise` has a value.",
+                        Set.of(IoWait.class, DiskHog.class, CpuContention.class, CpuHog.class, ListenOverflows.class))
+                .with(Trait.SLOWS_PROGRAM);
     }
 
     @Override

@@ -8,6 +8,11 @@ import static io.kubepods.diagnosis.HumanUnits.percent;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.checks.ListenOverflows;
+import io.kubepods.diagnosis.checks.cpu.PodThrottled;
+import io.kubepods.diagnosis.checks.cpu.Throttled;
+import io.kubepods.diagnosis.checks.cpu.ThrottledInBursts;
 import io.kubepods.node.Measurements;
 import io.kubepods.runtime.Heap;
 import io.kubepods.runtime.RuntimeFacts;
@@ -16,15 +21,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 public final class HeapFull implements Check {
+    public static final String ID = "heap_full";
+
     @Override
     public Kind kind() {
         return new Kind(
-                "heap_full",
-                Scope.RUNNING_CONTAINER,
-                "The threads of a JVM's garbage collector took at least half of the container's CPU time, in two intervals of 20 s."
-                        + " The first minute does not count, and neither does a container that is nearly idle.",
-                "Give the heap more room, or look for a leak. More CPU does not help.",
-                Set.of("throttled", "throttled_in_bursts", "pod_throttled", "listen_overflows"));
+                        ID,
+                        Scope.RUNNING_CONTAINER,
+                        "The threads of a JVM's garbage collector took at least half of the container's CPU time, in two intervals of 20 s."
+                                + " The first minute does not count, and neither does a container that is nearly idle.",
+                        "Give the heap more room, or look for a leak. More CPU does not help.",
+                        Set.of(Throttled.class, ThrottledInBursts.class, PodThrottled.class, ListenOverflows.class))
+                .with(Trait.SLOWS_PROGRAM);
     }
 
     @Override

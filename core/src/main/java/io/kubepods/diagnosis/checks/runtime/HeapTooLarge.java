@@ -6,6 +6,7 @@ import static io.kubepods.diagnosis.HumanUnits.limit;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.runtime.Heap;
 import io.kubepods.runtime.RuntimeFacts;
 
@@ -16,11 +17,12 @@ public final class HeapTooLarge implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "heap_too_large",
-                Scope.RUNNING_CONTAINER,
-                "The heap of a JVM, Node.js or .NET may exceed the memory limit, or leaves too little beside it: less than a sixth of a small heap,"
-                        + " or about a tenth of a large one. Or `GOMEMLIMIT` is above the limit. The container is OOM-killed before its heap is full.",
-                "Lower the heap's maximum, or raise `limits.memory`.");
+                        "heap_too_large",
+                        Scope.RUNNING_CONTAINER,
+                        "The heap of a JVM, Node.js or .NET may exceed the memory limit, or leaves too little beside it: less than a sixth of a small heap,"
+                                + " or about a tenth of a large one. Or `GOMEMLIMIT` is above the limit. The container is OOM-killed before its heap is full.",
+                        "Lower the heap's maximum, or raise `limits.memory`.")
+                .with(Trait.MAY_BE_UNPROVEN);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Ends;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.StorageSpec;
 import io.kubepods.limits.SharedMemory;
@@ -32,12 +33,13 @@ public final class VolumeFull implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "volume_full",
-                Scope.POD,
-                "A PersistentVolumeClaim, or a memory volume with a `sizeLimit`, has used 95 % of its space or inodes, or its use grows"
-                        + " steadily and will soon fill it. Then writes fail. This check needs `--kubelet.stats`. Without it, the agent can only"
-                        + " suspect that a pod's only memory volume is full.",
-                "Delete files, or enlarge the claim or the `sizeLimit`.");
+                        "volume_full",
+                        Scope.POD,
+                        "A PersistentVolumeClaim, or a memory volume with a `sizeLimit`, has used 95 % of its space or inodes, or its use grows"
+                                + " steadily and will soon fill it. Then writes fail. This check needs `--kubelet.stats`. Without it, the agent can only"
+                                + " suspect that a pod's only memory volume is full.",
+                        "Delete files, or enlarge the claim or the `sizeLimit`.")
+                .with(Trait.MAY_BE_UNPROVEN);
     }
 
     @Override

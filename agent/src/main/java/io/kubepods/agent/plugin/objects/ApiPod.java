@@ -1,4 +1,4 @@
-package io.kubepods.agent.plugin.evidence;
+package io.kubepods.agent.plugin.objects;
 
 import static io.kubepods.agent.kube.KubernetesJson.elements;
 import static io.kubepods.agent.kube.KubernetesJson.text;
@@ -21,8 +21,8 @@ import tools.jackson.databind.node.MissingNode;
  * @param parsed as an agent reads it
  * @param events those of this pod, without the agents' own, and without those of earlier pods of its name
  */
-record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
-    static Optional<ApiPod> of(JsonNode json, Events events, Instant now) {
+public record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
+    public static Optional<ApiPod> of(JsonNode json, Events events, Instant now) {
         // The kubelet's Events about a static pod have its hash, not the uid of its mirror.
         return PodReader.read(json, Set.of())
                 .map(pod -> new ApiPod(
@@ -33,51 +33,51 @@ record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
                         now));
     }
 
-    JsonNode spec() {
+    public JsonNode spec() {
         return json.path("spec");
     }
 
-    JsonNode status() {
+    public JsonNode status() {
         return json.path("status");
     }
 
-    String node() {
+    public String node() {
         return text(spec(), "nodeName");
     }
 
-    boolean hasEnded() {
+    public boolean hasEnded() {
         return parsed.info().hasEnded();
     }
 
-    boolean isDeleted() {
+    public boolean isDeleted() {
         return parsed.lifecycle().isDeleted();
     }
 
     /** The deletionTimestamp is the end of the grace period. */
-    Instant deletedAt() {
+    public Instant deletedAt() {
         JsonNode metadata = json.path("metadata");
         return Api.time(metadata, "deletionTimestamp", now)
                 .minusSeconds(metadata.path("deletionGracePeriodSeconds").asInt(0));
     }
 
-    Instant created() {
+    public Instant created() {
         return Api.time(json.path("metadata"), "creationTimestamp", now);
     }
 
-    List<JsonNode> statuses() {
+    public List<JsonNode> statuses() {
         return elements(status(), "initContainerStatuses", "containerStatuses");
     }
 
-    JsonNode statusOf(String container) {
+    public JsonNode statusOf(String container) {
         return named(statuses(), container);
     }
 
-    JsonNode specOf(String container) {
+    public JsonNode specOf(String container) {
         return named(elements(spec(), "initContainers", "containers"), container);
     }
 
     /** Returns the status of an instance that has ended, or a missing node. */
-    JsonNode terminated(String containerId) {
+    public JsonNode terminated(String containerId) {
         return statuses().stream()
                 .flatMap(each -> Stream.of(each.at("/state/terminated"), each.at("/lastState/terminated")))
                 .filter(each -> text(each, "containerID").endsWith("://" + containerId))
@@ -86,15 +86,15 @@ record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
     }
 
     /** Formats the time from then until now. */
-    String since(Instant time) {
+    public String since(Instant time) {
         return duration(Duration.between(time, now));
     }
 
-    boolean isOlder(Instant time, Duration age) {
+    public boolean isOlder(Instant time, Duration age) {
         return !time.plus(age).isAfter(now);
     }
 
-    static JsonNode named(List<JsonNode> containers, String name) {
+    public static JsonNode named(List<JsonNode> containers, String name) {
         return containers.stream()
                 .filter(each -> text(each, "name").equals(name))
                 .findFirst()

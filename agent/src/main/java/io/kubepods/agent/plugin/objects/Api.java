@@ -1,4 +1,4 @@
-package io.kubepods.agent.plugin.evidence;
+package io.kubepods.agent.plugin.objects;
 
 import static io.kubepods.agent.kube.KubernetesJson.find;
 import static io.kubepods.agent.kube.KubernetesJson.text;
@@ -13,14 +13,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /** Reads times, conditions and messages of Kubernetes objects. */
-final class Api {
+public final class Api {
     /** Characters of a quoted message. A termination message can have 4,096. */
     private static final int MAX_MESSAGE = 800;
 
     private Api() {}
 
     /** Returns null if the field has no time. The kubelet writes 1970 for a container that never started. */
-    static @Nullable Instant time(JsonNode object, String field) {
+    public static @Nullable Instant time(JsonNode object, String field) {
         try {
             Instant time = OffsetDateTime.parse(text(object, field)).toInstant();
             return time.getEpochSecond() > 0 ? time : null;
@@ -29,22 +29,22 @@ final class Api {
         }
     }
 
-    static Instant time(JsonNode object, String field, Instant otherwise) {
+    public static Instant time(JsonNode object, String field, Instant otherwise) {
         return Objects.requireNonNullElse(time(object, field), otherwise);
     }
 
     /** Returns a missing node unless the condition has this status. */
-    static JsonNode condition(JsonNode object, String type, String status) {
+    public static JsonNode condition(JsonNode object, String type, String status) {
         JsonNode condition = find(object.path("status"), "conditions", "type", type);
         return text(condition, "status").equals(status) ? condition : MissingNode.getInstance();
     }
 
-    static String says(String message) {
+    public static String says(String message) {
         return quote("Kubernetes says", message);
     }
 
     /** Returns one line. A long message loses its middle, because a log ends with the error. */
-    static String bounded(String message) {
+    public static String bounded(String message) {
         String line = SafeText.joined(message, Integer.MAX_VALUE);
         int half = MAX_MESSAGE / 2;
         return line.length() <= MAX_MESSAGE
@@ -53,7 +53,7 @@ final class Api {
     }
 
     /** Returns a sentence, or "" without a message. */
-    static String quote(String source, String message) {
+    public static String quote(String source, String message) {
         String line = bounded(message);
         return line.isEmpty() ? "" : source + ": " + line + (line.endsWith(".") ? "" : ".");
     }

@@ -1,4 +1,4 @@
-package io.kubepods.agent.view;
+package io.kubepods.reporter;
 
 import io.kubepods.advice.Basis;
 import io.kubepods.advice.ResourceSetting;
@@ -9,10 +9,10 @@ import io.kubepods.kubelet.QuantityText;
 import io.kubepods.procfs.AdaptiveRuntime;
 
 /** Gives the reasons and side effects of recommended values. */
-final class AdviceSentences {
+public final class AdviceSentences {
     private AdviceSentences() {}
 
-    static String of(Basis basis) {
+    public static String of(Basis basis) {
         long amount = basis.amount();
         return switch (basis.kind()) {
             case THROTTLED -> "at least, because it is throttled now";
@@ -85,7 +85,7 @@ final class AdviceSentences {
             return "Also raise " + setting.nameInPod() + " from " + setting.text(setting.now()) + " to "
                     + setting.text(setting.recommended()) + ": " + of(setting.reason()) + ".";
         }
-        throw Sentences.missing(effect);
+        throw new IllegalStateException("no sentence for " + effect);
     }
 
     private static String change(Object from, Object to) {

@@ -1,4 +1,4 @@
-package io.kubepods.agent.plugin.evidence;
+package io.kubepods.agent.plugin.objects;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -35,11 +35,11 @@ public record Events(List<Event> all, boolean isReadable) {
                 true);
     }
 
-    Events where(Predicate<Event> test) {
+    public Events where(Predicate<Event> test) {
         return new Events(all.stream().filter(test).toList(), isReadable);
     }
 
-    Events about(String uid) {
+    public Events about(String uid) {
         return where(event -> event.uid().equals(uid));
     }
 
@@ -52,42 +52,42 @@ public record Events(List<Event> all, boolean isReadable) {
         return where(event -> uids.contains(event.uid()));
     }
 
-    Events ofContainer(String name) {
+    public Events ofContainer(String name) {
         return where(event -> event.container().equals(name));
     }
 
-    Events withReason(String... reasons) {
+    public Events withReason(String... reasons) {
         return where(event -> List.of(reasons).contains(event.reason()));
     }
 
-    Events since(Instant time) {
+    public Events since(Instant time) {
         return where(event -> !event.last().isBefore(time));
     }
 
-    Optional<Event> newest() {
+    public Optional<Event> newest() {
         return all.stream().findFirst();
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return all.isEmpty();
     }
 
     /** Quotes the newest one; "" if there is none. */
-    String sentence(Instant now) {
+    public String sentence(Instant now) {
         return newest().map(event -> event.sentence(now)).orElse("");
     }
 
-    long occurrences() {
+    public long occurrences() {
         return all.stream().mapToLong(Event::count).sum();
     }
 
     /** For the Events of one pod. */
-    boolean mayBeRateLimited() {
+    public boolean mayBeRateLimited() {
         return where(event -> !event.node().isEmpty()).occurrences() >= BURST;
     }
 
     /** For the Events of one pod. The kubelet writes some for each start, so a pod without any has lost them. */
-    boolean mayHaveExpired(Instant time, Instant now) {
+    public boolean mayHaveExpired(Instant time, Instant now) {
         Events ofKubelet = where(event -> !event.node().isEmpty());
         boolean hasOlder =
                 ofKubelet.all.stream().anyMatch(event -> !event.last().isAfter(time));

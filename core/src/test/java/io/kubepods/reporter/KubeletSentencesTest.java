@@ -1,7 +1,8 @@
-package io.kubepods.agent.view;
+package io.kubepods.reporter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.kubelet.OomScoreReason;
 import io.kubepods.kubelet.OomScoreReason.Bound;
 import io.kubepods.kubelet.OomScoreReason.ByClass;
 import io.kubepods.kubelet.OomScoreReason.ByRequest;
@@ -10,7 +11,6 @@ import io.kubepods.kubelet.QosClass;
 import io.kubepods.kubelet.QosReason;
 import io.kubepods.kubelet.ResourceAmounts;
 import io.kubepods.kubelet.Resources;
-import io.kubepods.report.Reason;
 import java.math.BigDecimal;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,8 +20,12 @@ class KubeletSentencesTest {
     private static final long MIB = 1L << 20;
     private static final long GIB = 1L << 30;
 
-    private static void says(Object fact, String sentence) {
-        assertEquals(sentence, Sentences.of(Reason.of(fact)));
+    private static void says(QosReason fact, String sentence) {
+        assertEquals(sentence, KubeletSentences.of(fact));
+    }
+
+    private static void says(OomScoreReason fact, String sentence) {
+        assertEquals(sentence, KubeletSentences.of(fact));
     }
 
     private static QosReason burstable(QosReason.Kind kind, String container, Resources resources) {

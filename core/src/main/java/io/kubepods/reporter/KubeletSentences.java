@@ -1,13 +1,16 @@
-package io.kubepods.agent.view;
+package io.kubepods.reporter;
 
+import io.kubepods.audit.Asked;
 import io.kubepods.kubelet.OomScoreReason;
 import io.kubepods.kubelet.QosClass;
 import io.kubepods.kubelet.QosReason;
+import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.QuantityText;
 import io.kubepods.kubelet.ResourceAmounts;
 import java.util.Objects;
+import java.util.function.LongFunction;
 
-/** Explains the QoS class and oom_score_adj that the kubelet derives from a spec. */
+/** Says what a spec asks for, and which QoS class and oom_score_adj the kubelet derives from it. */
 final class KubeletSentences {
     private KubeletSentences() {}
 
@@ -32,6 +35,31 @@ final class KubeletSentences {
         }
         return reason.value() + ": the pod is "
                 + (reason instanceof OomScoreReason.ByClass fixed ? fixed.qos().apiName() : "node-critical") + ".";
+    }
+
+    static String of(Asked asked) {
+        return switch (asked.setting()) {
+            case CPU_REQUEST -> setting(asked, "CPU request", "requests.cpu", QuantityText::milliCpu);
+            case CPU_LIMIT -> setting(asked, "CPU limit", "limits.cpu", QuantityText::milliCpu);
+            case MEMORY_REQUEST -> setting(asked, "memory request", "requests.memory", QuantityText::bytes);
+            case MEMORY_LIMIT -> setting(asked, "memory limit", "limits.memory", QuantityText::bytes);
+            case ALLOCATABLE_CPU -> "allocatable cpu " + QuantityText.milliCpu(asked.amount());
+            case ALLOCATABLE_MEMORY -> "at least the allocatable memory of " + QuantityText.bytes(asked.amount());
+            case UNRESERVED_MEMORY -> "the node's memory minus reservations";
+        };
+    }
+
+    private static String setting(Asked asked, String words, String field, LongFunction<String> format) {
+        if (asked.amount() == Quantities.ABSENT) {
+            return "no " + words + (asked.owner() == Asked.Owner.CONTAINERS ? " of all containers" : "");
+        }
+        String owner = switch (asked.owner()) {
+            case SELF -> "";
+            case POD -> " of the pod";
+            case CONTAINERS -> " of its containers";
+            case PODS -> " of its pods";
+        };
+        return field + " " + format.apply(asked.amount()) + owner;
     }
 
     private static String gap(QosReason.Gap gap, boolean isPodLevel) {

@@ -1,4 +1,4 @@
-package io.kubepods.agent.view;
+package io.kubepods.reporter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -6,15 +6,14 @@ import io.kubepods.advice.Basis;
 import io.kubepods.advice.SideEffect;
 import io.kubepods.audit.Asked;
 import io.kubepods.kubelet.QosClass;
-import io.kubepods.report.Reason;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("any-jdk")
 class SentencesTest {
 
-    private static void says(Object fact, String sentence) {
-        assertEquals(sentence, Sentences.of(Reason.of(fact)));
+    private static void says(Asked fact, String sentence) {
+        assertEquals(sentence, KubeletSentences.of(fact));
     }
 
     @Test
@@ -37,11 +36,14 @@ class SentencesTest {
 
     @Test
     void advice() {
-        says(new Basis(Basis.Kind.THROTTLED_BY_POD), "at least, because it throttles the container now");
-        says(
-                new SideEffect.WithoutCpuLimit(1L << 30, QosClass.GUARANTEED, QosClass.BURSTABLE, -997, 875),
+        assertEquals(
+                "at least, because it throttles the container now",
+                AdviceSentences.of(new Basis(Basis.Kind.THROTTLED_BY_POD)));
+        assertEquals(
                 "Often better than these CPU values: remove limits.cpu and leave requests.cpu as it is today. Set the memory request and"
                         + " limit both to 1Gi, so that the pod is evicted late. The QoS class changes from"
-                        + " Guaranteed to Burstable, which has no exclusive CPUs, and oom_score_adj changes from -997 to 875.");
+                        + " Guaranteed to Burstable, which has no exclusive CPUs, and oom_score_adj changes from -997 to 875.",
+                AdviceSentences.of(
+                        new SideEffect.WithoutCpuLimit(1L << 30, QosClass.GUARANTEED, QosClass.BURSTABLE, -997, 875)));
     }
 }

@@ -3,6 +3,9 @@ package io.kubepods.agent.plugin.evidence;
 import static io.kubepods.agent.kube.KubernetesJson.elements;
 import static io.kubepods.agent.kube.KubernetesJson.text;
 
+import io.kubepods.agent.plugin.objects.ApiPod;
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.history.Series;
@@ -10,35 +13,47 @@ import io.kubepods.history.Timeline;
 import io.kubepods.report.PodReport;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Finds pods that wait for something that Kubernetes will not do by itself. */
-final class Stalemates {
+/** A pod that runs to completion waits for all its main containers. If the last ones are busy, they may be workers too. */
+final class KeptRunning implements PodCheck {
+    static final Kind KEPT_RUNNING = new Kind(
+            "kept_running",
+            Check.Scope.POD,
+            "A pod that should complete has containers that have done so, and others that still run. A note, unless these have been idle for a minute.",
+            "Make a sidecar an init container with `restartPolicy: Always`.");
+
     private static final Duration LONG = Duration.ofMinutes(1);
 
     /** A container below this waits rather than works. */
     static final double IDLE_CORES = 0.01;
 
-    private Stalemates() {}
+    @Override
+    public List<Kind> kinds() {
+        return List.of(KEPT_RUNNING);
+    }
 
-    /** A pod that runs to completion waits for all its main containers. If the last ones are busy, they may be workers too. */
-    static Optional<Problem> keptRunning(ApiPod pod, Predicate<String> isIdle) {
+    @Override
+    public Stream<Problem> run(KnownPod known) {
+        ApiPod pod = known.api();
         List<JsonNode> statuses = elements(pod.status(), "containerStatuses");
         List<String> done = names(statuses, each -> pod.parsed().hasSucceeded(text(each, "name")));
         List<String> running = names(statuses, each -> each.path("state").has("running"));
         Instant last = pod.parsed().lastExit().orElse(pod.now());
-        if (text(pod.spec(), "restartPolicy").equals("Always") || done.isEmpty() || running.isEmpty()) {
-            return Optional.empty();
+        if (!known.shouldRunOnNode()
+                || text(pod.spec(), "restartPolicy").equals("Always")
+                || done.isEmpty()
+                || running.isEmpty()) {
+            return Stream.empty();
         }
-        boolean isStuck = pod.isOlder(last, LONG) && running.stream().allMatch(isIdle);
+        boolean isStuck = pod.isOlder(last, LONG) && running.stream().allMatch(known.isIdle());
         String names = HumanUnits.listed(running);
-        return Optional.of(PluginKind.KEPT_RUNNING
+        return Stream.of(KEPT_RUNNING
                 .problem(
                         isStuck ? 40 : 0,
                         "cannot complete while " + names + (running.size() == 1 ? " still runs" : " still run"))
@@ -68,36 +83,5 @@ final class Stalemates {
                 .mapToDouble(i -> cpu.values()[i] / 1_000.0)
                 .average()
                 .orElse(0);
-    }
-
-    /** With OrderedReady, the controller updates nothing while a pod is not ready (kubernetes#67250). */
-    static void addOutdatedReplica(ApiPod pod, Controller owner, List<Problem> problems) {
-        JsonNode spec = owner.json().path("spec");
-        JsonNode labels = pod.json().at("/metadata/labels");
-        String revision = text(owner.json().path("status"), "updateRevision");
-        boolean isKept = owner.kind().equals("StatefulSet")
-                && owner.owns(pod.json())
-                && !text(spec, "podManagementPolicy").equals("Parallel")
-                && !revision.isEmpty()
-                && !revision.equals(text(labels, "controller-revision-hash"))
-                && labels.path("apps.kubernetes.io/pod-index").asInt(0)
-                        >= spec.at("/updateStrategy/rollingUpdate/partition").asInt(0)
-                && !Api.condition(pod.json(), "Ready", "False").isMissingNode()
-                && !pod.isDeleted();
-        if (!isKept) {
-            return;
-        }
-        String delete = "If the new template fixes this, delete the pod: kubectl delete pod -n "
-                + pod.parsed().namespace() + " " + pod.parsed().name();
-        problems.stream()
-                .filter(each -> !each.isNote())
-                .max(Comparator.comparingInt(Problem::severity))
-                .ifPresent(worst -> problems.set(
-                        problems.indexOf(worst),
-                        worst.toBuilder()
-                                .evidence("The pod is of an older template. " + owner
-                                        + " does not replace a pod that is not ready.")
-                                .fix(worst.fix() + " " + delete)
-                                .build()));
     }
 }

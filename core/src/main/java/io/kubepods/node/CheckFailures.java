@@ -1,20 +1,20 @@
-package io.kubepods.sampler;
+package io.kubepods.node;
 
 import io.kubepods.kernel.OncePerHour;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts the diagnoses that failed because of a bug, and logs one an hour. */
+/** Counts the checks and diagnoses that failed because of a bug, and logs one an hour. */
 public final class CheckFailures {
     private static final Logger log = LoggerFactory.getLogger(CheckFailures.class);
 
     private final OncePerHour logged = new OncePerHour();
     private long count;
 
-    synchronized void add(RuntimeException bug, long now) {
+    public synchronized void add(RuntimeException bug) {
         count++;
-        if (logged.isDue(now)) {
-            log.error("The diagnosis of a pod failed, so its problems are missing. Please report this bug.", bug);
+        if (logged.isDue(System.nanoTime())) {
+            log.error("A check of a pod failed, so a problem may be missing. Please report this bug.", bug);
         }
     }
 

@@ -1,4 +1,4 @@
-package io.kubepods.agent.plugin.evidence;
+package io.kubepods.agent.plugin.objects;
 
 import static io.kubepods.agent.kube.KubernetesJson.find;
 import static io.kubepods.agent.kube.KubernetesJson.text;
@@ -12,7 +12,7 @@ public record Controller(String kind, JsonNode json) {
         return text(json.path("metadata"), "name");
     }
 
-    String uid() {
+    public String uid() {
         return text(json.path("metadata"), "uid");
     }
 
@@ -20,7 +20,7 @@ public record Controller(String kind, JsonNode json) {
         return owner.owns(json);
     }
 
-    boolean owns(JsonNode object) {
+    public boolean owns(JsonNode object) {
         JsonNode owner = find(object.path("metadata"), "ownerReferences", "controller", "true");
         return text(owner, "kind").equals(kind)
                 && text(owner, "name").equals(name())
@@ -28,7 +28,7 @@ public record Controller(String kind, JsonNode json) {
     }
 
     /** Returns the spec that this pod was created from, or a missing node. During a rollout, the template is that of newer pods. */
-    JsonNode templateOf(JsonNode pod) {
+    public JsonNode templateOf(JsonNode pod) {
         JsonNode labels = pod.at("/metadata/labels");
         boolean isCurrent = switch (kind) {
             case "StatefulSet" ->

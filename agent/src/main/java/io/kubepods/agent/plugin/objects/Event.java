@@ -1,4 +1,4 @@
-package io.kubepods.agent.plugin.evidence;
+package io.kubepods.agent.plugin.objects;
 
 import static io.kubepods.agent.kube.KubernetesJson.text;
 import static io.kubepods.diagnosis.HumanUnits.ago;
@@ -66,11 +66,11 @@ public record Event(
     }
 
     /** True if it is known to have occurred in this span. The times between the first and the last occurrence are unknown. */
-    boolean occurred(Instant from, Instant to) {
+    public boolean occurred(Instant from, Instant to) {
         return Stream.of(first, last).anyMatch(time -> !time.isBefore(from) && !time.isAfter(to));
     }
 
-    String sentence(Instant now) {
+    public String sentence(Instant now) {
         return Api.quote(
                 "Event " + reason + " (" + (count == 1 ? "" : count + " times, last ") + ago(last, now) + ")", message);
     }

@@ -1,0 +1,23 @@
+package io.kubepods.diagnosis;
+
+/** What other code needs to know about a kind of problem. A kind has only the traits that it declares. */
+public enum Trait {
+    /** It can make a probe time out. */
+    SLOWS_PROGRAM,
+    /** A CPU limit holds the container back most of the time. */
+    STEADY_THROTTLING,
+    /** The node is short of something, so a higher request helps, but a higher limit does not. */
+    OF_NODE,
+    /** It needs the counters of the pod's network. */
+    OF_NETWORK,
+    /** It needs only the pod's spec. */
+    OF_SPEC,
+    /** It comes from the pod's status, which the plugin judges again with Events. */
+    OF_STATUS,
+    /** The kubelet has killed the container for it, whatever the exit code says. */
+    KILLED_BY_KUBELET,
+    /** Any termination explains it, if it is a note. */
+    FOLLOWS_TERMINATION,
+    /** With a suspicion, the problem itself is in doubt. For other kinds, only the cause is. */
+    MAY_BE_UNPROVEN
+}
