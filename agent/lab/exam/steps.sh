@@ -29,3 +29,6 @@ is_mutated() {
 # The directory of the cgroup whose program has the arguments "log TEXT", and that of its container. With crun they differ.
 cgroup_of() { echo "/sys/fs/cgroup$(cut -d: -f3 "/proc/$(pgrep -xf "/trouble log $1")/cgroup")"; } # TEXT
 scope_of() { cgroup_of "$1" | sed 's:/container$::'; }                                             # TEXT
+
+# Sends requests to a program on the node's network, for as long as a healthy wave takes. traces/runs.py has the loads.
+load() { timeout 2400 chroot /host /usr/bin/python3 -B "${PWD#/host}/agent/lab/traces/client.py" "$1" "$2" >>"$out/loads" 2>&1 & } # PORT LOAD

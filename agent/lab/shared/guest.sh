@@ -21,16 +21,26 @@ install_agent() {
   await agent_address >/dev/null
 }
 
+# Sets the memory of all pods together. The kubelet evicts at 100 MiB less.
+give_pods() { # MIB
+  local reserved
+  reserved=$(awk -v pods="$1" '/MemTotal/ {print $2 - (pods + 200) * 1024}' /proc/meminfo)
+  sed -i "s/^systemReserved.*/systemReserved: {cpu: 100m, memory: ${reserved}Ki}/" /etc/kubernetes/kubelet.yaml
+  systemctl restart kubelet
+  await node_offers $(($1 - 100))
+}
+node_offers() { api ../../../api/v1/nodes/node-lab | jq -e ".status.allocatable.memory | . == \"$1Mi\" or . == \"$(($1 * 1024))Ki\"" >/dev/null; }
+
 # crun, which needs dbus, starts much faster than runc. If containerd's time limits expire, it reports the end of a container minutes late.
 sed -i "/^SystemdCgroup/a BinaryName = '/usr/bin/crun'" /etc/containerd/config.toml
 {
   echo '[timeouts]'
   printf "'io.containerd.timeout.%s' = '1m'\n" task.state shim.cleanup shim.load shim.shutdown
 } >>/etc/containerd/config.toml
-# Pods get 1000 MiB together, so the kubelet evicts above 900. It notices full volumes and the end of a shortage sooner than by default.
-sed -i "s/^systemReserved.*/systemReserved: {cpu: 100m, memory: $(awk '/MemTotal/ {print $2 - 1200 * 1024}' /proc/meminfo)Ki}/" /etc/kubernetes/kubelet.yaml
+# The kubelet notices full volumes and the end of a shortage sooner than by default.
 printf 'evictionPressureTransitionPeriod: 1s\nvolumeStatsAggPeriod: 30s\n' >>/etc/kubernetes/kubelet.yaml
-systemctl restart dbus containerd kubelet
+systemctl restart dbus containerd
+give_pods 1000
 # The pods get half of the CPU: with less, healthy ones really wait for it; with more, the agent's start makes the API server miss its time limits.
 systemctl set-property --runtime system.slice CPUWeight=30
 systemctl set-property --runtime containerd.service CPUWeight=200

@@ -46,11 +46,14 @@ public final class Examiner {
     /** A trouble stays at least so long after its answer. The replay's agents read at other moments than the real one. */
     private static final Duration AFTER_ANSWER = Duration.ofSeconds(15);
 
+    private static final Duration HEALTHY_LIFE = Duration.ofMinutes(30);
+
+    /** With more troubles at once, their crash loops and probes leave no CPU for the questions. */
+    private static final int TROUBLES_AT_ONCE = 10;
+
     private final ExamApi api = new ExamApi();
     private final Recorder recorder;
     private final Stage stage;
-    /** With more troubles at once, their crash loops and probes leave no CPU for the questions. */
-    private final ExecutorService threads = Executors.newFixedThreadPool(10);
 
     private final Lock plugin = new ReentrantLock(true);
     private final Map<Trouble, Grade> grades = new ConcurrentHashMap<>();
@@ -67,24 +70,26 @@ public final class Examiner {
     public static void main(String[] arguments) throws Exception {
         Logging.configure(Level.ERROR, Logging.Format.LOGFMT);
         Map<String, List<Trouble>> waves = Trouble.readAll(Path.of("agent/lab/exam/troubles")).stream()
-                .filter(trouble -> (trouble.wave() + "/" + trouble.name()).matches(arguments[1]))
+                .filter(trouble -> trouble.isSelectedBy(arguments[1]))
                 .collect(Collectors.groupingBy(Trouble::wave, LinkedHashMap::new, Collectors.toList()));
         if (waves.isEmpty()) {
             throw new IllegalArgumentException("No trouble matches " + arguments[1]);
         }
         Examiner examiner = new Examiner(Path.of(arguments[0]), arguments[2]);
-        try {
-            List<String> install = List.of(arguments).subList(3, arguments.length);
-            if (!waves.containsKey(Trouble.BEFORE_AGENT)) {
-                Stage.run(install);
-            }
-            for (List<Trouble> wave : waves.values()) {
+        List<String> install = List.of(arguments).subList(3, arguments.length);
+        if (!waves.containsKey(Trouble.BEFORE_AGENT)) {
+            Stage.run(install);
+        }
+        for (List<Trouble> wave : waves.values()) {
+            if (wave.get(0).isHealthyWorkload()) {
+                Stage.run(List.of("bash", "-ec", "give_pods 5000"));
+                examiner.run(wave, install);
+                Stage.run(List.of("bash", "-ec", "give_pods 1000"));
+            } else {
                 examiner.run(wave, install);
             }
-            examiner.append("score", Grade.score(examiner.grades));
-        } finally {
-            examiner.threads.shutdownNow();
         }
+        examiner.append("score", Grade.score(examiner.grades));
     }
 
     private void run(List<Trouble> wave, List<String> install)
@@ -109,15 +114,20 @@ public final class Examiner {
     }
 
     private void inParallel(List<Trouble> troubles, Task task) throws InterruptedException, ExecutionException {
-        List<Future<?>> tasks = new ArrayList<>();
-        for (Trouble trouble : troubles) {
-            tasks.add(threads.submit(() -> {
-                task.run(trouble);
-                return null;
-            }));
-        }
-        for (Future<?> each : tasks) {
-            each.get();
+        ExecutorService threads = Executors.newFixedThreadPool(troubles.get(0).isHealthyWorkload() ? troubles.size() : TROUBLES_AT_ONCE);
+        try {
+            List<Future<?>> tasks = new ArrayList<>();
+            for (Trouble trouble : troubles) {
+                tasks.add(threads.submit(() -> {
+                    task.run(trouble);
+                    return null;
+                }));
+            }
+            for (Future<?> each : tasks) {
+                each.get();
+            }
+        } finally {
+            threads.shutdownNow();
         }
     }
 
@@ -138,6 +148,9 @@ public final class Examiner {
     private void examine(Trouble trouble) throws IOException, InterruptedException {
         if (!trouble.wave().equals(Trouble.BEFORE_AGENT)) {
             cause(trouble);
+        }
+        if (trouble.isHealthyWorkload()) {
+            Thread.sleep(Math.max(0, HEALTHY_LIFE.minus(stage.age(trouble)).toMillis()));
         }
         long due = System.nanoTime() + trouble.within().toNanos();
         for (Trouble each : trouble.withTwin().toList()) {

@@ -9,6 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Adds the fields that the manifests of the troubles leave out. */
 final class Manifests {
     private static final String NAME = "main";
+    private static final String PROGRAMS = "lab/programs:1";
     private static final Map<String, String> API_VERSIONS = Map.of(
             "Deployment",
             "apps/v1",
@@ -50,7 +51,18 @@ final class Manifests {
             for (JsonNode container : spec.path(list)) {
                 setDefault((ObjectNode) container, "name", NAME);
                 setDefault((ObjectNode) container, "image", "lab/trouble:1");
+                if (container.path("image").asString().equals(PROGRAMS)) {
+                    mount(spec, (ObjectNode) container, "usr", "/host/usr", "/usr");
+                    mount(spec, (ObjectNode) container, "programs", "/opt/programs", "/opt/programs");
+                }
             }
+        }
+    }
+
+    private static void mount(ObjectNode spec, ObjectNode container, String name, String from, String to) {
+        container.withArray("/volumeMounts").addObject().put("name", name).put("mountPath", to).put("readOnly", true);
+        if (!spec.path("volumes").findValuesAsString("name").contains(name)) {
+            spec.withArray("/volumes").addObject().put("name", name).putObject("hostPath").put("path", from);
         }
     }
 

@@ -3,7 +3,11 @@ package io.kubepods.lab.exam;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -15,6 +19,8 @@ final class Stage {
     private final ClusterState state;
     /** If many pods start at once on the one CPU, the runtime's own time limits expire. */
     private final Semaphore starts = new Semaphore(3, true);
+
+    private final Map<String, Long> stagedAt = new ConcurrentHashMap<>();
 
     Stage(ExamApi api, Recorder recorder) {
         this.api = api;
@@ -28,6 +34,7 @@ final class Stage {
         starts.acquire();
         try {
             recorder.write(Recorder.Type.STAGED, namespace + " " + trouble.fingerprint());
+            stagedAt.put(namespace, System.nanoTime());
             api.createNamespace(namespace);
             for (JsonNode object : trouble.firstObjects()) {
                 api.create(namespace, object);
@@ -52,6 +59,10 @@ final class Stage {
             }
         }
         recorder.write(Recorder.Type.HAPPENED, namespace);
+    }
+
+    Duration age(Trouble trouble) {
+        return Duration.ofNanos(System.nanoTime() - Objects.requireNonNull(stagedAt.get(trouble.name())));
     }
 
     private void await(String namespace, String condition) throws IOException, InterruptedException {

@@ -156,6 +156,15 @@ public record Trouble(
         return Integer.toHexString(objects.toString().hashCode());
     }
 
+    public boolean isSelectedBy(String regex) {
+        return (wave + "/" + name).matches(regex);
+    }
+
+    /** True for a real program that runs for half an hour, and must get no problem. */
+    public boolean isHealthyWorkload() {
+        return wave.startsWith("slow-healthy");
+    }
+
     public Stream<Trouble> withTwin() {
         return Stream.of(this, twin).filter(Objects::nonNull);
     }

@@ -3,6 +3,7 @@ package io.kubepods.lab.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.lab.Lab;
+import io.kubepods.lab.exam.Trouble;
 import io.kubepods.lab.replay.Recording;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,10 +19,16 @@ import org.junit.jupiter.api.Timeout;
 @Order(SharedCluster.FIRST) // some troubles happen before the agent's first start
 class ExamLiveTest {
     @Test
-    @Timeout(value = 120, unit = TimeUnit.MINUTES)
+    @Timeout(value = 240, unit = TimeUnit.MINUTES)
     void everyVerdictIsRight() throws IOException, InterruptedException {
         NodeLab lab = new NodeLab("exam");
-        Files.writeString(lab.share.resolve("only"), System.getProperty("exam.only", ".*"));
+        String only = System.getProperty("exam.only", ".*");
+        Files.writeString(lab.share.resolve("only"), only);
+        if (Trouble.readAll(Lab.DIRECTORY.resolve("exam/troubles")).stream().anyMatch(each -> each.isSelectedBy(only) && each.isHealthyWorkload())) {
+            Lab.run(
+                    new ProcessBuilder(Lab.DIRECTORY.resolve("exam/build-programs").toString(), lab.share.resolve("programs").toString()),
+                    lab.share.resolve("programs.log"));
+        }
         Lab.run(
                 new ProcessBuilder("gcc", "-static", "-O2", "-o", "recorder", "recorder.c")
                         .directory(lab.share.toFile()),

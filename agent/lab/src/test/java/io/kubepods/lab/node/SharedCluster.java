@@ -19,7 +19,8 @@ final class SharedCluster {
     static final int BETWEEN = FIRST + 1;
     static final int LAST = FIRST + 2;
 
-    private static final String TIMEOUT_SECONDS = "7200";
+    private static final String TIMEOUT_SECONDS = "14400";
+    private static final String MEMORY_MIB = "7000";
 
     private static @Nullable SharedCluster instance;
 
@@ -27,12 +28,11 @@ final class SharedCluster {
     private final FutureTask<Void> guest;
 
     private SharedCluster() throws IOException, InterruptedException {
-        Path trouble = lab.share.resolve("trouble.tar");
         Lab.run(
-                new ProcessBuilder(Lab.DIRECTORY.resolve("exam/build-image").toString(), trouble.toString()),
+                new ProcessBuilder(Lab.DIRECTORY.resolve("exam/build-image").toString(), lab.share.toString()),
                 lab.share.resolve("trouble.log"));
-        Map<String, String> settings =
-                Map.of("IMAGES", lab.packageProduct() + " " + trouble, "TIMEOUT", TIMEOUT_SECONDS);
+        String images = lab.packageProduct() + " " + lab.share.resolve("trouble.tar") + " " + lab.share.resolve("programs.tar");
+        Map<String, String> settings = Map.of("IMAGES", images, "TIMEOUT", TIMEOUT_SECONDS, "MEM", MEMORY_MIB);
         guest = new FutureTask<>(() -> {
             lab.run("cluster", settings);
             return null;
