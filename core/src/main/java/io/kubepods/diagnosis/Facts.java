@@ -108,26 +108,21 @@ public record Facts(
 
     /** For a pod that only the API describes. */
     public static Facts ofSpec(Instant time, @Nullable String container, Pod pod) {
+        return withoutNode(time, container, pod, null);
+    }
+
+    static Facts ofEnd(Termination end, @Nullable String container) {
+        return withoutNode(end.time(), container, null, end);
+    }
+
+    private static Facts withoutNode(
+            Instant time, @Nullable String container, @Nullable Pod pod, @Nullable Termination end) {
+        List<Measurements> running = end == null ? List.of() : end.measurements();
         return new Facts(
                 time,
                 container,
                 pod,
-                List.of(),
-                PodCgroup.UNKNOWN,
-                Network.UNKNOWN,
-                Files.UNKNOWN,
-                List.of(),
-                Node.UNKNOWN,
-                null,
-                null);
-    }
-
-    static Facts ofEnd(Termination end, @Nullable String container) {
-        return new Facts(
-                end.time(),
-                container,
-                null,
-                end.measurements(),
+                running,
                 PodCgroup.UNKNOWN,
                 Network.UNKNOWN,
                 Files.UNKNOWN,

@@ -29,7 +29,7 @@ public record PodSpec(
         @Nullable QosClass saidQos,
         CrioAnnotations annotations,
         List<String> refused) {
-    public static final PodSpec NONE = new PodSpec(List.of(), List.of());
+    public static final PodSpec NONE = builder().build();
 
     public PodSpec {
         initContainers = List.copyOf(initContainers);
@@ -38,39 +38,22 @@ public record PodSpec(
     }
 
     /** A pod with containers and nothing else. */
-    public PodSpec(List<ContainerSpec> initContainers, List<ContainerSpec> containers) {
-        this(
-                initContainers,
-                containers,
-                null,
-                ResourceAmounts.NONE,
-                PodPriority.NONE,
-                Resize.NONE,
-                false,
-                null,
-                CrioAnnotations.NONE,
-                List.of());
+    public static PodSpec of(List<ContainerSpec> initContainers, List<ContainerSpec> containers) {
+        return builder().containers(initContainers, containers).build();
     }
 
     /** A spec that is too large to keep. It has no containers, and the message is in {@link #refused}. */
     public static PodSpec tooLarge(PodPriority priority, boolean terminating, @Nullable QosClass saidQos, String why) {
-        return new PodSpec(
-                List.of(),
-                List.of(),
-                null,
-                ResourceAmounts.NONE,
-                priority,
-                Resize.NONE,
-                terminating,
-                saidQos,
-                CrioAnnotations.NONE,
-                List.of(why));
+        return builder()
+                .priority(priority)
+                .status(Resize.NONE, terminating, saidQos)
+                .refused(List.of(why))
+                .build();
     }
 
     /** Returns a copy for a pod that the API no longer has: it is terminating. */
     PodSpec ending() {
-        return new PodSpec(
-                initContainers, containers, resources, overhead, priority, resize, true, saidQos, annotations, refused);
+        return toBuilder().status(resize, true, saidQos).build();
     }
 
     /** True if the spec has a container and all its quantities are valid. */
@@ -126,5 +109,87 @@ public record PodSpec(
     /** False for init containers, sidecars and unknown names. */
     public boolean isMain(String container) {
         return containers.stream().anyMatch(each -> each.name().equals(container));
+    }
+
+    public Builder toBuilder() {
+        return builder()
+                .containers(initContainers, containers)
+                .resources(resources)
+                .overhead(overhead)
+                .priority(priority)
+                .status(resize, terminating, saidQos)
+                .annotations(annotations)
+                .refused(refused);
+    }
+
+    public static Builder builder() {
+        return new Builder();
+    }
+
+    public static final class Builder {
+        private List<ContainerSpec> initContainers = List.of();
+        private List<ContainerSpec> containers = List.of();
+        private @Nullable Resources resources;
+        private ResourceAmounts overhead = ResourceAmounts.NONE;
+        private PodPriority priority = PodPriority.NONE;
+        private Resize resize = Resize.NONE;
+        private boolean terminating;
+        private @Nullable QosClass saidQos;
+        private CrioAnnotations annotations = CrioAnnotations.NONE;
+        private List<String> refused = List.of();
+
+        private Builder() {}
+
+        public Builder containers(List<ContainerSpec> initContainers, List<ContainerSpec> containers) {
+            this.initContainers = initContainers;
+            this.containers = containers;
+            return this;
+        }
+
+        public Builder resources(@Nullable Resources value) {
+            resources = value;
+            return this;
+        }
+
+        public Builder overhead(ResourceAmounts value) {
+            overhead = value;
+            return this;
+        }
+
+        public Builder priority(PodPriority value) {
+            priority = value;
+            return this;
+        }
+
+        public Builder status(Resize resize, boolean terminating, @Nullable QosClass saidQos) {
+            this.resize = resize;
+            this.terminating = terminating;
+            this.saidQos = saidQos;
+            return this;
+        }
+
+        public Builder annotations(CrioAnnotations value) {
+            annotations = value;
+            return this;
+        }
+
+        public Builder refused(List<String> value) {
+            refused = value;
+            return this;
+        }
+
+        public PodSpec build() {
+            return new PodSpec(
+                    initContainers,
+                    containers,
+                    resources,
+                    overhead,
+                    priority,
+                    resize,
+                    terminating,
+                    saidQos,
+                    annotations,
+                    refused);
+        }
     }
 }

@@ -99,8 +99,87 @@ public record Measurements(
             @Nullable Trend trend,
             @Nullable Forecast forecast,
             @Nullable Long historySeconds) {
-        public static final Memory UNKNOWN =
-                new Memory(null, null, null, null, null, null, null, null, null, null, null, null, null, null, null);
+        public static final Memory UNKNOWN = builder().build();
+
+        static Builder builder() {
+            return new Builder();
+        }
+
+        static final class Builder {
+            private @Nullable Long workingSetBytes;
+            private @Nullable Long limitBytes;
+            private @Nullable Long activeFileBytes;
+            private @Nullable Long reclaimableSlabBytes;
+            private @Nullable Long usageBytes;
+            private @Nullable Long anonBytes;
+            private @Nullable Long shmemBytes;
+            private @Nullable Long cacheBytes;
+            private @Nullable Long kernelBytes;
+            private @Nullable Double waiting;
+            private @Nullable Reclaim reclaim;
+            private Reclaim.@Nullable Lately lately;
+            private @Nullable Trend trend;
+            private @Nullable Forecast forecast;
+            private @Nullable Long historySeconds;
+
+            private Builder() {}
+
+            Builder limitBytes(@Nullable Long value) {
+                limitBytes = value;
+                return this;
+            }
+
+            Builder amounts(CgroupSample sample) {
+                long file = sample.memoryStat(MemoryStat.FILE);
+                long shmem = sample.memoryStat(MemoryStat.SHMEM);
+                workingSetBytes = Known.amount(sample.workingSet());
+                activeFileBytes = Known.amount(sample.memoryStat(MemoryStat.ACTIVE_FILE));
+                reclaimableSlabBytes = Known.amount(sample.memoryStat(MemoryStat.SLAB_RECLAIMABLE));
+                usageBytes = Known.amount(sample.single(CgroupFile.MEMORY_CURRENT));
+                anonBytes = Known.amount(sample.memoryStat(MemoryStat.ANON));
+                shmemBytes = Known.amount(shmem);
+                cacheBytes = file < 0 ? null : Math.max(0, file - Math.max(0, shmem));
+                kernelBytes = Known.amount(sample.memoryStat(MemoryStat.KERNEL));
+                return this;
+            }
+
+            Builder waiting(@Nullable Double value) {
+                waiting = value;
+                return this;
+            }
+
+            Builder reclaim(@Nullable Reclaim reclaim, Reclaim.@Nullable Lately lately) {
+                this.reclaim = reclaim;
+                this.lately = lately;
+                return this;
+            }
+
+            Builder growth(@Nullable Trend trend, @Nullable Forecast forecast, @Nullable Long historySeconds) {
+                this.trend = trend;
+                this.forecast = forecast;
+                this.historySeconds = historySeconds;
+                return this;
+            }
+
+            Memory build() {
+                return new Memory(
+                        workingSetBytes,
+                        limitBytes,
+                        activeFileBytes,
+                        reclaimableSlabBytes,
+                        usageBytes,
+                        anonBytes,
+                        shmemBytes,
+                        cacheBytes,
+                        kernelBytes,
+                        waiting,
+                        reclaim,
+                        lately,
+                        trend,
+                        forecast,
+                        historySeconds);
+            }
+        }
     }
 
     public static Measurements unknown(String container) {
@@ -136,24 +215,14 @@ public record Measurements(
     /** Call after a sample. */
     public static Measurements of(ContainerState container) {
         CgroupSample sample = container.cgroup().sample();
-        long file = sample.memoryStat(MemoryStat.FILE);
-        long shmem = sample.memoryStat(MemoryStat.SHMEM);
-        Memory memory = new Memory(
-                Known.amount(sample.workingSet()),
-                Known.amount(container.limit(CgroupFile.MEMORY_MAX)),
-                Known.amount(sample.memoryStat(MemoryStat.ACTIVE_FILE)),
-                Known.amount(sample.memoryStat(MemoryStat.SLAB_RECLAIMABLE)),
-                Known.amount(sample.single(CgroupFile.MEMORY_CURRENT)),
-                Known.amount(sample.memoryStat(MemoryStat.ANON)),
-                Known.amount(shmem),
-                file < 0 ? null : Math.max(0, file - Math.max(0, shmem)),
-                Known.amount(sample.memoryStat(MemoryStat.KERNEL)),
-                waiting(container, Waits.Counter.MEMORY_WAIT, CgroupFile.MEMORY_PRESSURE),
-                Reclaim.of(container),
-                Reclaim.lately(container),
-                container.trend(),
-                container.forecast(),
-                container.floor == null ? null : container.floor.seconds());
+        Memory memory = limitAndWaiting(container)
+                .amounts(sample)
+                .reclaim(Reclaim.of(container), Reclaim.lately(container))
+                .growth(
+                        container.trend(),
+                        container.forecast(),
+                        container.floor == null ? null : container.floor.seconds())
+                .build();
         Cpu cpu = cpu(container, container.throttle().ratio(), container.podThrottleRatio());
         Long threads = Known.amount(sample.single(CgroupFile.PIDS_CURRENT));
         Long threadLimit = Known.amount(container.limit(CgroupFile.PIDS_MAX));
@@ -172,30 +241,24 @@ public record Measurements(
         long since = now - BEFORE_END_NANOS;
         double byPod =
                 container.podThrottleRatio() > 0 ? container.pod().throttle().ratioSince(since) : Double.NaN;
-        Long limit = Known.amount(container.limit(CgroupFile.MEMORY_MAX));
+        Trend trend = container.floor == null ? null : container.floor.trendBeforeEnd();
         return new Measurements(
                 container.name(),
                 cpu(container, container.throttle().ratioSince(since), byPod),
-                new Memory(
-                        null,
-                        limit,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        waiting(container, Waits.Counter.MEMORY_WAIT, CgroupFile.MEMORY_PRESSURE),
-                        Reclaim.of(container),
-                        null,
-                        container.floor == null ? null : container.floor.trendBeforeEnd(),
-                        null,
-                        null),
+                limitAndWaiting(container)
+                        .reclaim(Reclaim.of(container), null)
+                        .growth(trend, null, null)
+                        .build(),
                 waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE),
                 null,
                 container.limits == null ? null : container.limits.beforeEnd(now),
                 container.runtimeFacts());
+    }
+
+    private static Memory.Builder limitAndWaiting(ContainerState container) {
+        return Memory.builder()
+                .limitBytes(Known.amount(container.limit(CgroupFile.MEMORY_MAX)))
+                .waiting(waiting(container, Waits.Counter.MEMORY_WAIT, CgroupFile.MEMORY_PRESSURE));
     }
 
     private static Cpu cpu(ContainerState container, double byOwnQuota, double byPodsQuota) {

@@ -123,4 +123,110 @@ public record ContainerReport(
     private static @Nullable Double larger(@Nullable Double a, @Nullable Double b) {
         return a == null || (b != null && b > a) ? b : a;
     }
+
+    public Builder toBuilder() {
+        return builder(namespace, pod, container)
+                .state(qosClass, running)
+                .verdict(trouble, reasons, problems)
+                .measured(cpu, memory, podLimits)
+                .past(ooms, lastOom, lastTermination)
+                .audit(drift, podDrift, findings)
+                .ranks(oomRank, evictionRank);
+    }
+
+    public static Builder builder(String namespace, String pod, String container) {
+        return new Builder(namespace, pod, container);
+    }
+
+    public static final class Builder {
+        private final String namespace;
+        private final String pod;
+        private final String container;
+        private String qosClass = "";
+        private boolean running;
+        private int trouble;
+        private List<String> reasons = List.of();
+        private List<Problem> problems = List.of();
+        private Cpu cpu = Cpu.UNKNOWN;
+        private Memory memory = Memory.UNKNOWN;
+        private PodLimits podLimits = PodLimits.UNKNOWN;
+        private @Nullable Long ooms;
+        private @Nullable LastOom lastOom;
+        private @Nullable LastTermination lastTermination;
+        private List<Code<EnforcedFile>> drift = List.of();
+        private List<Code<EnforcedFile>> podDrift = List.of();
+        private List<Code<Finding>> findings = List.of();
+        private @Nullable Integer oomRank;
+        private @Nullable Integer evictionRank;
+
+        private Builder(String namespace, String pod, String container) {
+            this.namespace = namespace;
+            this.pod = pod;
+            this.container = container;
+        }
+
+        public Builder state(String qosClass, boolean running) {
+            this.qosClass = qosClass;
+            this.running = running;
+            return this;
+        }
+
+        public Builder verdict(int trouble, List<String> reasons, List<Problem> problems) {
+            this.trouble = trouble;
+            this.reasons = reasons;
+            this.problems = problems;
+            return this;
+        }
+
+        public Builder measured(Cpu cpu, Memory memory, PodLimits podLimits) {
+            this.cpu = cpu;
+            this.memory = memory;
+            this.podLimits = podLimits;
+            return this;
+        }
+
+        public Builder past(@Nullable Long ooms, @Nullable LastOom lastOom, @Nullable LastTermination lastTermination) {
+            this.ooms = ooms;
+            this.lastOom = lastOom;
+            this.lastTermination = lastTermination;
+            return this;
+        }
+
+        public Builder audit(
+                List<Code<EnforcedFile>> drift, List<Code<EnforcedFile>> podDrift, List<Code<Finding>> findings) {
+            this.drift = drift;
+            this.podDrift = podDrift;
+            this.findings = findings;
+            return this;
+        }
+
+        public Builder ranks(@Nullable Integer oomRank, @Nullable Integer evictionRank) {
+            this.oomRank = oomRank;
+            this.evictionRank = evictionRank;
+            return this;
+        }
+
+        public ContainerReport build() {
+            return new ContainerReport(
+                    namespace,
+                    pod,
+                    container,
+                    qosClass,
+                    running,
+                    trouble,
+                    reasons,
+                    problems,
+                    cpu,
+                    memory,
+                    podLimits,
+                    ooms,
+                    lastOom,
+                    lastTermination,
+                    drift,
+                    podDrift,
+                    findings,
+                    oomRank,
+                    evictionRank);
+        }
+    }
 }

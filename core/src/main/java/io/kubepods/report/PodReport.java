@@ -105,4 +105,127 @@ public record PodReport(
     public PodReport {
         Objects.requireNonNull(qos);
     }
+
+    public static Builder builder(String namespace, String pod, String uid, Instant time) {
+        return new Builder(namespace, pod, uid, time);
+    }
+
+    public static final class Builder {
+        private final String namespace;
+        private final String pod;
+        private final String uid;
+        private final Instant time;
+        private List<Problem> problems = List.of();
+        private List<Problem> notes = List.of();
+        private List<String> notChecked = List.of();
+        private Code<Resize> resize = Code.of(Resize.NONE);
+        private Qos qos = new Qos(null, null, null, null);
+        private @Nullable Integer evictionRank;
+        private @Nullable Long evictionRanks;
+        private List<String> limits = List.of();
+        private List<String> refused = List.of();
+        private List<Oom> ooms = List.of();
+        private List<FileCheck> files = List.of();
+        private List<Container> containers = List.of();
+        private @Nullable String specUnknown;
+        private List<Restarts> restarts = List.of();
+        private @Nullable Long unattributedMemoryBytes;
+        private @Nullable String unattributedMemory;
+        private List<Recommended> recommended = List.of();
+        private List<TerminationReport.Entry> terminations = List.of();
+        private List<Timeline> history = List.of();
+        private @Nullable Instant droppedUntil;
+
+        private Builder(String namespace, String pod, String uid, Instant time) {
+            this.namespace = namespace;
+            this.pod = pod;
+            this.uid = uid;
+            this.time = time;
+        }
+
+        public Builder verdict(List<Problem> problems, List<Problem> notes, List<String> notChecked) {
+            this.problems = problems;
+            this.notes = notes;
+            this.notChecked = notChecked;
+            return this;
+        }
+
+        public Builder spec(Code<Resize> resize, Qos qos, List<String> refused, @Nullable String specUnknown) {
+            this.resize = resize;
+            this.qos = qos;
+            this.refused = refused;
+            this.specUnknown = specUnknown;
+            return this;
+        }
+
+        public Builder rank(@Nullable Integer evictionRank, @Nullable Long evictionRanks) {
+            this.evictionRank = evictionRank;
+            this.evictionRanks = evictionRanks;
+            return this;
+        }
+
+        public Builder sentences(List<String> limits, List<Oom> ooms) {
+            this.limits = limits;
+            this.ooms = ooms;
+            return this;
+        }
+
+        public Builder kernel(List<FileCheck> files, List<Container> containers) {
+            this.files = files;
+            this.containers = containers;
+            return this;
+        }
+
+        public Builder restarts(List<Restarts> value) {
+            restarts = value;
+            return this;
+        }
+
+        public Builder unattributed(@Nullable Long unattributedMemoryBytes, @Nullable String unattributedMemory) {
+            this.unattributedMemoryBytes = unattributedMemoryBytes;
+            this.unattributedMemory = unattributedMemory;
+            return this;
+        }
+
+        public Builder recommended(List<Recommended> value) {
+            recommended = value;
+            return this;
+        }
+
+        public Builder past(
+                List<TerminationReport.Entry> terminations, List<Timeline> history, @Nullable Instant droppedUntil) {
+            this.terminations = terminations;
+            this.history = history;
+            this.droppedUntil = droppedUntil;
+            return this;
+        }
+
+        public PodReport build() {
+            return new PodReport(
+                    namespace,
+                    pod,
+                    uid,
+                    time,
+                    problems,
+                    notes,
+                    notChecked,
+                    resize,
+                    qos,
+                    evictionRank,
+                    evictionRanks,
+                    limits,
+                    refused,
+                    ooms,
+                    files,
+                    containers,
+                    specUnknown,
+                    restarts,
+                    unattributedMemoryBytes,
+                    unattributedMemory,
+                    recommended,
+                    terminations,
+                    history,
+                    droppedUntil);
+        }
+    }
 }

@@ -216,51 +216,35 @@ public final class NodeReporter {
     private static ContainerReport running(
             ContainerState container, Name name, Past past, Diagnosis diagnosis, Instant now) {
         PodState pod = container.pod();
-        return new ContainerReport(
-                name.namespace,
-                name.pod,
-                name.container,
-                pod.qosClass(),
-                true,
-                diagnosis.severity(),
-                titles(diagnosis, now).toList(),
-                diagnosis.problems(),
-                cpu(container),
-                memory(container),
-                podLimits(container),
-                past.ooms,
-                past.oom,
-                past.end,
-                drift(container.audit()),
-                drift(pod.audit()),
-                Stream.of(Finding.values()).filter(container::has).map(Code::of).toList(),
-                Known.positive(container.oomRank()),
-                Known.positive(pod.evictionRank()));
+        return row(name, past)
+                .state(pod.qosClass(), true)
+                .verdict(diagnosis.severity(), titles(diagnosis, now).toList(), diagnosis.problems())
+                .measured(cpu(container), memory(container), podLimits(container))
+                .audit(
+                        drift(container.audit()),
+                        drift(pod.audit()),
+                        Stream.of(Finding.values())
+                                .filter(container::has)
+                                .map(Code::of)
+                                .toList())
+                .ranks(Known.positive(container.oomRank()), Known.positive(pod.evictionRank()))
+                .build();
     }
 
     /** A container without a cgroup, such as one in CrashLoopBackOff. */
     private static ContainerReport stopped(
             Name name, Past past, @Nullable Pod pod, @Nullable PodState state, Diagnosis diagnosis, Instant now) {
-        return new ContainerReport(
-                name.namespace,
-                name.pod,
-                name.container,
-                pod == null ? "" : pod.info().qosClass(),
-                false,
-                diagnosis.severity(),
-                Stream.concat(Stream.of("not running"), titles(diagnosis, now)).toList(),
-                diagnosis.problems(),
-                Cpu.UNKNOWN,
-                Memory.UNKNOWN,
-                PodLimits.UNKNOWN,
-                past.ooms,
-                past.oom,
-                past.end,
-                List.of(),
-                List.of(),
-                List.of(),
-                null,
-                state == null ? null : Known.positive(state.evictionRank()));
+        List<String> reasons =
+                Stream.concat(Stream.of("not running"), titles(diagnosis, now)).toList();
+        return row(name, past)
+                .state(pod == null ? "" : pod.info().qosClass(), false)
+                .verdict(diagnosis.severity(), reasons, diagnosis.problems())
+                .ranks(null, state == null ? null : Known.positive(state.evictionRank()))
+                .build();
+    }
+
+    private static ContainerReport.Builder row(Name name, Past past) {
+        return ContainerReport.builder(name.namespace, name.pod, name.container).past(past.ooms, past.oom, past.end);
     }
 
     private static Stream<String> titles(Diagnosis diagnosis, Instant now) {

@@ -21,7 +21,6 @@ import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.QosClass;
 import io.kubepods.kubelet.QosReason;
-import io.kubepods.kubelet.Resize;
 import io.kubepods.node.ContainerState;
 import io.kubepods.node.Known;
 import io.kubepods.node.NodeModel;
@@ -84,45 +83,41 @@ public final class PodReporter {
                 .toList();
         Instant dropped = droppedUntil(pod.namespace(), pod.name(), incidents, terminations);
         Cgroup whole = only == null ? pod.cgroup() : null;
-        return new PodReport(
-                pod.namespace(),
-                pod.name(),
-                pod.uid(),
-                terminations.now(),
-                diagnosis.problems(),
-                diagnosis.notes(),
-                notChecked(diagnosis, dropped),
-                Code.of(pod.spec().resize()),
-                qos(pod),
-                Known.positive(pod.evictionRank()),
-                ranks(pod.evictionRank(), model.pods().stream().map(PodState::evictionRank)),
-                lines(pod, diagnosis, each -> !each.id().equals(LeftoverFiles.ID))
-                        .toList(),
-                pod.spec().refused(),
-                ooms.stream()
-                        .limit(MAX_OOMS)
-                        .map(oom -> new PodReport.Oom(oom.time(), Code.of(oom.cause()), IncidentReporter.line(oom)))
-                        .toList(),
-                files(
-                        pod.audit(),
-                        pod.containers().stream()
-                                .anyMatch(each -> each.cgroup().isOutsidePod()
-                                        && !each.cgroup().isEmpty())),
-                asked.stream().map(each -> container(each, model)).toList(),
-                pod.pod() == null ? Objects.requireNonNullElse(Known.text(model.podsProblem()), NOT_LISTED) : null,
-                List.copyOf(restarts(pod, all, isAsked)),
-                whole == null ? null : Known.amount(UnattributedMemory.of(whole)),
-                lines(pod, diagnosis, each -> each.id().equals(LeftoverFiles.ID))
-                        .findFirst()
-                        .orElse(null),
-                pod.recommendations().stream()
+        boolean isBypassed = pod.containers().stream()
+                .anyMatch(each -> each.cgroup().isOutsidePod() && !each.cgroup().isEmpty());
+        String specUnknown =
+                pod.pod() == null ? Objects.requireNonNullElse(Known.text(model.podsProblem()), NOT_LISTED) : null;
+        List<PodReport.Oom> lastOoms = ooms.stream()
+                .limit(MAX_OOMS)
+                .map(oom -> new PodReport.Oom(oom.time(), Code.of(oom.cause()), IncidentReporter.line(oom)))
+                .toList();
+        List<Timeline> history = Stream.concat(asked.stream().map(terminations::timeline), history(ends, only))
+                .toList();
+        return PodReport.builder(pod.namespace(), pod.name(), pod.uid(), terminations.now())
+                .verdict(diagnosis.problems(), diagnosis.notes(), notChecked(diagnosis, dropped))
+                .spec(Code.of(pod.spec().resize()), qos(pod), pod.spec().refused(), specUnknown)
+                .rank(
+                        Known.positive(pod.evictionRank()),
+                        ranks(pod.evictionRank(), model.pods().stream().map(PodState::evictionRank)))
+                .sentences(
+                        lines(pod, diagnosis, each -> !each.id().equals(LeftoverFiles.ID))
+                                .toList(),
+                        lastOoms)
+                .kernel(
+                        files(pod.audit(), isBypassed),
+                        asked.stream().map(each -> container(each, model)).toList())
+                .restarts(List.copyOf(restarts(pod, all, isAsked)))
+                .unattributed(
+                        whole == null ? null : Known.amount(UnattributedMemory.of(whole)),
+                        lines(pod, diagnosis, each -> each.id().equals(LeftoverFiles.ID))
+                                .findFirst()
+                                .orElse(null))
+                .recommended(pod.recommendations().stream()
                         .filter(each -> isAsked.test(each.container()))
                         .map(each -> AdviceReporter.recommended(each, diagnosis))
-                        .toList(),
-                IncidentReporter.entries(ends),
-                Stream.concat(asked.stream().map(terminations::timeline), history(ends, only))
-                        .toList(),
-                dropped);
+                        .toList())
+                .past(IncidentReporter.entries(ends), history, dropped)
+                .build();
     }
 
     /** Returns the problems that last now, without ends. */
@@ -144,31 +139,10 @@ public final class PodReporter {
                 only,
                 diagnose(model, incidents, terminations, pods).ofEnded(last.podUid(), last.namespace(), last.pod()));
         Instant dropped = droppedUntil(last.namespace(), last.pod(), incidents, terminations);
-        return new PodReport(
-                last.namespace(),
-                last.pod(),
-                last.podUid(),
-                terminations.now(),
-                diagnosis.problems(),
-                diagnosis.notes(),
-                notChecked(diagnosis, dropped),
-                Code.of(Resize.NONE),
-                new PodReport.Qos(null, null, null, null),
-                null,
-                null,
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                null,
-                List.of(),
-                null,
-                null,
-                List.of(),
-                IncidentReporter.entries(ends),
-                history(ends, only).toList(),
-                dropped);
+        return PodReport.builder(last.namespace(), last.pod(), last.podUid(), terminations.now())
+                .verdict(diagnosis.problems(), diagnosis.notes(), notChecked(diagnosis, dropped))
+                .past(IncidentReporter.entries(ends), history(ends, only).toList(), dropped)
+                .build();
     }
 
     private static NodeDiagnosis diagnose(

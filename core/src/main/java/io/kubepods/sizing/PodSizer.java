@@ -383,17 +383,10 @@ public final class PodSizer {
         ContainerSpec then = new ContainerSpec(now.name(), resources, now.sidecar());
         Function<List<ContainerSpec>, List<ContainerSpec>> replace =
                 all -> all.stream().map(each -> each.equals(now) ? then : each).toList();
-        PodSpec changed = new PodSpec(
-                replace.apply(spec.initContainers()),
-                replace.apply(spec.containers()),
-                spec.resources(),
-                spec.overhead(),
-                spec.priority(),
-                spec.resize(),
-                false,
-                null,
-                spec.annotations(),
-                spec.refused());
+        PodSpec changed = spec.toBuilder()
+                .containers(replace.apply(spec.initContainers()), replace.apply(spec.containers()))
+                .status(spec.resize(), false, null)
+                .build();
         return new SideEffect.WithoutCpuLimit(
                 memory,
                 qos,

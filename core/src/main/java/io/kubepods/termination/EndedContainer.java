@@ -41,48 +41,15 @@ public record EndedContainer(
 
     public static final String POST_START_HOOK = "post_start_hook";
 
-    /** For an end whose circumstances are unknown. */
-    public EndedContainer(
-            String container,
-            String containerId,
-            @Nullable Instant startedAt,
-            boolean ended,
-            @Nullable ContainerExit exit,
-            boolean watched,
-            @Nullable Double throttledRatio,
-            @Nullable Double contentionRatio,
-            @Nullable Growth memory,
-            List<Lifecycle.Probe> probes) {
-        this(
-                container,
-                containerId,
-                startedAt,
-                ended,
-                exit,
-                watched,
-                throttledRatio,
-                contentionRatio,
-                memory,
-                probes,
-                null,
-                null,
-                null,
-                null);
-    }
-
     /** For an end of which only the pod's status is known. */
     public static EndedContainer ofStatus(String id, Pod.Container status, @Nullable String stoppedFor) {
-        return new EndedContainer(
-                        status.name(), id, status.startedAt(), true, status.exit(), false, null, null, null, List.of())
-                .with(List.of(), stoppedFor, null, null);
+        return builder(status.name(), id)
+                .status(status.startedAt(), true, status.exit())
+                .stoppedFor(stoppedFor)
+                .build();
     }
 
     public EndedContainer withoutProbes() {
-        return with(List.of(), stoppedFor, gracePeriodSeconds, earlierOomKills);
-    }
-
-    EndedContainer with(
-            List<Lifecycle.Probe> suspects, @Nullable String reason, @Nullable Long grace, @Nullable Long kills) {
         return new EndedContainer(
                 container,
                 containerId,
@@ -93,32 +60,102 @@ public record EndedContainer(
                 throttledRatio,
                 contentionRatio,
                 memory,
-                suspects,
-                reason,
-                grace,
-                kills,
-                killer);
-    }
-
-    EndedContainer by(Killer found) {
-        return new EndedContainer(
-                container,
-                containerId,
-                startedAt,
-                ended,
-                exit,
-                watched,
-                throttledRatio,
-                contentionRatio,
-                memory,
-                probes,
+                List.of(),
                 stoppedFor,
                 gracePeriodSeconds,
                 earlierOomKills,
-                found);
+                killer);
     }
 
     public boolean wasThrottled() {
         return throttledRatio != null && throttledRatio >= 0.5;
+    }
+
+    static Builder builder(String container, String containerId) {
+        return new Builder(container, containerId);
+    }
+
+    static final class Builder {
+        private final String container;
+        private final String containerId;
+        private @Nullable Instant startedAt;
+        private boolean ended;
+        private @Nullable ContainerExit exit;
+        private boolean watched;
+        private @Nullable Double throttledRatio;
+        private @Nullable Double contentionRatio;
+        private @Nullable Growth memory;
+        private List<Lifecycle.Probe> probes = List.of();
+        private @Nullable String stoppedFor;
+        private @Nullable Long gracePeriodSeconds;
+        private @Nullable Long earlierOomKills;
+        private @Nullable Killer killer;
+
+        private Builder(String container, String containerId) {
+            this.container = container;
+            this.containerId = containerId;
+        }
+
+        Builder status(@Nullable Instant startedAt, boolean ended, @Nullable ContainerExit exit) {
+            this.startedAt = startedAt;
+            this.ended = ended;
+            this.exit = exit;
+            return this;
+        }
+
+        Builder watched(boolean value) {
+            watched = value;
+            return this;
+        }
+
+        Builder measured(@Nullable Double throttledRatio, @Nullable Double contentionRatio, @Nullable Growth memory) {
+            this.throttledRatio = throttledRatio;
+            this.contentionRatio = contentionRatio;
+            this.memory = memory;
+            return this;
+        }
+
+        Builder probes(List<Lifecycle.Probe> value) {
+            probes = value;
+            return this;
+        }
+
+        Builder stoppedFor(@Nullable String value) {
+            stoppedFor = value;
+            return this;
+        }
+
+        Builder gracePeriodSeconds(@Nullable Long value) {
+            gracePeriodSeconds = value;
+            return this;
+        }
+
+        Builder earlierOomKills(@Nullable Long value) {
+            earlierOomKills = value;
+            return this;
+        }
+
+        Builder killer(@Nullable Killer value) {
+            killer = value;
+            return this;
+        }
+
+        EndedContainer build() {
+            return new EndedContainer(
+                    container,
+                    containerId,
+                    startedAt,
+                    ended,
+                    exit,
+                    watched,
+                    throttledRatio,
+                    contentionRatio,
+                    memory,
+                    probes,
+                    stoppedFor,
+                    gracePeriodSeconds,
+                    earlierOomKills,
+                    killer);
+        }
     }
 }

@@ -221,22 +221,17 @@ final class Evidence {
     }
 
     /** @param status null if the API does not have this instance */
-    EndedContainer ended(
+    EndedContainer.Builder ended(
             String uid, String id, String name, Pod.@Nullable Container status, Instant time, boolean hasEnded) {
-        Optional<SeenContainer> seen = find(uid, id);
-        Instant startedAt = status == null ? null : status.startedAt();
-        return new EndedContainer(
-                name,
-                id,
-                startedAt,
-                hasEnded,
-                status == null ? null : status.exit(),
-                clock.wasRunning(time),
-                seen.map(each -> each.measured.cpu().throttled()).orElse(null),
-                seen.map(each -> each.measured.cpu().contention()).orElse(null),
-                seen.map(each -> Growth.of(each.memory.before(clock.nanos(time))))
-                        .orElse(null),
-                List.of());
+        EndedContainer.Builder ended = EndedContainer.builder(name, id)
+                .status(status == null ? null : status.startedAt(), hasEnded, status == null ? null : status.exit())
+                .watched(clock.wasRunning(time));
+        find(uid, id)
+                .ifPresent(seen -> ended.measured(
+                        seen.measured.cpu().throttled(),
+                        seen.measured.cpu().contention(),
+                        Growth.of(seen.memory.before(clock.nanos(time)))));
+        return ended;
     }
 
     List<Measurements> measurements(Termination end) {

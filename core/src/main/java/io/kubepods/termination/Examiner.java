@@ -31,7 +31,7 @@ final class Examiner {
 
     interface Records {
         /** @param isNews false if it replaces a record */
-        void add(Termination end, boolean isNews);
+        void add(Termination.Builder end, boolean isNews);
     }
 
     /** @param pod the version that shows the exit */
@@ -57,19 +57,15 @@ final class Examiner {
         }
         List<EndedContainer> killed = oom.container().isEmpty()
                 ? List.of()
-                : List.of(evidence.ended(uid, oom.containerId(), oom.container(), null, oom.time(), false));
+                : List.of(evidence.ended(uid, oom.containerId(), oom.container(), null, oom.time(), false)
+                        .build());
         records.add(
-                new Termination(
-                        oom.time(),
-                        oom.namespace(),
-                        oom.pod(),
-                        uid,
-                        TerminationCause.OOM,
-                        killed,
-                        oom,
-                        null,
-                        shortage(oom),
-                        evidence.timelines(uid, killed, oom.time())),
+                Termination.builder(oom.time(), TerminationCause.OOM)
+                        .pod(oom.namespace(), oom.pod(), uid)
+                        .containers(killed)
+                        .oom(oom)
+                        .shortage(shortage(oom))
+                        .history(evidence.timelines(uid, killed, oom.time())),
                 true);
     }
 
@@ -133,20 +129,15 @@ final class Examiner {
         Instant time = kill.map(OomIncident::time)
                 .filter(finishedAt.plus(StoppedPod.INEXACT)::isAfter)
                 .orElse(finishedAt);
-        List<EndedContainer> ended = List.of(ended(exit, time).with(List.of(), null, null, predatesAgent ? 1L : null));
-        Termination end = new Termination(
-                time,
-                pod.namespace(),
-                pod.name(),
-                pod.uid(),
-                TerminationCause.OOM,
-                ended,
-                oom,
-                null,
-                earlier.map(Termination::shortage)
+        List<EndedContainer> ended = List.of(
+                ended(exit, time).earlierOomKills(predatesAgent ? 1L : null).build());
+        Termination.Builder end = of(pod, time, TerminationCause.OOM)
+                .containers(ended)
+                .oom(oom)
+                .shortage(earlier.map(Termination::shortage)
                         .or(() -> kill.map(this::shortage))
-                        .orElse(null),
-                earlier.map(Termination::history)
+                        .orElse(null))
+                .history(earlier.map(Termination::history)
                         .filter(kept -> !kept.isEmpty())
                         .orElseGet(() -> evidence.timelines(pod.uid(), ended, time)));
         earlier.ifPresent(log::remove);
@@ -168,7 +159,7 @@ final class Examiner {
                         exit.pod,
                         time,
                         TerminationCause.KILLED,
-                        ended(exit, time).with(List.of(), null, grace, null),
+                        ended(exit, time).gracePeriodSeconds(grace).build(),
                         survived);
             }
             return;
@@ -184,7 +175,7 @@ final class Examiner {
         Killer killer =
                 EndedContainer.POST_START_HOOK.equals(stoppedFor) ? null : killers.find(exit, stated, time, ooms);
         if (killer != null) {
-            EndedContainer killed = ended(exit, time).by(killer);
+            EndedContainer killed = ended(exit, time).killer(killer).build();
             record(exit.pod, time, killer.isOomHandler() ? TerminationCause.KILLED : stated, killed, survived);
             return;
         }
@@ -198,11 +189,15 @@ final class Examiner {
                 exit.pod,
                 time,
                 stated,
-                ended(exit, time).with(probes, stoppedFor, null, earlierKills == 0 ? null : earlierKills),
+                ended(exit, time)
+                        .probes(probes)
+                        .stoppedFor(stoppedFor)
+                        .earlierOomKills(earlierKills == 0 ? null : earlierKills)
+                        .build(),
                 survived);
     }
 
-    private EndedContainer ended(Exit exit, Instant time) {
+    private EndedContainer.Builder ended(Exit exit, Instant time) {
         return evidence.ended(exit.pod.uid(), exit.id, exit.container.name(), exit.container, time, true);
     }
 
@@ -212,18 +207,16 @@ final class Examiner {
         Killer killer = container.killer();
         Shortage shortage = killer != null && killer.isOomHandler() ? evidence.shortage(pod.uid(), time, null) : null;
         records.add(
-                new Termination(
-                        time,
-                        pod.namespace(),
-                        pod.name(),
-                        pod.uid(),
-                        cause,
-                        ended,
-                        survived,
-                        null,
-                        shortage,
-                        evidence.timelines(pod.uid(), ended, time)),
+                of(pod, time, cause)
+                        .containers(ended)
+                        .oom(survived)
+                        .shortage(shortage)
+                        .history(evidence.timelines(pod.uid(), ended, time)),
                 true);
+    }
+
+    private static Termination.Builder of(Pod pod, Instant time, TerminationCause cause) {
+        return Termination.builder(time, cause).pod(pod.namespace(), pod.name(), pod.uid());
     }
 
     /** True if the container was running when Kubernetes began to stop its pod. */
@@ -253,27 +246,25 @@ final class Examiner {
         Shortage shortage =
                 "memory".equals(disruption.resource()) ? evidence.shortage(uid, time, disruption.threshold()) : null;
         records.add(
-                new Termination(
-                        time,
-                        pod.namespace(),
-                        pod.name(),
-                        uid,
-                        Verdicts.of(disruption),
-                        ended,
-                        null,
-                        disruption,
-                        shortage,
-                        evidence.timelines(uid, ended, time)),
+                of(pod, time, Verdicts.of(disruption))
+                        .containers(ended)
+                        .disruption(disruption)
+                        .shortage(shortage)
+                        .history(evidence.timelines(uid, ended, time)),
                 true);
         return true;
     }
 
     private EndedContainer stopped(ScannedPod known, Pod pod, String name, String id, Instant time) {
         Pod.Container status = pod.containers().get(id);
-        EndedContainer ended = evidence.ended(pod.uid(), id, name, status, time, true);
+
         Long grace = known.exceededGrace(
-                name, ended.exit(), evidence.endOf(id, status).orElse(time));
-        return ended.with(List.of(), null, grace, null);
+                name,
+                status == null ? null : status.exit(),
+                evidence.endOf(id, status).orElse(time));
+        return evidence.ended(pod.uid(), id, name, status, time, true)
+                .gracePeriodSeconds(grace)
+                .build();
     }
 
     private static boolean wasReportedEarlier(@Nullable Notice notice, long tick) {

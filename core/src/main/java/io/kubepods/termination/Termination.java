@@ -37,51 +37,13 @@ public record Termination(
         @Nullable List<Measurements> before,
         @Nullable List<String> memoryVolumes,
         @Nullable String laterCause) {
-    /** For an end of which nothing was measured. */
-    public Termination(
-            Instant time,
-            String namespace,
-            String pod,
-            String podUid,
-            TerminationCause cause,
-            List<EndedContainer> containers,
-            @Nullable OomIncident oom,
-            Lifecycle.@Nullable Disruption disruption,
-            @Nullable Shortage shortage,
-            List<Timeline> history) {
-        this(time, namespace, pod, podUid, cause, containers, oom, disruption, shortage, history, null, null, null);
-    }
 
     /** For an OOM kill that has no record here. */
     public static Termination of(OomIncident oom) {
-        return new Termination(
-                oom.time(),
-                oom.namespace(),
-                oom.pod(),
-                oom.podUid(),
-                TerminationCause.OOM,
-                List.of(),
-                oom,
-                null,
-                null,
-                List.of());
-    }
-
-    Termination with(List<Measurements> measured, List<String> volumes) {
-        return new Termination(
-                time,
-                namespace,
-                pod,
-                podUid,
-                cause,
-                containers,
-                oom,
-                disruption,
-                shortage,
-                history,
-                measured,
-                volumes.isEmpty() ? null : volumes,
-                laterCause);
+        return builder(oom.time(), TerminationCause.OOM)
+                .pod(oom.namespace(), oom.pod(), oom.podUid())
+                .oom(oom)
+                .build();
     }
 
     /** Older versions kept only the throttling and the contention. */
@@ -128,5 +90,90 @@ public record Termination(
                 && oom.time().equals(incident.time())
                 && podUid.equals(incident.podUid())
                 && oom.containerId().equals(incident.containerId());
+    }
+
+    public static Builder builder(Instant time, TerminationCause cause) {
+        return new Builder(time, cause);
+    }
+
+    public static final class Builder {
+        private final Instant time;
+        private String namespace = "";
+        private String pod = "";
+        private String podUid = "";
+        private final TerminationCause cause;
+        private List<EndedContainer> containers = List.of();
+        private @Nullable OomIncident oom;
+        private Lifecycle.@Nullable Disruption disruption;
+        private @Nullable Shortage shortage;
+        private List<Timeline> history = List.of();
+        private @Nullable List<Measurements> before;
+        private @Nullable List<String> memoryVolumes;
+        private @Nullable String laterCause;
+
+        private Builder(Instant time, TerminationCause cause) {
+            this.time = time;
+            this.cause = cause;
+        }
+
+        public Builder pod(String namespace, String pod, String podUid) {
+            this.namespace = namespace;
+            this.pod = pod;
+            this.podUid = podUid;
+            return this;
+        }
+
+        public Builder containers(List<EndedContainer> value) {
+            containers = value;
+            return this;
+        }
+
+        public Builder oom(@Nullable OomIncident value) {
+            oom = value;
+            return this;
+        }
+
+        public Builder disruption(Lifecycle.@Nullable Disruption value) {
+            disruption = value;
+            return this;
+        }
+
+        public Builder shortage(@Nullable Shortage value) {
+            shortage = value;
+            return this;
+        }
+
+        public Builder history(List<Timeline> value) {
+            history = value;
+            return this;
+        }
+
+        public Builder measured(@Nullable List<Measurements> before, @Nullable List<String> memoryVolumes) {
+            this.before = before;
+            this.memoryVolumes = memoryVolumes;
+            return this;
+        }
+
+        public Builder laterCause(@Nullable String value) {
+            laterCause = value;
+            return this;
+        }
+
+        public Termination build() {
+            return new Termination(
+                    time,
+                    namespace,
+                    pod,
+                    podUid,
+                    cause,
+                    containers,
+                    oom,
+                    disruption,
+                    shortage,
+                    history,
+                    before,
+                    memoryVolumes,
+                    laterCause);
+        }
     }
 }

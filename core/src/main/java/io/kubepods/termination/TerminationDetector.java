@@ -223,8 +223,11 @@ final class TerminationDetector {
     }
 
     /** @param isNews false if it replaces a record */
-    private void record(Termination end, boolean isNews) {
-        Termination measured = end.with(evidence.measurements(end), evidence.memoryVolumes(end));
+    private void record(Termination.Builder record, boolean isNews) {
+        Termination end = record.build();
+        List<String> volumes = evidence.memoryVolumes(end);
+        Termination measured = record.measured(evidence.measurements(end), volumes.isEmpty() ? null : volumes)
+                .build();
         log.add(measured, now);
         if (clock.isOlder(end.time(), NEWS)) {
             return;

@@ -31,15 +31,15 @@ class OomScoreAdjTest {
     })
     void burstable(String request, long capacity, int adjustment) {
         ContainerSpec container = container("c cpu=100m mem=" + request);
-        assertEquals(adjustment, OomScoreAdj.of(new PodSpec(List.of(), List.of(container)), container, capacity));
+        assertEquals(adjustment, OomScoreAdj.of(PodSpec.of(List.of(), List.of(container)), container, capacity));
     }
 
     @Test
     void theOtherClasses() {
         ContainerSpec nothing = container("c");
-        assertEquals(1_000, OomScoreAdj.of(new PodSpec(List.of(), List.of(nothing)), nothing, 8 * GIB));
+        assertEquals(1_000, OomScoreAdj.of(PodSpec.of(List.of(), List.of(nothing)), nothing, 8 * GIB));
         ContainerSpec all = container("c cpu=1/1 mem=1Gi/1Gi");
-        assertEquals(-997, OomScoreAdj.of(new PodSpec(List.of(), List.of(all)), all, 8 * GIB));
+        assertEquals(-997, OomScoreAdj.of(PodSpec.of(List.of(), List.of(all)), all, 8 * GIB));
     }
 
     @Test

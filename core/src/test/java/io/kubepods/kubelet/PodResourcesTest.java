@@ -25,17 +25,11 @@ class PodResourcesTest {
 
     private static PodResources of(
             @Nullable Resources podLevel, ResourceAmounts overhead, ContainerSpec... containers) {
-        return PodResources.of(new PodSpec(
-                List.of(),
-                List.of(containers),
-                podLevel,
-                overhead,
-                PodPriority.NONE,
-                Resize.NONE,
-                false,
-                null,
-                CrioAnnotations.NONE,
-                List.of()));
+        return PodResources.of(PodSpec.builder()
+                .containers(List.of(), List.of(containers))
+                .resources(podLevel)
+                .overhead(overhead)
+                .build());
     }
 
     private static ResourceAmounts exact(Quantities amounts) {
@@ -45,7 +39,7 @@ class PodResourcesTest {
     }
 
     private static PodResources of(List<ContainerSpec> init, List<ContainerSpec> containers) {
-        return PodResources.of(new PodSpec(init, containers));
+        return PodResources.of(PodSpec.of(init, containers));
     }
 
     @Test

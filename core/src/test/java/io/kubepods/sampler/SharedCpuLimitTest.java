@@ -13,10 +13,7 @@ import io.kubepods.advice.Recommendation;
 import io.kubepods.advice.Resource;
 import io.kubepods.advice.ResourceSetting;
 import io.kubepods.kubelet.ContainerSpec;
-import io.kubepods.kubelet.CrioAnnotations;
-import io.kubepods.kubelet.PodPriority;
 import io.kubepods.kubelet.PodSpec;
-import io.kubepods.kubelet.Resize;
 import io.kubepods.kubelet.ResourceAmounts;
 import io.kubepods.kubelet.Resources;
 import io.kubepods.node.ContainerState;
@@ -160,17 +157,12 @@ class SharedCpuLimitTest extends NodeScenario {
     }
 
     private void spec(Resources podLevel, Resources ofEach) {
-        PodSpec spec = new PodSpec(
-                List.of(),
-                List.of(new ContainerSpec("api", ofEach, false), new ContainerSpec("log", ofEach, false)),
-                podLevel,
-                ResourceAmounts.NONE,
-                PodPriority.NONE,
-                Resize.NONE,
-                false,
-                null,
-                CrioAnnotations.NONE,
-                List.of());
+        PodSpec spec = PodSpec.builder()
+                .containers(
+                        List.of(),
+                        List.of(new ContainerSpec("api", ofEach, false), new ContainerSpec("log", ofEach, false)))
+                .resources(podLevel)
+                .build();
         node.spec(uid(1), "shop-0", spec, Map.of(id(1), "api", id(2), "log"));
     }
 

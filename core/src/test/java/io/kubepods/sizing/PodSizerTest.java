@@ -39,7 +39,7 @@ class PodSizerTest {
                 CPU.amounts(now[0]).replacedBy(MEMORY.amounts(now[2])),
                 CPU.amounts(now[1]).replacedBy(MEMORY.amounts(now[3])));
         PodSizer sizer = new PodSizer(
-                new PodSpec(List.of(), List.of(new ContainerSpec("c", resources, false))),
+                PodSpec.of(List.of(), List.of(new ContainerSpec("c", resources, false))),
                 new Quantities(8_000, 16L << 30),
                 16L << 30);
         Needs needs = new Needs(

@@ -3,10 +3,8 @@ package io.kubepods.agent.demo;
 import static java.lang.Integer.parseInt;
 
 import io.kubepods.kubelet.ContainerSpec;
-import io.kubepods.kubelet.CrioAnnotations;
 import io.kubepods.kubelet.PodPriority;
 import io.kubepods.kubelet.PodSpec;
-import io.kubepods.kubelet.Resize;
 import io.kubepods.kubelet.ResourceAmounts;
 import io.kubepods.kubelet.Resources;
 import java.math.BigDecimal;
@@ -164,17 +162,11 @@ record DemoPodSpec(String namespace, String name, List<Container> containers) {
 
     /** The spec as the kubelet's formulas take it. */
     PodSpec spec() {
-        return new PodSpec(
-                specs(true),
-                specs(false),
-                name.startsWith("invoices-") ? POD_LEVEL : null,
-                ResourceAmounts.NONE,
-                priority(),
-                Resize.NONE,
-                false,
-                null,
-                CrioAnnotations.NONE,
-                List.of());
+        return PodSpec.builder()
+                .containers(specs(true), specs(false))
+                .resources(name.startsWith("invoices-") ? POD_LEVEL : null)
+                .priority(priority())
+                .build();
     }
 
     /** With its priority, the pod that fills the node is not the one that is evicted. */

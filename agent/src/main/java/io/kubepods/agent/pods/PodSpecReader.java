@@ -66,22 +66,19 @@ public final class PodSpecReader {
                 .limit(PodLimits.MEMORY_VOLUMES)
                 .map(each -> text(each, "name"))
                 .toList();
-        return new PodSpec(
-                containers(
-                        spec.path("initContainers"),
-                        byName(status.path("initContainerStatuses")),
-                        inEnv,
-                        inMemory,
-                        true),
-                containers(spec.path("containers"), byName(status.path("containerStatuses")), inEnv, inMemory, false),
-                podLevel(spec, status),
-                amounts(spec.path("overhead")),
-                priority,
-                resize(pod),
-                isTerminating,
-                saidQos(status),
-                annotations,
-                refused(spec, all));
+        List<ContainerSpec> init = containers(
+                spec.path("initContainers"), byName(status.path("initContainerStatuses")), inEnv, inMemory, true);
+        List<ContainerSpec> main =
+                containers(spec.path("containers"), byName(status.path("containerStatuses")), inEnv, inMemory, false);
+        return PodSpec.builder()
+                .containers(init, main)
+                .resources(podLevel(spec, status))
+                .overhead(amounts(spec.path("overhead")))
+                .priority(priority)
+                .status(resize(pod), isTerminating, saidQos(status))
+                .annotations(annotations)
+                .refused(refused(spec, all))
+                .build();
     }
 
     private static CrioAnnotations annotations(JsonNode all) {

@@ -302,7 +302,7 @@ public final class RandomAdvice {
         assertEquals(QosClass.computed(before), QosClass.computed(after), context);
         Resources old = before.container(name).resources();
         Resources own = after.container(name).resources();
-        Quantities sum = PodResources.of(new PodSpec(after.initContainers(), after.containers()))
+        Quantities sum = PodResources.of(PodSpec.of(after.initContainers(), after.containers()))
                 .requests();
         for (Resource resource : Resource.values()) {
             assertAtMost(resource.request(own), resource.limit(own), context);

@@ -114,7 +114,8 @@ public final class Examiner {
     }
 
     private void inParallel(List<Trouble> troubles, Task task) throws InterruptedException, ExecutionException {
-        ExecutorService threads = Executors.newFixedThreadPool(troubles.get(0).isHealthyWorkload() ? troubles.size() : TROUBLES_AT_ONCE);
+        ExecutorService threads =
+                Executors.newFixedThreadPool(troubles.get(0).isHealthyWorkload() ? troubles.size() : TROUBLES_AT_ONCE);
         try {
             List<Future<?>> tasks = new ArrayList<>();
             for (Trouble trouble : troubles) {

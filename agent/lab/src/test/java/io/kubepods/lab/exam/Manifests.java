@@ -60,9 +60,18 @@ final class Manifests {
     }
 
     private static void mount(ObjectNode spec, ObjectNode container, String name, String from, String to) {
-        container.withArray("/volumeMounts").addObject().put("name", name).put("mountPath", to).put("readOnly", true);
+        container
+                .withArray("/volumeMounts")
+                .addObject()
+                .put("name", name)
+                .put("mountPath", to)
+                .put("readOnly", true);
         if (!spec.path("volumes").findValuesAsString("name").contains(name)) {
-            spec.withArray("/volumes").addObject().put("name", name).putObject("hostPath").put("path", from);
+            spec.withArray("/volumes")
+                    .addObject()
+                    .put("name", name)
+                    .putObject("hostPath")
+                    .put("path", from);
         }
     }
 

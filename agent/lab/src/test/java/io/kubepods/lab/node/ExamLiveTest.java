@@ -24,9 +24,12 @@ class ExamLiveTest {
         NodeLab lab = new NodeLab("exam");
         String only = System.getProperty("exam.only", ".*");
         Files.writeString(lab.share.resolve("only"), only);
-        if (Trouble.readAll(Lab.DIRECTORY.resolve("exam/troubles")).stream().anyMatch(each -> each.isSelectedBy(only) && each.isHealthyWorkload())) {
+        if (Trouble.readAll(Lab.DIRECTORY.resolve("exam/troubles")).stream()
+                .anyMatch(each -> each.isSelectedBy(only) && each.isHealthyWorkload())) {
             Lab.run(
-                    new ProcessBuilder(Lab.DIRECTORY.resolve("exam/build-programs").toString(), lab.share.resolve("programs").toString()),
+                    new ProcessBuilder(
+                            Lab.DIRECTORY.resolve("exam/build-programs").toString(),
+                            lab.share.resolve("programs").toString()),
                     lab.share.resolve("programs.log"));
         }
         Lab.run(

@@ -31,7 +31,8 @@ final class SharedCluster {
         Lab.run(
                 new ProcessBuilder(Lab.DIRECTORY.resolve("exam/build-image").toString(), lab.share.toString()),
                 lab.share.resolve("trouble.log"));
-        String images = lab.packageProduct() + " " + lab.share.resolve("trouble.tar") + " " + lab.share.resolve("programs.tar");
+        String images =
+                lab.packageProduct() + " " + lab.share.resolve("trouble.tar") + " " + lab.share.resolve("programs.tar");
         Map<String, String> settings = Map.of("IMAGES", images, "TIMEOUT", TIMEOUT_SECONDS, "MEM", MEMORY_MIB);
         guest = new FutureTask<>(() -> {
             lab.run("cluster", settings);

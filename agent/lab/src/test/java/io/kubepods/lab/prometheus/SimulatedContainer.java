@@ -100,7 +100,7 @@ final class SimulatedContainer {
         Needs needs = advice.needs(resources, throttledAt, AdviceSettings.DEFAULT, true);
         long limit = Resource.MEMORY.limit(resources);
         PodSizer sizer = new PodSizer(
-                new PodSpec(List.of(), List.of(new ContainerSpec("c", resources, false))), Quantities.NONE, 0);
+                PodSpec.of(List.of(), List.of(new ContainerSpec("c", resources, false))), Quantities.NONE, 0);
         sizer.add("c", ooms > 0 ? needs.afterKill(limit, limit) : needs, Set.of(), null);
         return sizer.result("", "", Workload.NONE).containers().get(0);
     }

@@ -129,26 +129,9 @@ final class StatusRows {
         ClusterPod pod = troubled.pod;
         boolean isRunning =
                 about(troubled, container).stream().anyMatch(each -> each.id().equals(NotReady.ID));
-        return new ContainerReport(
-                pod.namespace(),
-                pod.pod(),
-                container,
-                troubled.qosClass,
-                isRunning,
-                0,
-                List.of(),
-                List.of(),
-                ContainerReport.Cpu.UNKNOWN,
-                ContainerReport.Memory.UNKNOWN,
-                ContainerReport.PodLimits.UNKNOWN,
-                null,
-                null,
-                null,
-                List.of(),
-                List.of(),
-                List.of(),
-                null,
-                null);
+        return ContainerReport.builder(pod.namespace(), pod.pod(), container)
+                .state(troubled.qosClass, isRunning)
+                .build();
     }
 
     static ContainerReport with(ContainerReport row, Diagnosis diagnosis, Instant now) {
@@ -156,25 +139,9 @@ final class StatusRows {
         Stream<String> reasons = Stream.concat(
                 diagnosis.problems().stream().map(each -> ProblemLine.title(each, now)),
                 row.problems().isEmpty() ? row.reasons().stream() : Stream.empty());
-        return new ContainerReport(
-                row.namespace(),
-                row.pod(),
-                row.container(),
-                row.qosClass(),
-                row.running(),
-                Math.max(row.problems().isEmpty() ? row.trouble() : 0, diagnosis.severity()),
-                reasons.toList(),
-                diagnosis.problems(),
-                row.cpu(),
-                row.memory(),
-                row.podLimits(),
-                row.ooms(),
-                row.lastOom(),
-                row.lastTermination(),
-                row.drift(),
-                row.podDrift(),
-                row.findings(),
-                row.oomRank(),
-                row.evictionRank());
+        int trouble = Math.max(row.problems().isEmpty() ? row.trouble() : 0, diagnosis.severity());
+        return row.toBuilder()
+                .verdict(trouble, reasons.toList(), diagnosis.problems())
+                .build();
     }
 }

@@ -71,20 +71,12 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
         List<EndedContainer> containers =
                 entry.containers().stream().map(EndedContainer::withoutProbes).toList();
         Optional<TerminationCause> cause = entry.cause().in(TerminationCause.class);
-        return new Termination(
-                entry.time(),
-                "",
-                "",
-                Objects.toString(entry.podUid(), ""),
-                cause.orElse(TerminationCause.UNKNOWN),
-                containers,
-                null,
-                entry.disruption(),
-                null,
-                List.of(),
-                null,
-                null,
-                cause.isPresent() ? null : entry.cause().text());
+        return Termination.builder(entry.time(), cause.orElse(TerminationCause.UNKNOWN))
+                .pod("", "", Objects.toString(entry.podUid(), ""))
+                .containers(containers)
+                .disruption(entry.disruption())
+                .laterCause(cause.isPresent() ? null : entry.cause().text())
+                .build();
     }
 
     /** Returns the ends in the pod's status that the agent has not recorded. */
@@ -255,7 +247,11 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
             TerminationCause cause,
             List<EndedContainer> containers,
             Lifecycle.@Nullable Disruption disruption) {
-        return new Termination(time, "", "", uid, cause, containers, null, disruption, null, List.of());
+        return Termination.builder(time, cause)
+                .pod("", "", uid)
+                .containers(containers)
+                .disruption(disruption)
+                .build();
     }
 
     static Problem aged(Termination end, @Nullable ApiPod pod, Instant now) {

@@ -6,11 +6,8 @@ import io.kubepods.advice.Resource;
 import io.kubepods.agent.kube.KubernetesJson;
 import io.kubepods.agent.pods.PodSpecReader;
 import io.kubepods.kubelet.ContainerSpec;
-import io.kubepods.kubelet.CrioAnnotations;
-import io.kubepods.kubelet.PodPriority;
 import io.kubepods.kubelet.PodSpec;
 import io.kubepods.kubelet.Quantities;
-import io.kubepods.kubelet.Resize;
 import io.kubepods.kubelet.ResourceAmounts;
 import io.kubepods.kubelet.Resources;
 import io.kubepods.kubelet.Workload;
@@ -101,17 +98,11 @@ record Manifest(String path, PodSpec template, String owner, List<String> inComp
             List<ContainerSpec> containers,
             @Nullable Resources pod,
             ResourceAmounts overhead) {
-        return new PodSpec(
-                init,
-                containers,
-                pod,
-                overhead,
-                PodPriority.NONE,
-                Resize.NONE,
-                false,
-                null,
-                CrioAnnotations.NONE,
-                List.of());
+        return PodSpec.builder()
+                .containers(init, containers)
+                .resources(pod)
+                .overhead(overhead)
+                .build();
     }
 
     /**

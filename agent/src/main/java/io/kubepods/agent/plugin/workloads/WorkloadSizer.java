@@ -258,7 +258,7 @@ final class WorkloadSizer {
         Function<ContainerSpec, Resources> asRequests =
                 each -> new Resources(part.apply(each.resources()), ResourceAmounts.NONE);
         return resource.in(
-                PodResources.of(new PodSpec(with(pod.initContainers(), asRequests), with(pod.containers(), asRequests)))
+                PodResources.of(PodSpec.of(with(pod.initContainers(), asRequests), with(pod.containers(), asRequests)))
                         .requests());
     }
 
