@@ -31,7 +31,7 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
 
     /**
      * @param current those of the pod and of each container
-     * @param ends from {@link Ends#summarize}
+     * @param ends from {@link EndProblems#summarize}
      */
     public static Diagnosis of(List<Facts> current, List<Problem> ends) {
         return of(current, ends, bug -> {});

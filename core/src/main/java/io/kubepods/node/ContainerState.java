@@ -26,7 +26,7 @@ import io.kubepods.throttling.Contention;
 import io.kubepods.throttling.QuotaCounters;
 import io.kubepods.throttling.StalledTime;
 import io.kubepods.throttling.ThrottleWindow;
-import io.kubepods.usage.Advice;
+import io.kubepods.usage.UsageObserver;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +65,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
     private @Nullable Forecast forecast;
 
     /** A sandbox has none. */
-    private @Nullable Advice advice;
+    private @Nullable UsageObserver observer;
 
     private final RuntimeState runtime = new RuntimeState();
 
@@ -289,28 +289,29 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         return runtime.facts(pod.spec().container(name()).runtime(), Known.amount(limit(CgroupFile.MEMORY_MAX)));
     }
 
-    public Advice advice() {
-        if (advice == null) {
-            advice = new Advice();
+    public UsageObserver observer() {
+        if (observer == null) {
+            observer = new UsageObserver();
         }
-        return advice;
+        return observer;
     }
 
     /** The CPU limit that throttles the container in more than 1 % of the periods; 0 if none does. */
     public double throttledAt() {
-        boolean isThrottled = throttle.ratio() > Advice.MAX_THROTTLED || isHeldOnlyByPod();
+        boolean isThrottled = throttle.ratio() > UsageObserver.MAX_THROTTLED || isHeldOnlyByPod();
         return isThrottled ? effectiveCpuLimit() : 0;
     }
 
     /** True if the pod's CPU limit throttles the container, and its own does not. */
     private boolean isHeldOnlyByPod() {
-        return podThrottleRatio() > Advice.MAX_THROTTLED && !(throttle.ratio() > Advice.MAX_THROTTLED);
+        return podThrottleRatio() > UsageObserver.MAX_THROTTLED && !(throttle.ratio() > UsageObserver.MAX_THROTTLED);
     }
 
     /** True if the pod's CPU limit throttles the container. The kubelet gives a container without a limit the pod's quota. */
     public boolean isHeldByPod() {
         boolean hasOwnLimit = pod.spec().container(name()).resources().limits().hasCpu();
-        return podThrottleRatio() > Advice.MAX_THROTTLED || (!hasOwnLimit && throttle.ratio() > Advice.MAX_THROTTLED);
+        return podThrottleRatio() > UsageObserver.MAX_THROTTLED
+                || (!hasOwnLimit && throttle.ratio() > UsageObserver.MAX_THROTTLED);
     }
 
     /** True if its own quota had a period in the last minute. */
@@ -327,7 +328,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         if (ticksSeen == 0 && cgroup.isSeenFromBirth()) {
             throttle.tick(tickBefore, 0, 0, 0, 0, 0);
             if (!isSandbox()) {
-                advice().cpu().started(tickBefore);
+                observer().cpu().started(tickBefore);
             }
         }
         if (ticksSeen++ == 0) {
@@ -358,11 +359,11 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         long podThrottled = shared == null ? Value.ABSENT : shared.sample().cpuStat(CpuStat.NR_THROTTLED);
         history.tick(now, usage, periods, throttled, podPeriods, podThrottled, wait);
         if (!isSandbox()) {
-            advice().poll(now, usage, stalled.micros());
-            if (advice().cpu().isContentionDue()) {
+            observer().poll(now, usage, stalled.micros());
+            if (observer().cpu().isContentionDue()) {
                 // A higher request does not help against steal time.
                 double waiting = contention();
-                advice().cpu().contention(waiting <= waitingByStealTime ? 0 : waiting);
+                observer().cpu().contention(waiting <= waitingByStealTime ? 0 : waiting);
             }
         }
     }

@@ -8,7 +8,7 @@ import io.kubepods.cgroup.IoStat;
 import io.kubepods.cgroup.MemoryStat;
 import io.kubepods.cgroup.Value;
 import io.kubepods.kernel.PosixFiles;
-import io.kubepods.usage.MemoryAdvice;
+import io.kubepods.usage.MemoryObserver;
 import io.kubepods.usage.MemoryUse;
 
 /** Turns a container's memory files into the samples that recommendations are made of. {@link MemoryReader} decides when they are read. */
@@ -35,7 +35,10 @@ final class MemoryNeeds {
 
     /** True if the container's last sample is too old at this time. */
     static boolean isDue(ContainerState container, long time) {
-        return container.advice().memory().needsSample(time, container.cgroup().isSeenFromBirth());
+        return container
+                .observer()
+                .memory()
+                .needsSample(time, container.cgroup().isSeenFromBirth());
     }
 
     /** Adds the memory files that were read now. */
@@ -44,7 +47,7 @@ final class MemoryNeeds {
         long active = sample.memoryStat(MemoryStat.ACTIVE_FILE);
         long inactive = sample.memoryStat(MemoryStat.INACTIVE_FILE);
         if (usage == Value.ABSENT || active == Value.ABSENT || inactive == Value.ABSENT) {
-            container.advice().memory().skip(now);
+            container.observer().memory().skip(now);
             return;
         }
         use.usage = usage;
@@ -63,12 +66,12 @@ final class MemoryNeeds {
         long hugePageSize = pageSize * (pageSize / Long.BYTES); // what one page of the page table maps
         use.faulted =
                 pageSize * stat(sample, MemoryStat.PGFAULT) + hugePageSize * stat(sample, MemoryStat.THP_FAULT_ALLOC);
-        use.written = use.coldCache > MemoryAdvice.FEW_BYTES ? written(container, now) : 0;
+        use.written = use.coldCache > MemoryObserver.FEW_BYTES ? written(container, now) : 0;
         use.stalledMicros = sample.pressure(CgroupFile.MEMORY_PRESSURE).someMicros();
         Cgroup pod = container.pod().cgroup();
         use.limitHits = (pod == null ? 0 : pod.sample().limitHits())
                 + container.cgroup().sample().limitHits();
-        container.advice().memory().sample(now, use, container.cgroup().isSeenFromBirth());
+        container.observer().memory().sample(now, use, container.cgroup().isSeenFromBirth());
     }
 
     /** The highest value of all disks, because a write to a logical volume also counts for the disk below it. */

@@ -5,8 +5,8 @@ import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.cgroup.CgroupReader;
 import io.kubepods.cgroup.CgroupSample;
 import io.kubepods.cgroup.CpuStat;
-import io.kubepods.usage.Advice;
 import io.kubepods.usage.PeriodSamples;
+import io.kubepods.usage.UsageObserver;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ final class PeriodSampler {
 
     private static final long PERIOD_NANOS = 100_000_000L;
     /** 4 s, so that sampling stays cheap on a node with 250 pods. Tests, which have less time, have shorter pauses. */
-    private static final long PAUSE_NANOS = Advice.ENOUGH.toNanos() / 150;
+    private static final long PAUSE_NANOS = UsageObserver.ENOUGH.toNanos() / 150;
 
     private final CgroupReader reader;
     private final CgroupSample sample = new CgroupSample();
@@ -62,7 +62,7 @@ final class PeriodSampler {
         readings = 0;
         for (Place place : places) {
             if (place.container != null) {
-                place.samples.end(place.container.advice());
+                place.samples.end(place.container.observer());
             }
             place.container = null;
             place.cgroup = null;
@@ -87,7 +87,7 @@ final class PeriodSampler {
         for (int i = 1; i <= size && used < FOR_BUSIER; i++) {
             ContainerState container = containers.get((next + i) % size);
             boolean isBusier =
-                    !container.isSandbox() && container.advice().cpu().isBusierThanSampled();
+                    !container.isSandbox() && container.observer().cpu().isBusierThanSampled();
             used += isBusier && take(places[used], container) ? 1 : 0;
         }
         for (int i = 0; i < size && used < AT_ONCE; i++) {
@@ -98,7 +98,7 @@ final class PeriodSampler {
     }
 
     private boolean take(Place place, ContainerState container) {
-        if (container.isSandbox() || container.advice().cpu().isIdle()) {
+        if (container.isSandbox() || container.observer().cpu().isIdle()) {
             return false;
         }
         for (Place other : places) {
@@ -109,7 +109,7 @@ final class PeriodSampler {
         place.container = container;
         place.cgroup = container.cpuLevel();
         place.samples.begin();
-        container.advice().cpu().beginSamples();
+        container.observer().cpu().beginSamples();
         return true;
     }
 

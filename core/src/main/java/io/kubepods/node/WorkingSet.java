@@ -106,7 +106,7 @@ final class WorkingSet {
         long workingSet = Math.max(0, usage - inactiveFile);
         history.add(now, workingSet);
         if (container != null) {
-            container.advice().memory().between(now, workingSet, workingSet - otherCache);
+            container.observer().memory().between(now, workingSet, workingSet - otherCache);
             addFloor(container, workingSet - otherCache, now);
         }
         boolean hasGrown = workingSet - minChange(usage) > baseline;

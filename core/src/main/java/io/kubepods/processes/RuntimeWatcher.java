@@ -10,7 +10,7 @@ import io.kubepods.procfs.RuntimeFinder;
 import io.kubepods.runtime.RuntimeFacts;
 import io.kubepods.runtime.RuntimeState;
 import io.kubepods.runtime.ThreadUse;
-import io.kubepods.usage.Advice;
+import io.kubepods.usage.UsageObserver;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,15 +23,15 @@ public final class RuntimeWatcher {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     /** A script may start the runtime late, or run a helper on it first. So a new container is searched again whenever its age has doubled. */
-    private static final long YOUNG_NANOS = 4 * Advice.MINUTE_NANOS;
+    private static final long YOUNG_NANOS = 4 * UsageObserver.MINUTE_NANOS;
 
-    private static final long SEARCH_AGAIN_NANOS = 10 * Advice.MINUTE_NANOS;
+    private static final long SEARCH_AGAIN_NANOS = 10 * UsageObserver.MINUTE_NANOS;
     private static final int SEARCHES_PER_TICK = 8;
 
     /** A JVM collects much while its heap grows to its working size. */
-    private static final long START_NANOS = Advice.MINUTE_NANOS;
+    private static final long START_NANOS = UsageObserver.MINUTE_NANOS;
 
-    private static final long THREADS_INTERVAL_NANOS = Advice.MINUTE_NANOS / 3;
+    private static final long THREADS_INTERVAL_NANOS = UsageObserver.MINUTE_NANOS / 3;
 
     /** Each takes about 10 µs. If many containers are busy, their intervals get longer. */
     private static final int THREAD_READS_PER_SECOND = 40;
@@ -143,7 +143,7 @@ public final class RuntimeWatcher {
     private static boolean needsSearch(Watched each, long now) {
         return now - each.searchAt >= 0
                 && !each.container.isSandbox()
-                && (!each.isSearchOver || name(each.container.advice().runtime()) != null);
+                && (!each.isSearchOver || name(each.container.observer().runtime()) != null);
     }
 
     private void search(Watched each, long now) {

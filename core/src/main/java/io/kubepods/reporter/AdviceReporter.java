@@ -44,7 +44,7 @@ public final class AdviceReporter {
                 .filter(each -> !each.advice.isOfShortRuns())
                 .forEach(row -> rows.put(row.name(), row));
         long unobserved = model.shownContainers().stream()
-                .filter(container -> !container.advice().isEnough() && !rows.containsKey(container.toString()))
+                .filter(container -> !container.observer().isEnough() && !rows.containsKey(container.toString()))
                 .count();
         Map<String, PodSpec> specs = new HashMap<>();
         model.pods().forEach(pod -> specs.put(pod.toString(), pod.spec()));

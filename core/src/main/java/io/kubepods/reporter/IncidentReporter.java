@@ -1,7 +1,7 @@
 package io.kubepods.reporter;
 
 import io.kubepods.cgroup.Value;
-import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.json.Code;
@@ -31,12 +31,12 @@ public final class IncidentReporter {
 
     /** Describes an end in one line. */
     public static String line(Termination end) {
-        return ProblemLine.of(path(end.namespace(), end.pod()), Ends.problem(end));
+        return ProblemLine.of(path(end.namespace(), end.pod()), EndProblems.problem(end));
     }
 
     /** Always starts with "OOM kill in", so that people can search logs for it. */
     public static String line(OomIncident oom) {
-        return line(oom, Ends.problem(Termination.of(oom)));
+        return line(oom, EndProblems.problem(Termination.of(oom)));
     }
 
     private static String line(OomIncident oom, Problem problem) {
@@ -55,7 +55,7 @@ public final class IncidentReporter {
 
     private static TerminationReport.Entry entry(Termination end) {
         OomIncident oom = end.cause() == TerminationCause.OOM ? end.oom() : null;
-        Problem problem = Ends.problem(end);
+        Problem problem = EndProblems.problem(end);
         return new TerminationReport.Entry(
                 end.time(),
                 Known.text(end.namespace()),
@@ -81,7 +81,7 @@ public final class IncidentReporter {
         OomKill kill = oom.victim();
         OomMemory memory = kill == null ? null : kill.memory();
 
-        Problem problem = Ends.problem(Termination.of(oom));
+        Problem problem = EndProblems.problem(Termination.of(oom));
         return new IncidentReport.Incident(
                 oom.time(),
                 Known.text(oom.namespace()),

@@ -1,7 +1,7 @@
 package io.kubepods.reporter;
 
 import io.kubepods.diagnosis.Diagnosis;
-import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.storage.LastDiskUse;
 import io.kubepods.kubelet.Pod;
@@ -76,20 +76,20 @@ final class NodeDiagnosis {
     private List<Problem> ends(String uid, String namespace, String name) {
         List<Termination> own =
                 ends.stream().filter(end -> end.belongsTo(uid, namespace, name)).toList();
-        return Ends.summarize(
+        return EndProblems.summarize(
                         own,
                         now,
-                        end -> end.podUid().equals(uid) ? since(end) : Ends.Since.RUNS_AGAIN,
+                        end -> end.podUid().equals(uid) ? since(end) : EndProblems.Since.RUNS_AGAIN,
                         model.checkFailures::add)
                 .stream()
                 .map(problem -> LastDiskUse.addTo(problem, own, model.diskSpace()))
                 .toList();
     }
 
-    private Ends.Since since(Termination end) {
+    private EndProblems.Since since(Termination end) {
         PodState state = model.findPod(end.podUid());
         boolean runs =
                 state != null && model.shownContainersOf(state).stream().anyMatch(each -> end.concerns(each.name()));
-        return Ends.since(end, pods.apply(end.podUid()), runs);
+        return EndProblems.since(end, pods.apply(end.podUid()), runs);
     }
 }

@@ -9,7 +9,7 @@ import io.kubepods.cgroup.CgroupSample;
 import io.kubepods.cgroup.MemoryStat;
 import io.kubepods.cgroup.Value;
 import io.kubepods.diagnosis.Diagnosis;
-import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.json.Code;
 import io.kubepods.kubelet.ContainerExit;
@@ -195,7 +195,7 @@ public final class NodeReporter {
 
     /** True if a container without a cgroup ended just now, and was neither deleted on purpose nor successful in a later attempt. */
     private static boolean isMissed(Name name, Past past, @Nullable Pod pod, Instant now) {
-        Instant since = now.minus(Ends.JUST_NOW);
+        Instant since = now.minus(EndProblems.JUST_NOW);
         TerminationCause cause = Optional.ofNullable(past.end)
                 .filter(end -> end.time().isAfter(since))
                 .flatMap(end -> end.cause().in(TerminationCause.class))

@@ -2,7 +2,7 @@ package io.kubepods.reporter;
 
 import io.kubepods.cgroup.CgroupName;
 import io.kubepods.diagnosis.Diagnosis;
-import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.fairness.FairShare;
 import io.kubepods.kubelet.Pod;
@@ -175,7 +175,7 @@ public final class ProblemTracker {
     private boolean isRecent(Termination end, Instant time) {
         Pod pod = pods.apply(end.podUid());
         boolean isDeleted = pod == null || pod.lifecycle().isDeleted();
-        return end.time().isAfter(time.minus(isDeleted ? Ends.JUST_NOW : END_WITHOUT_CGROUP));
+        return end.time().isAfter(time.minus(isDeleted ? EndProblems.JUST_NOW : END_WITHOUT_CGROUP));
     }
 
     private List<Problem> diagnose(Subject subject, NodeDiagnosis node) {

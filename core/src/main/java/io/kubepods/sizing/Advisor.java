@@ -22,7 +22,7 @@ import io.kubepods.node.PodState;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.procfs.RuntimeFinder;
 import io.kubepods.sizing.EndedInstances.Ended;
-import io.kubepods.usage.Advice;
+import io.kubepods.usage.UsageObserver;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,7 +43,7 @@ public final class Advisor {
     private static final int CRASH_LOOP = 3;
 
     /** How long a replica that ended early keeps its series: a few scrapes, because Prometheus remembers the highest value. */
-    private static final long EXPORT_NANOS = 5 * Advice.MINUTE_NANOS;
+    private static final long EXPORT_NANOS = 5 * UsageObserver.MINUTE_NANOS;
 
     private final NodeModel model;
     private final PodSource source;
@@ -138,10 +138,10 @@ public final class Advisor {
     }
 
     private void end(ContainerState container, Pod pod, long now) {
-        Advice advice = container.advice();
+        UsageObserver observer = container.observer();
         boolean isInit = pod.info().spec().initContainers().stream()
                 .anyMatch(each -> !each.sidecar() && each.name().equals(container.name()));
-        if (isInit && !advice.isEnough() && !isJob(pod)) {
+        if (isInit && !observer.isEnough() && !isJob(pod)) {
             return;
         }
         Needs needs = reader.ofEnded(container, isJob(pod), now);
@@ -152,7 +152,7 @@ public final class Advisor {
     /** Computes all values once a minute and after a kill. In between, it computes those of the pods that have changed. */
     public void update(List<OomIncident> incidents, long now) {
         int enough = countObserved(model.shownContainers());
-        boolean isDue = now - updatedAt >= Advice.MINUTE_NANOS || !incidents.equals(ooms);
+        boolean isDue = now - updatedAt >= UsageObserver.MINUTE_NANOS || !incidents.equals(ooms);
         int growingNow = countGrowing(model.shownContainers());
         if (!isDue && !isOutdated && enough == observed && growingNow == growing && generation == source.generation()) {
             return;
@@ -179,7 +179,7 @@ public final class Advisor {
     private static int countObserved(List<ContainerState> containers) {
         int count = 0;
         for (int i = 0; i < containers.size(); i++) {
-            count += containers.get(i).advice().isEnough() ? 1 : 0;
+            count += containers.get(i).observer().isEnough() ? 1 : 0;
         }
         return count;
     }
@@ -333,7 +333,7 @@ public final class Advisor {
             Set<Resource> heldByPod = EnumSet.noneOf(Resource.class);
             ContainerState container = named(running, name);
             Needs needs = Needs.UNKNOWN;
-            if (container != null && container.advice().isEnough()) {
+            if (container != null && container.observer().isEnough()) {
                 needs = reader.ofRunning(container, now);
                 if (container.isHeldByPod()) {
                     heldByPod.add(Resource.CPU);
@@ -370,7 +370,7 @@ public final class Advisor {
                         name,
                         needs,
                         heldByPod,
-                        container == null ? null : container.advice().runtime());
+                        container == null ? null : container.observer().runtime());
             }
         }
         return sizer == null ? null : sizer.result(pod.namespace(), pod.name(), pod.workload());
@@ -391,7 +391,7 @@ public final class Advisor {
                 needs = needs.and(each.needs());
             }
         }
-        if (container != null && !container.advice().isEnough() && !needs.equals(own)) {
+        if (container != null && !container.observer().isEnough() && !needs.equals(own)) {
             return needs.and(reader.ofRunning(container, now)); // it may need more already
         }
         return needs;

@@ -5,7 +5,7 @@ import io.kubepods.fairness.FairShare;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSource;
-import io.kubepods.usage.Advice;
+import io.kubepods.usage.UsageObserver;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,7 +36,7 @@ final class EndedInstances {
             boolean hasFailed = exit != null
                     && exit.code() != 0
                     && !pod.info().spec().container(name).sidecar();
-            return needs.observed().compareTo(Advice.ENOUGH) < 0
+            return needs.observed().compareTo(UsageObserver.ENOUGH) < 0
                     && (!Advisor.isJob(pod) || !isSeenFromBirth || hasFailed);
         }
 
@@ -86,7 +86,7 @@ final class EndedInstances {
     /** Adds the exits, which the API reports after the cgroup is gone, and forgets what is not needed. */
     void update(PodSource source, long now) {
         all.replaceAll(each -> withStatus(each, source));
-        all.removeIf(each -> now - each.time > Advice.WINDOW.toNanos() || isUseless(each, source));
+        all.removeIf(each -> now - each.time > UsageObserver.WINDOW.toNanos() || isUseless(each, source));
     }
 
     private static Ended withStatus(Ended instance, PodSource source) {

@@ -16,8 +16,8 @@ import io.kubepods.node.ContainerState;
 import io.kubepods.procfs.AdaptiveRuntime;
 import io.kubepods.procfs.RuntimeFinder;
 import io.kubepods.runtime.RuntimeFacts;
-import io.kubepods.usage.Advice;
-import io.kubepods.usage.MemoryAdvice;
+import io.kubepods.usage.MemoryObserver;
+import io.kubepods.usage.UsageObserver;
 import java.util.Objects;
 
 /** Finds the {@link Needs} of one instance of a container, with what only its processes and its pod's cgroup show. */
@@ -46,11 +46,11 @@ final class NeedsReader {
     /** Reads what cannot be read after the end of a job. */
     void watchJob(ContainerState job, long now) {
         if (reader.readInto(sample, job.cgroup(), PEAK, now)) {
-            job.advice().memory().peaked(sample.single(CgroupFile.MEMORY_PEAK));
+            job.observer().memory().peaked(sample.single(CgroupFile.MEMORY_PEAK));
         }
         Cgroup pod = job.pod().cgroup();
         if (pod != null && !isAlone(job) && reader.readInto(sample, pod, PEAK, now)) {
-            job.advice().memory().podPeaked(sample.single(CgroupFile.MEMORY_PEAK));
+            job.observer().memory().podPeaked(sample.single(CgroupFile.MEMORY_PEAK));
         }
         findRuntime(job, now);
     }
@@ -64,7 +64,7 @@ final class NeedsReader {
 
     /** The pod's cgroup has seen the container's last second too. */
     Needs ofEnded(ContainerState container, boolean isJob, long now) {
-        MemoryAdvice memory = container.advice().memory();
+        MemoryObserver memory = container.observer().memory();
         Cgroup pod = container.pod().cgroup();
         if (pod == null) {
             return needs(container, container.cgroup().sample());
@@ -88,31 +88,31 @@ final class NeedsReader {
     }
 
     private void findRuntime(ContainerState container, long now) {
-        Advice advice = container.advice();
-        if (advice.needsRuntimeSearch()) {
+        UsageObserver observer = container.observer();
+        if (observer.needsRuntimeSearch()) {
             // systemd in a container moves all processes to cgroups of its own.
-            boolean mayBeNested = advice.isEnough() && container.init() != null;
-            advice.setRuntime(
-                    runtimes.find(container.processes(), mayBeNested ? AdaptiveRuntime.HIDDEN : advice.runtime(), now));
+            boolean mayBeNested = observer.isEnough() && container.init() != null;
+            observer.setRuntime(runtimes.find(
+                    container.processes(), mayBeNested ? AdaptiveRuntime.HIDDEN : observer.runtime(), now));
         }
     }
 
     private Needs needs(ContainerState container, CgroupSample ofPod) {
         PodSpec spec = container.pod().spec();
-        Advice advice = container.advice();
-        if (advice.runtime() == null && spec.container(container.name()).isMemoryLimitInEnv()) {
-            advice.setRuntime(AdaptiveRuntime.ENVIRONMENT);
+        UsageObserver observer = container.observer();
+        if (observer.runtime() == null && spec.container(container.name()).isMemoryLimitInEnv()) {
+            observer.setRuntime(AdaptiveRuntime.ENVIRONMENT);
         }
         RuntimeFacts runtime = Objects.requireNonNullElse(container.runtimeFacts(), RuntimeFacts.UNKNOWN);
-        advice.setHeapFixed(RuntimeNeeds.hasFixedHeap(runtime)
+        observer.setHeapFixed(RuntimeNeeds.hasFixedHeap(runtime)
                 && !spec.container(container.name()).isMemoryLimitInEnv());
         // Containers that share the pod's resources need no floor each.
         AdviceSettings own = spec.resources() == null
                 ? settings
                 : new AdviceSettings(settings.cpuMargin(), settings.memoryMargin(), 0, 0);
         Resources now = withPodsMemoryLimit(spec, container.name());
-        Needs measured = advice.needs(now, container.throttledAt(), own, isCacheUseKnown);
-        Needs needs = RuntimeNeeds.add(measured, runtime, now, advice.memory().peakWithoutCache());
+        Needs measured = observer.needs(now, container.throttledAt(), own, isCacheUseKnown);
+        Needs needs = RuntimeNeeds.add(measured, runtime, now, observer.memory().peakWithoutCache());
         if (container.forecast() != null) {
             return needs.withMemoryDoubted(Basis.Kind.MEMORY_GROWS);
         }
@@ -132,8 +132,8 @@ final class NeedsReader {
     private static boolean hasLeftovers(ContainerState container, CgroupSample ofPod) {
         long own = container.pod().containers().stream()
                 .filter(each -> !each.isSandbox())
-                .mapToLong(each -> each.advice().memory().shmem())
+                .mapToLong(each -> each.observer().memory().shmem())
                 .sum();
-        return ofPod.memoryStat(MemoryStat.SHMEM) > 1.1 * own + MemoryAdvice.FEW_BYTES;
+        return ofPod.memoryStat(MemoryStat.SHMEM) > 1.1 * own + MemoryObserver.FEW_BYTES;
     }
 }

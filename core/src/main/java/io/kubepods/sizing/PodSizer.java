@@ -23,7 +23,7 @@ import io.kubepods.kubelet.Quantities;
 import io.kubepods.kubelet.Resources;
 import io.kubepods.kubelet.Workload;
 import io.kubepods.procfs.AdaptiveRuntime;
-import io.kubepods.usage.CpuAdvice;
+import io.kubepods.usage.CpuObserver;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -247,7 +247,7 @@ public final class PodSizer {
         for (Sized each : sized.values()) {
             if (each.heldByPod.contains(resource)) {
                 long more = resource == CPU
-                        ? (long) Math.ceil(CpuAdvice.LEAST_RAISE * limitNow)
+                        ? (long) Math.ceil(CpuObserver.LEAST_RAISE * limitNow)
                         : Needs.raisedAfterKill(limitNow);
                 limit = limit.atLeast(Math.min(most, more), resource == CPU ? Kind.THROTTLED_BY_POD : Kind.OOM_KILL);
             }

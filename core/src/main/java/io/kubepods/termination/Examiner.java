@@ -23,7 +23,7 @@ final class Examiner {
     /** Nothing more will become known about an end of this age. */
     private static final Duration SETTLED = Duration.ofMinutes(2);
 
-    private final Evidence evidence;
+    private final Observations observations;
     private final Killers killers;
     private final TerminationLog log;
     private final WallClock clock;
@@ -38,12 +38,12 @@ final class Examiner {
     record Exit(ScannedPod known, Pod pod, String id, Pod.Container container, ContainerExit status) {
         /** False for the many normal ends of Jobs and rollouts. */
         boolean mayNeedRecord() {
-            return !pod.lifecycle().isDeleted() && Verdicts.of(pod, container.name(), status, Instant.MAX) != null;
+            return !pod.lifecycle().isDeleted() && Causes.of(pod, container.name(), status, Instant.MAX) != null;
         }
     }
 
-    Examiner(Evidence evidence, Killers killers, TerminationLog log, WallClock clock, Records records) {
-        this.evidence = evidence;
+    Examiner(Observations observations, Killers killers, TerminationLog log, WallClock clock, Records records) {
+        this.observations = observations;
         this.killers = killers;
         this.log = log;
         this.clock = clock;
@@ -57,7 +57,8 @@ final class Examiner {
         }
         List<EndedContainer> killed = oom.container().isEmpty()
                 ? List.of()
-                : List.of(evidence.ended(uid, oom.containerId(), oom.container(), null, oom.time(), false)
+                : List.of(observations
+                        .ended(uid, oom.containerId(), oom.container(), null, oom.time(), false)
                         .build());
         records.add(
                 Termination.builder(oom.time(), TerminationCause.OOM)
@@ -65,21 +66,22 @@ final class Examiner {
                         .containers(killed)
                         .oom(oom)
                         .shortage(shortage(oom))
-                        .history(evidence.timelines(uid, killed, oom.time())),
+                        .history(observations.timelines(uid, killed, oom.time())),
                 true);
     }
 
     /** Includes the values that were read because of the incident. */
     private @Nullable Shortage shortage(OomIncident oom) {
         return oom.cause().isOfNode()
-                ? evidence.shortage(oom.podUid(), oom.time().plusSeconds(2), null)
+                ? observations.shortage(oom.podUid(), oom.time().plusSeconds(2), null)
                 : null;
     }
 
     /** Returns false to be called again in the next tick. */
     boolean examine(Exit exit, Notice notice, OomHistory ooms, long tick) {
         ContainerExit status = exit.status;
-        Instant time = evidence.endOf(exit.id, exit.container)
+        Instant time = observations
+                .endOf(exit.id, exit.container)
                 .or(() -> exit.known.endOf(exit.id))
                 .orElse(TerminationLog.UNKNOWN_TIME);
         boolean hasWaited = clock.nowNanos() - notice.firstNanos >= SETTLE_NANOS
@@ -95,8 +97,8 @@ final class Examiner {
         boolean wasWatched = clock.wasRunning(time);
         OomIncident oom = incident.orElseGet(
                 () -> isSettled ? kills.beforeFirstStart(wasWatched) : kills.provenBeforeFirstStart());
-        boolean isOom = Verdicts.isOom(
-                status, oom == null ? null : clock.age(oom.time()).minus(clock.age(time)));
+        boolean isOom =
+                Causes.isOom(status, oom == null ? null : clock.age(oom.time()).minus(clock.age(time)));
         if (!isSettled && !(isOom && oom != null)) {
             return false;
         }
@@ -139,7 +141,7 @@ final class Examiner {
                         .orElse(null))
                 .history(earlier.map(Termination::history)
                         .filter(kept -> !kept.isEmpty())
-                        .orElseGet(() -> evidence.timelines(pod.uid(), ended, time)));
+                        .orElseGet(() -> observations.timelines(pod.uid(), ended, time)));
         earlier.ifPresent(log::remove);
         records.add(end, earlier.isEmpty());
     }
@@ -164,11 +166,11 @@ final class Examiner {
             }
             return;
         }
-        TerminationCause cause = Verdicts.of(exit.pod, name, exit.status, time);
+        TerminationCause cause = Causes.of(exit.pod, name, exit.status, time);
         if (cause == null || known.wasReplaced(exit.id, exit.status, time)) {
             return;
         }
-        String stoppedFor = earlierKills == 0 && Verdicts.hasEndedWithSandbox(exit.pod, exit.container, time)
+        String stoppedFor = earlierKills == 0 && Causes.hasEndedWithSandbox(exit.pod, exit.container, time)
                 ? EndedContainer.SANDBOX
                 : known.stoppedFor(exit.id, exit.status, time);
         TerminationCause stated = EndedContainer.SANDBOX.equals(stoppedFor) ? TerminationCause.STOPPED : cause;
@@ -183,7 +185,7 @@ final class Examiner {
             return;
         }
         List<Lifecycle.Probe> probes = stoppedFor == null
-                ? Verdicts.suspects(exit.pod, exit.container, time, known.started(exit.id))
+                ? Causes.suspects(exit.pod, exit.container, time, known.started(exit.id))
                 : List.of();
         record(
                 exit.pod,
@@ -198,20 +200,21 @@ final class Examiner {
     }
 
     private EndedContainer.Builder ended(Exit exit, Instant time) {
-        return evidence.ended(exit.pod.uid(), exit.id, exit.container.name(), exit.container, time, true);
+        return observations.ended(exit.pod.uid(), exit.id, exit.container.name(), exit.container, time, true);
     }
 
     private void record(
             Pod pod, Instant time, TerminationCause cause, EndedContainer container, @Nullable OomIncident survived) {
         List<EndedContainer> ended = List.of(container);
         Killer killer = container.killer();
-        Shortage shortage = killer != null && killer.isOomHandler() ? evidence.shortage(pod.uid(), time, null) : null;
+        Shortage shortage =
+                killer != null && killer.isOomHandler() ? observations.shortage(pod.uid(), time, null) : null;
         records.add(
                 of(pod, time, cause)
                         .containers(ended)
                         .oom(survived)
                         .shortage(shortage)
-                        .history(evidence.timelines(pod.uid(), ended, time)),
+                        .history(observations.timelines(pod.uid(), ended, time)),
                 true);
     }
 
@@ -222,16 +225,16 @@ final class Examiner {
     /** True if the container was running when Kubernetes began to stop its pod. */
     private boolean wasStopped(Pod pod, Pod.Container container) {
         Lifecycle.Disruption disruption = pod.lifecycle().disruption();
-        return disruption != null && new StoppedPod(pod, disruption, evidence).mayHaveStopped(container);
+        return disruption != null && new StoppedPod(pod, disruption, observations).mayHaveStopped(container);
     }
 
     /** Returns false to wait until the containers have ended. */
     boolean examine(ScannedPod known, Pod pod, Lifecycle.Disruption disruption, Notice notice, long tick) {
         String uid = pod.uid();
-        if (!pod.info().hasEnded() && !pod.info().nothingRuns() && evidence.hasCgroup(uid)) {
+        if (!pod.info().hasEnded() && !pod.info().nothingRuns() && observations.hasCgroup(uid)) {
             return false;
         }
-        StoppedPod stopped = new StoppedPod(pod, disruption, evidence);
+        StoppedPod stopped = new StoppedPod(pod, disruption, observations);
         Map<String, String> ids = stopped.containers(id ->
                 log.hasEnded(uid, id) || (disruption.byKubelet() && wasReportedEarlier(known.notices.get(id), tick)));
         Instant time = stopped.time(ids.values());
@@ -243,14 +246,15 @@ final class Examiner {
         List<EndedContainer> ended = ids.entrySet().stream()
                 .map(each -> stopped(known, pod, each.getKey(), each.getValue(), time))
                 .toList();
-        Shortage shortage =
-                "memory".equals(disruption.resource()) ? evidence.shortage(uid, time, disruption.threshold()) : null;
+        Shortage shortage = "memory".equals(disruption.resource())
+                ? observations.shortage(uid, time, disruption.threshold())
+                : null;
         records.add(
-                of(pod, time, Verdicts.of(disruption))
+                of(pod, time, Causes.of(disruption))
                         .containers(ended)
                         .disruption(disruption)
                         .shortage(shortage)
-                        .history(evidence.timelines(uid, ended, time)),
+                        .history(observations.timelines(uid, ended, time)),
                 true);
         return true;
     }
@@ -261,8 +265,9 @@ final class Examiner {
         Long grace = known.exceededGrace(
                 name,
                 status == null ? null : status.exit(),
-                evidence.endOf(id, status).orElse(time));
-        return evidence.ended(pod.uid(), id, name, status, time, true)
+                observations.endOf(id, status).orElse(time));
+        return observations
+                .ended(pod.uid(), id, name, status, time, true)
                 .gracePeriodSeconds(grace)
                 .build();
     }

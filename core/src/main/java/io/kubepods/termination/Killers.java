@@ -10,7 +10,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a {@link Killer} has ended a container. */
-record Killers(NodeModel model, Evidence evidence, WallClock clock) {
+record Killers(NodeModel model, Observations observations, WallClock clock) {
     /** A node that is short of memory takes long to end a process and to note the time. */
     private static final Duration KILL_TO_EXIT = Duration.ofSeconds(30);
 
@@ -33,7 +33,7 @@ record Killers(NodeModel model, Evidence evidence, WallClock clock) {
             if (ooms.hasTalosKilled(uid, from, time.plus(isLost ? LONGEST_TICK : INEXACT))) {
                 return new Killer(Killer.TALOS, true);
             }
-            evidence.cgroupsOf(uid, exit.id()).forEach(handlers::readMark);
+            observations.cgroupsOf(uid, exit.id()).forEach(handlers::readMark);
             if (handlers.hasOomdKilled(exit.id())) {
                 return new Killer(Killer.SYSTEMD_OOMD, true);
             }
@@ -47,7 +47,7 @@ record Killers(NodeModel model, Evidence evidence, WallClock clock) {
             return new Killer(Killer.EARLYOOM, false);
         }
         boolean looksAskedToEnd = cause != TerminationCause.ERROR && cause != TerminationCause.UNKNOWN;
-        return looksAskedToEnd && evidence.wasOutsidePod(uid, exit.id())
+        return looksAskedToEnd && observations.wasOutsidePod(uid, exit.id())
                 ? new Killer(Killer.CGROUP_DRIVERS, false)
                 : null;
     }

@@ -22,7 +22,7 @@ record OomKills(OomHistory history, Pod pod, String id, String name, ContainerEx
                         ofPod.stream().filter(each -> each.containerId().equals(id)),
                         ofPod.stream()
                                 .filter(each -> !isKnown.test(each.containerId())
-                                        && Verdicts.canHaveEnded(each, name, exit, time)))
+                                        && Causes.canHaveEnded(each, name, exit, time)))
                 .findFirst();
     }
 

@@ -86,7 +86,7 @@ final class ScannedPod {
                 compare(before, id, container.name(), now);
                 // The spec may have changed long after an old crash.
                 ContainerExit exit = container.exit();
-                if (exit != null && !exit.mayBeRequested() && Verdicts.hasEndedBy(container, now.minus(RECENT))) {
+                if (exit != null && !exit.mayBeRequested() && Causes.hasEndedBy(container, now.minus(RECENT))) {
                     instance(id).outdatedAt = null;
                 }
             } else if (first.lifecycle().wasEdited() && !instances.containsKey(id)) {
@@ -242,7 +242,7 @@ final class ScannedPod {
         Instant lostAt = instance.sandboxLostAt;
         if (lostAt != null && isSoonAfter(lostAt, time)) {
             // The sandbox of a finished pod is stopped just after its containers.
-            boolean isFinished = last.info().hasEnded() || Verdicts.isDone(last, Instant.MAX);
+            boolean isFinished = last.info().hasEnded() || Causes.isDone(last, Instant.MAX);
             if (lostAt.isBefore(isFinished ? time : time.plus(StoppedPod.INEXACT))) {
                 return EndedContainer.SANDBOX;
             }
@@ -263,7 +263,7 @@ final class ScannedPod {
     /** Returns {@link EndedContainer#gracePeriodSeconds}. */
     @Nullable
     Long exceededGrace(String name, @Nullable ContainerExit exit, Instant time) {
-        return deletion != null && Verdicts.hasOutlasted(deletion, last, name, exit, time)
+        return deletion != null && Causes.hasOutlasted(deletion, last, name, exit, time)
                 ? deletion.graceSeconds()
                 : null;
     }

@@ -22,14 +22,14 @@ final class StoppedPod {
 
     private final Pod pod;
     private final Lifecycle.Disruption disruption;
-    private final Evidence evidence;
+    private final Observations observations;
     private final Instant latest;
 
-    StoppedPod(Pod pod, Lifecycle.Disruption disruption, Evidence evidence) {
+    StoppedPod(Pod pod, Lifecycle.Disruption disruption, Observations observations) {
         this.pod = pod;
         this.disruption = disruption;
-        this.evidence = evidence;
-        latest = Stream.concat(Stream.ofNullable(disruption.time()), evidence.podSeenAt(pod.uid()).stream())
+        this.observations = observations;
+        latest = Stream.concat(Stream.ofNullable(disruption.time()), observations.podSeenAt(pod.uid()).stream())
                 .min(Comparator.naturalOrder())
                 .or(pod::endedAt)
                 .orElse(TerminationLog.UNKNOWN_TIME);
@@ -37,14 +37,14 @@ final class StoppedPod {
 
     /** A drain or a taint also removes the pods of finished Jobs. */
     boolean hadFinished() {
-        return !disruption.byKubelet() && Verdicts.isDone(pod, latest.minus(INEXACT));
+        return !disruption.byKubelet() && Causes.isDone(pod, latest.minus(INEXACT));
     }
 
     boolean mayHaveStopped(Pod.Container container) {
         ContainerExit exit = container.exit();
-        boolean hasInitialized = exit != null && exit.code() == 0 && Verdicts.isInit(pod, container.name());
+        boolean hasInitialized = exit != null && exit.code() == 0 && Causes.isInit(pod, container.name());
         return !hasInitialized
-                && !Verdicts.hasEndedBy(container, container.current() ? earliest() : latest.minus(INEXACT));
+                && !Causes.hasEndedBy(container, container.current() ? earliest() : latest.minus(INEXACT));
     }
 
     private Instant earliest() {
@@ -57,14 +57,14 @@ final class StoppedPod {
      * @param hadEnded true for the id of a container that is known to have ended for another reason
      */
     Map<String, String> containers(Predicate<String> hadEnded) {
-        Map<String, String> names = evidence.containersSince(pod.uid(), earliest());
+        Map<String, String> names = observations.containersSince(pod.uid(), earliest());
         pod.containers()
                 .forEach((id, container) ->
                         names.compute(id, (key, name) -> mayHaveStopped(container) ? container.name() : null));
         Map<String, String> ids = new TreeMap<>();
         names.forEach((id, name) -> ids.merge(name, id, BinaryOperator.maxBy(Comparator.comparing(this::end))));
         if (pod.info().spec().containers().stream().anyMatch(each -> ids.containsKey(each.name()))) {
-            ids.keySet().removeIf(name -> Verdicts.isInit(pod, name));
+            ids.keySet().removeIf(name -> Causes.isInit(pod, name));
         }
         ids.values().removeIf(hadEnded);
         return ids;
@@ -76,6 +76,6 @@ final class StoppedPod {
     }
 
     private Instant end(String id) {
-        return evidence.endOf(id, pod.containers().get(id)).orElse(latest);
+        return observations.endOf(id, pod.containers().get(id)).orElse(latest);
     }
 }

@@ -32,7 +32,7 @@ final class TerminationDetector {
             FairShare.byNamespace(Termination::namespace).thenBy(Termination::cause);
 
     private final PodSource pods;
-    private final Evidence evidence;
+    private final Observations observations;
     private final TerminationLog log;
     private final WallClock clock;
     private final Examiner examiner;
@@ -53,14 +53,15 @@ final class TerminationDetector {
     private long expiredAt;
     private long droppedNews;
 
-    TerminationDetector(PodSource pods, Evidence evidence, Killers killers, TerminationLog log, WallClock clock) {
+    TerminationDetector(
+            PodSource pods, Observations observations, Killers killers, TerminationLog log, WallClock clock) {
         this.pods = pods;
-        this.evidence = evidence;
+        this.observations = observations;
         this.log = log;
         this.clock = clock;
         scanned = log.scanned;
-        examiner = new Examiner(evidence, killers, log, clock, this::record);
-        hasCgroup = evidence::hasCgroup;
+        examiner = new Examiner(observations, killers, log, clock, this::record);
+        hasCgroup = observations::hasCgroup;
         exists = hasCgroup.or(uid -> pods.find(uid) != null);
     }
 
@@ -110,7 +111,7 @@ final class TerminationDetector {
         }
         for (String uid : changed) {
             Pod pod = pods.find(uid);
-            if (pod == null || (pods.hasOtherNodes() && !evidence.hasSeen(uid))) {
+            if (pod == null || (pods.hasOtherNodes() && !observations.hasSeen(uid))) {
                 scanned.remove(uid);
             } else {
                 scan(pod, scanned.get(pod, scans, clock.now()), ooms);
@@ -138,7 +139,7 @@ final class TerminationDetector {
     /** Returns false to wait for the names. */
     private boolean examine(OomIncident incident, Notice notice) {
         if (notice.firstTick == ticks) {
-            evidence.addPeak(incident);
+            observations.addPeak(incident);
         }
         String uid = incident.podUid();
         Pod pod = pods.find(uid);
@@ -161,7 +162,7 @@ final class TerminationDetector {
         });
         pod.containers()
                 .keySet()
-                .forEach(id -> evidence.removedAt(id).ifPresent(time -> known.cgroupRemoved(id, time)));
+                .forEach(id -> observations.removedAt(id).ifPresent(time -> known.cgroupRemoved(id, time)));
         scanExits(pod, known, ooms);
         if (earlier != null) {
             scanExits(earlier, known, ooms);
@@ -225,8 +226,8 @@ final class TerminationDetector {
     /** @param isNews false if it replaces a record */
     private void record(Termination.Builder record, boolean isNews) {
         Termination end = record.build();
-        List<String> volumes = evidence.memoryVolumes(end);
-        Termination measured = record.measured(evidence.measurements(end), volumes.isEmpty() ? null : volumes)
+        List<String> volumes = observations.memoryVolumes(end);
+        Termination measured = record.measured(observations.measurements(end), volumes.isEmpty() ? null : volumes)
                 .build();
         log.add(measured, now);
         if (clock.isOlder(end.time(), NEWS)) {

@@ -15,18 +15,18 @@ import java.util.List;
 public final class Terminations {
     private final WallClock clock = new WallClock();
     private final TerminationLog log = new TerminationLog(clock);
-    private final Evidence evidence;
+    private final Observations observations;
     private final TerminationDetector detector;
 
     public Terminations(NodeModel model, MemoryReader memories, PodSource pods) {
-        evidence = new Evidence(model, memories, pods, clock);
-        detector = new TerminationDetector(pods, evidence, new Killers(model, evidence, clock), log, clock);
-        model.findServicesWith(evidence::serviceWorkingSets);
+        observations = new Observations(model, memories, pods, clock);
+        detector = new TerminationDetector(pods, observations, new Killers(model, observations, clock), log, clock);
+        model.findServicesWith(observations::serviceWorkingSets);
     }
 
     /** Call before the model forgets the cgroup. */
     public void removed(Cgroup cgroup) {
-        evidence.keep(cgroup);
+        observations.keep(cgroup);
         log.scanned.cgroupRemoved(cgroup.name(), clock.now());
     }
 
@@ -67,6 +67,6 @@ public final class Terminations {
 
     /** The last ten minutes of a running container. */
     public Timeline timeline(ContainerState container) {
-        return evidence.timeline(container);
+        return observations.timeline(container);
     }
 }

@@ -1,6 +1,6 @@
 /**
  * Why containers ended. Start at TerminationDetector, which finds ends in the pods' status and among the OOM incidents. ScannedPod remembers
- * what earlier versions of a pod showed, and Examiner makes the record. Verdicts decides the cause, Evidence
+ * what earlier versions of a pod showed, and Examiner makes the record. Causes decides the cause, Observations
  * adds what the kernel's files showed before, and TerminationLog keeps the result.
  *
  * <p>Objects with state are only used by the thread that holds the sampler's lock.

@@ -14,10 +14,10 @@ final class MinutesOfHour {
     void add(long nanos, boolean hasHeld) {
         pendingNanos += nanos;
         heldNanos += hasHeld ? nanos : 0;
-        long minutes = Math.min(MINUTES, pendingNanos / Advice.MINUTE_NANOS);
+        long minutes = Math.min(MINUTES, pendingNanos / UsageObserver.MINUTE_NANOS);
         if (minutes > 0) {
             bits = (bits << minutes) | (2 * heldNanos >= pendingNanos ? (1L << minutes) - 1 : 0);
-            pendingNanos %= Advice.MINUTE_NANOS;
+            pendingNanos %= UsageObserver.MINUTE_NANOS;
             heldNanos = hasHeld ? pendingNanos : 0;
         }
     }

@@ -123,10 +123,10 @@ public final class PeriodSamples {
     }
 
     /** Adds the periods to the container's advice. */
-    public void end(Advice advice) {
+    public void end(UsageObserver observer) {
         endBurst(burstUsed + burstMissed); // still throttled, so it would have run all the time
         endSequence();
-        advice.cpu().sampled(cores, size);
+        observer.cpu().sampled(cores, size);
     }
 
     private void endSequence() {

@@ -57,11 +57,11 @@ class DiagnosisTest {
         "DRAINED, 5, DOWN, 10",
         "DRAINED, 5, RUNS_AGAIN, 0"
     })
-    void anEndFadesIfTheContainerRunsAgain(String cause, int secondsAgo, Ends.Since since, int severity) {
+    void anEndFadesIfTheContainerRunsAgain(String cause, int secondsAgo, EndProblems.Since since, int severity) {
         List<Termination> ends = List.of(FactsText.end("cause=" + cause + ", time=" + secondsAgo));
         assertEquals(
                 severity,
-                Ends.summarize(ends, FactsText.NOW, end -> since, Assertions::fail)
+                EndProblems.summarize(ends, FactsText.NOW, end -> since, Assertions::fail)
                         .get(0)
                         .severity());
     }
@@ -73,7 +73,7 @@ class DiagnosisTest {
                 .toList();
         assertEquals(
                 List.of("failed with exit code 1 (2 times, last 1 min ago)", "failed with exit code 2 (1 min ago)"),
-                Ends.summarize(ends, FactsText.NOW, end -> Ends.Since.DOWN, Assertions::fail).stream()
+                EndProblems.summarize(ends, FactsText.NOW, end -> EndProblems.Since.DOWN, Assertions::fail).stream()
                         .map(each -> ProblemLine.title(each, FactsText.NOW))
                         .toList());
     }

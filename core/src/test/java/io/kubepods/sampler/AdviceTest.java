@@ -14,7 +14,7 @@ import io.kubepods.advice.Needs;
 import io.kubepods.kubelet.Resources;
 import io.kubepods.node.ContainerState;
 import io.kubepods.procfs.AdaptiveRuntime;
-import io.kubepods.usage.Advice;
+import io.kubepods.usage.UsageObserver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
@@ -30,7 +30,7 @@ class AdviceTest extends NodeScenario {
     private static final int STEPS_PER_TICK = 10;
     private static final long MIB = 1 << 20;
 
-    private Advice advice;
+    private UsageObserver observer;
     private long used;
     private long sampleAt;
 
@@ -41,7 +41,7 @@ class AdviceTest extends NodeScenario {
         memory(100, 10);
         cpu(0);
         ContainerState container = node.only();
-        advice = container.advice();
+        observer = container.observer();
         sampleAt = node.clock.nanos();
     }
 
@@ -75,9 +75,9 @@ class AdviceTest extends NodeScenario {
     @Test
     void theLimitCoversBurstsThatAreShorterThanATick() {
         run(590, 60_000);
-        assertFalse(advice.isEnough());
+        assertFalse(observer.isEnough());
         run(20, 60_000);
-        assertTrue(advice.isEnough());
+        assertTrue(observer.isEnough());
         assertEquals(60, (double) needs().cpuRequest().amount(), 4);
         assertEquals(675, (double) needs().cpuLimit().amount(), 75);
     }
@@ -153,25 +153,25 @@ class AdviceTest extends NodeScenario {
         node.init(API, 70, "sh");
         run(610, 1_000);
         node.sampler.adviceReport();
-        assertEquals(null, advice.runtime());
+        assertEquals(null, observer.runtime());
         node.init(API, 70, name);
         memory(300, 10);
         run(70, 1_000);
         node.sampler.adviceReport();
-        assertEquals(expected, advice.runtime());
+        assertEquals(expected, observer.runtime());
     }
 
     @Test
     void theSearchForARuntimeLeavesNoDescriptor() {
         node.init(API, 70, "java");
         run(610, 1_000);
-        assertEquals(AdaptiveRuntime.JVM, node.only().advice().runtime());
+        assertEquals(AdaptiveRuntime.JVM, node.only().observer().runtime());
         node.sampler.close();
         assertEquals(0, node.openDescriptors());
     }
 
     private Needs needs() {
-        return advice.needs(Resources.NONE, 0, AdviceSettings.DEFAULT, true);
+        return observer.needs(Resources.NONE, 0, AdviceSettings.DEFAULT, true);
     }
 
     @Test

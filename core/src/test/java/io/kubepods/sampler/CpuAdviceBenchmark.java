@@ -7,7 +7,7 @@ import io.kubepods.advice.AdviceSettings;
 import io.kubepods.kernel.Errno;
 import io.kubepods.kernel.KernelFiles;
 import io.kubepods.kubelet.PodSource;
-import io.kubepods.usage.Advice;
+import io.kubepods.usage.UsageObserver;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -216,7 +216,7 @@ class CpuAdviceBenchmark {
                 node.samplerBuilder().files(files).clock(System::nanoTime).build(PodSource.NONE)) {
             long begin = System.nanoTime();
             long sampleAt = begin;
-            for (int second = 0; second <= Advice.ENOUGH.toSeconds() + SCRAPE_SECONDS; second++) {
+            for (int second = 0; second <= UsageObserver.ENOUGH.toSeconds() + SCRAPE_SECONDS; second++) {
                 while (System.nanoTime() - begin < second * SECOND) {
                     if (System.nanoTime() - sampleAt >= 0) {
                         sampleAt += sampler.samplePeriods();
@@ -235,7 +235,7 @@ class CpuAdviceBenchmark {
                         .forEach(container ->
                                 workloads.get(Integer.parseInt(container.id().substring(55))).limit = (1
                                                 + AdviceSettings.DEFAULT.cpuMargin())
-                                        * container.advice().cpu().burstCores());
+                                        * container.observer().cpu().burstCores());
                 return model;
             });
         }

@@ -10,7 +10,7 @@ class PeriodSamplesTest {
     private static final double STEP = 0.031;
 
     private final PeriodSamples samples = new PeriodSamples();
-    private final Advice advice = new Advice();
+    private final UsageObserver observer = new UsageObserver();
     private long now;
     private long used;
     private long throttled;
@@ -30,8 +30,8 @@ class PeriodSamplesTest {
     }
 
     private double highest() {
-        samples.end(advice);
-        return advice.cpu().periods.highest();
+        samples.end(observer);
+        return observer.cpu().periods.highest();
     }
 
     @Test

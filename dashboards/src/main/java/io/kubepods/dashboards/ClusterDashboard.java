@@ -46,7 +46,7 @@ final class ClusterDashboard {
 
     private static final Table OOMS = Table.of(
                     "OOMs by container",
-                    Ends.CAUSES + " A row without a container has OOMs that could not be assigned to one.",
+                    EndPanels.CAUSES + " A row without a container has OOMs that could not be assigned to one.",
                     CLUSTER,
                     NAMESPACE,
                     POD,
@@ -57,7 +57,7 @@ final class ClusterDashboard {
                             "topk(50, sum by (@container, cause) (" + Ooms.RECORDED.inPods("$__range") + "))"),
                     label("Cause", "cause", 150))
             .size(24, 7)
-            .ifEmpty(Ends.NO_OOM);
+            .ifEmpty(EndPanels.NO_OOM);
 
     private static final Table EVICTIONS = Table.of(
                     "Evictions, newest first",
@@ -159,9 +159,9 @@ final class ClusterDashboard {
                     Row.of("All problems", Problems.EVERY_PROBLEM.size(24, 12)),
                     Row.of(
                             "OOMs and other ends",
-                            Ends.terminations("@container", CLUSTER, NAMESPACE, POD, CONTAINER),
+                            EndPanels.terminations("@container", CLUSTER, NAMESPACE, POD, CONTAINER),
                             OOMS,
-                            Ends.oomBars(Ooms.RECORDED.barsOfPods()).size(24, 6),
+                            EndPanels.oomBars(Ooms.RECORDED.barsOfPods()).size(24, 6),
                             EVICTIONS),
                     Row.of("CPU", MOST_THROTTLED, THROTTLED_TIME.size(24, 7)),
                     Row.of("Memory", NEAR_LIMIT, WAITING.size(24, 7)),

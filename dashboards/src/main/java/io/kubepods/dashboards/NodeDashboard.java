@@ -119,7 +119,7 @@ final class NodeDashboard {
                     Row.of(
                             "Waiting and OOMs",
                             WAITING.size(10, 8),
-                            Ends.oomBars(Ooms.barsOfNodes()).size(10, 8),
+                            EndPanels.oomBars(Ooms.barsOfNodes()).size(10, 8),
                             OOM_KILLS.size(4, 8))));
 
     private NodeDashboard() {}

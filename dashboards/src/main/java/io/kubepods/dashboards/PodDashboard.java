@@ -143,8 +143,9 @@ final class PodDashboard {
             List.of(
                     Row.of(
                             "OOMs and other ends",
-                            Ends.terminations("container", Column.CONTAINER).size(12, 7),
-                            Ends.oomBars(Ooms.SCRAPED.barsOfPods()).size(12, 7)),
+                            EndPanels.terminations("container", Column.CONTAINER)
+                                    .size(12, 7),
+                            EndPanels.oomBars(Ooms.SCRAPED.barsOfPods()).size(12, 7)),
                     Row.of("Throttling and waiting", THROTTLED, WAITING),
                     Row.of("Inside the memory", MEMORY_BY_TYPE, RECLAIM),
                     Row.of("Containers, their node and their threads", CONTAINERS, THREADS.size(24, 6))));

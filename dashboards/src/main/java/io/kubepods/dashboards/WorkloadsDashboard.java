@@ -15,11 +15,11 @@ final class WorkloadsDashboard {
                             + " pod becomes Burstable. Do not lower a value whose cell is empty: less than a day was observed, it was raised in the last day, or it is withheld."
                             + " A container that ends before it is scraped gets limits, because its current ones are unknown."
                             + " Lower a memory limit by at most half in a day. `kubectl kubepods advise` does that, and also respects autoscalers and a pod's own resources.",
-                    value("Observed", Unit.AGE, Needs.observedSeconds()),
-                    value("requests.cpu", Unit.MILLICORES, Needs.CPU.requestToWrite()),
-                    value("requests.memory", Unit.MEBIBYTES, Needs.MEMORY.requestToWrite()),
-                    value("limits.cpu", Unit.MILLICORES, Needs.CPU.limitToWrite()),
-                    value("limits.memory", Unit.MEBIBYTES, Needs.MEMORY.limitToWrite()))
+                    value("Observed", Unit.AGE, NeedQueries.observedSeconds()),
+                    value("requests.cpu", Unit.MILLICORES, NeedQueries.CPU.requestToWrite()),
+                    value("requests.memory", Unit.MEBIBYTES, NeedQueries.MEMORY.requestToWrite()),
+                    value("limits.cpu", Unit.MILLICORES, NeedQueries.CPU.limitToWrite()),
+                    value("limits.memory", Unit.MEBIBYTES, NeedQueries.MEMORY.limitToWrite()))
             .sorted(Table.Order.BY_NAME)
             .size(24, 14)
             .ifEmpty("Nothing to change yet. Higher values appear after ten minutes, and lower ones after a day.");
@@ -36,7 +36,8 @@ final class WorkloadsDashboard {
                     label("Setting", "setting", 150),
                     label("Reason", "reason", 170),
                     Column.hidden(
-                            "Withheld", "max by (@workload, container, setting, reason) (" + Needs.allWithheld() + ")"))
+                            "Withheld",
+                            "max by (@workload, container, setting, reason) (" + NeedQueries.allWithheld() + ")"))
             .sorted(Table.Order.BY_NAME)
             .ifEmpty("No value is withheld.");
 
@@ -51,26 +52,30 @@ final class WorkloadsDashboard {
                     Variable.namespacesOf("workload_container:kubepods_recommendation_observed:group")),
             List.of(),
             List.of(
-                    lowLimitCount("memory", "may be killed", Needs.MEMORY),
-                    lowLimitCount("CPU", "are slowed down", Needs.CPU),
-                    toFree("Memory", Unit.BYTES, Needs.MEMORY),
-                    toFree("CPU", Unit.CORES, Needs.CPU),
+                    lowLimitCount("memory", "may be killed", NeedQueries.MEMORY),
+                    lowLimitCount("CPU", "are slowed down", NeedQueries.CPU),
+                    toFree("Memory", Unit.BYTES, NeedQueries.MEMORY),
+                    toFree("CPU", Unit.CORES, NeedQueries.CPU),
                     RulesNotice.of("All panels of this dashboard need the rules."),
                     MANIFESTS),
             List.of(
                     Row.of(
                             "Limits that are too low",
-                            lowLimits("memory", Unit.MEBIBYTES, Needs.MEMORY, "may be OOM-killed"),
-                            lowLimits("CPU", Unit.MILLICORES, Needs.CPU, "are throttled in more than 1 % of periods")),
+                            lowLimits("memory", Unit.MEBIBYTES, NeedQueries.MEMORY, "may be OOM-killed"),
+                            lowLimits(
+                                    "CPU",
+                                    Unit.MILLICORES,
+                                    NeedQueries.CPU,
+                                    "are throttled in more than 1 % of periods")),
                     Row.of(
                             "Possible savings",
-                            savings("memory", Unit.MEBIBYTES, Needs.MEMORY),
-                            savings("CPU", Unit.MILLICORES, Needs.CPU)),
+                            savings("memory", Unit.MEBIBYTES, NeedQueries.MEMORY),
+                            savings("CPU", Unit.MILLICORES, NeedQueries.CPU)),
                     Row.of("Why a value is missing", WITHHELD)));
 
     private WorkloadsDashboard() {}
 
-    private static Stat lowLimitCount(String resource, String harm, Needs needs) {
+    private static Stat lowLimitCount(String resource, String harm, NeedQueries needs) {
         return Stat.of(
                         "Low " + resource + " limits",
                         Unit.COUNT,
@@ -81,7 +86,7 @@ final class WorkloadsDashboard {
                 .warnFrom(1);
     }
 
-    private static Stat toFree(String resource, Unit unit, Needs needs) {
+    private static Stat toFree(String resource, Unit unit, NeedQueries needs) {
         return Stat.of(
                         resource + " to free",
                         unit,
@@ -91,7 +96,7 @@ final class WorkloadsDashboard {
                 .ifEmpty("None yet");
     }
 
-    private static Table lowLimits(String resource, Unit unit, Needs needs, String harm) {
+    private static Table lowLimits(String resource, Unit unit, NeedQueries needs, String harm) {
         return Table.highest(
                         Rows.WORKLOAD_CONTAINERS,
                         "> 0",
@@ -105,7 +110,7 @@ final class WorkloadsDashboard {
                 .ifEmpty("None, as far as the recording rules have seen.");
     }
 
-    private static Table savings(String resource, Unit unit, Needs needs) {
+    private static Table savings(String resource, Unit unit, NeedQueries needs) {
         return Table.highest(
                         Rows.WORKLOADS,
                         "> 0",
@@ -114,7 +119,7 @@ final class WorkloadsDashboard {
                                 + " range. The first table has the values for the manifests.",
                         value("To free", unit, needs.surplus()),
                         value("Requested", unit, needs.requested()),
-                        value("Pods", Unit.COUNT, Needs.PODS))
+                        value("Pods", Unit.COUNT, NeedQueries.PODS))
                 .ifEmpty("No savings yet. They appear after a workload was observed for a day.")
                 .size(24, 7);
     }

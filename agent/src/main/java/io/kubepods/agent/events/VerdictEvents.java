@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.kubepods.agent.pods.PodEvents.PodEvent;
-import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.ends.Evicted;
 import io.kubepods.diagnosis.checks.ends.Exited;
@@ -94,7 +94,7 @@ public final class VerdictEvents {
         if (!isNewKill && (startedAt == null || end.time().isBefore(startedAt))) {
             return;
         }
-        Problem plain = Ends.problem(end);
+        Problem plain = EndProblems.problem(end);
         Problem problem = LastDiskUse.addTo(plain, List.of(end), diskSpace.get());
         String reason = isNewKill ? "OOMKill" : reason(end, problem, !problem.equals(plain));
         if (reason == null) {

@@ -48,7 +48,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
 
     private final Connections connections;
     private final @Nullable SslContext tls;
-    private final Limits limits;
+    private final ServerLimits limits;
 
     private final Queue<IncomingRequest> received = new ArrayDeque<>();
     private @Nullable HttpRequest receiving;

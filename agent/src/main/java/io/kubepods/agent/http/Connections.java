@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 final class Connections extends ChannelInitializer<SocketChannel> {
     final RequestAuthorizer authorizer;
     final ServerSecurity security;
-    final Limits limits;
+    final ServerLimits limits;
     /** May be used from any thread. */
     final ChannelGroup open;
 
@@ -46,7 +46,7 @@ final class Connections extends ChannelInitializer<SocketChannel> {
     /** True if each connection must end after its current response. */
     boolean isClosing;
 
-    Connections(RequestAuthorizer authorizer, ServerSecurity security, Limits limits, EventExecutor loop) {
+    Connections(RequestAuthorizer authorizer, ServerSecurity security, ServerLimits limits, EventExecutor loop) {
         this.authorizer = authorizer;
         this.security = security;
         this.limits = limits;

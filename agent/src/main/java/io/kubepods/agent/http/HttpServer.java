@@ -45,14 +45,14 @@ public final class HttpServer implements AutoCloseable {
     /** Opens the port and starts to serve the routes, which are by path, as in {@code /metrics}. */
     public static HttpServer start(ListenAddress address, Map<String, Route> routes, ServerSecurity security)
             throws IOException {
-        return new HttpServer(address, routes, security, new Limits(), ByteBufAllocator.DEFAULT);
+        return new HttpServer(address, routes, security, new ServerLimits(), ByteBufAllocator.DEFAULT);
     }
 
     HttpServer(
             ListenAddress address,
             Map<String, Route> routes,
             ServerSecurity security,
-            Limits limits,
+            ServerLimits limits,
             ByteBufAllocator alloc)
             throws IOException {
         router = new Router(routes, limits);

@@ -14,7 +14,7 @@ record IncomingRequest(
         HttpRequest head, boolean isHead, @Nullable Response refusal) {
 
     /** The error response, if the request is invalid or too long. */
-    static @Nullable Response refusal(HttpObject part, HttpRequest head, long bodyBytes, Limits limits) {
+    static @Nullable Response refusal(HttpObject part, HttpRequest head, long bodyBytes, ServerLimits limits) {
         Throwable cause = part.decoderResult().cause();
         if (cause instanceof TooLongHttpLineException) {
             return Response.text(414, "The request line is longer than " + limits.lineBytes + " bytes.");

@@ -30,7 +30,7 @@ final class RequestAuthorizer {
 
     private final ServerSecurity security;
     private final Router router;
-    private final Limits limits;
+    private final ServerLimits limits;
 
     // By Authenticator.queue.
     private final Map<Integer, Worker<Check>> checks = new ConcurrentHashMap<>();
@@ -49,7 +49,7 @@ final class RequestAuthorizer {
         }
     }
 
-    RequestAuthorizer(ServerSecurity security, Router router, Limits limits) {
+    RequestAuthorizer(ServerSecurity security, Router router, ServerLimits limits) {
         this.security = security;
         this.router = router;
         this.limits = limits;

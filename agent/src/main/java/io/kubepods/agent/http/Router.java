@@ -24,7 +24,7 @@ final class Router {
             Response.text(503, "Too many requests are waiting. Try again.").with("Retry-After", "1");
 
     private final Map<String, Route> routes;
-    private final Limits limits;
+    private final ServerLimits limits;
     private final Worker<Waiting> worker;
 
     /** Everything that determines the content of a response. */
@@ -42,7 +42,7 @@ final class Router {
     // The failures already in the log, by path and exception. Used by the worker and the loop.
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
-    Router(Map<String, Route> routes, Limits limits) {
+    Router(Map<String, Route> routes, ServerLimits limits) {
         this.routes = Map.copyOf(routes);
         this.limits = limits;
         this.worker = new Worker<>("http-worker", limits, this::answerAll);

@@ -46,7 +46,7 @@ final class Worker<T extends Worker.Task> {
     private long pausedUntil;
     private boolean isClosed;
 
-    Worker(String name, Limits limits, Consumer<T> work) {
+    Worker(String name, ServerLimits limits, Consumer<T> work) {
         this.work = work;
         capacity = limits.queued;
         nanos = limits.nanos;

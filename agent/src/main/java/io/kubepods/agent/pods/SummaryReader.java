@@ -12,11 +12,11 @@ import io.kubepods.kubelet.Pod;
 import io.kubepods.kubelet.PodSource;
 import io.kubepods.kubelet.StorageSpec;
 import io.kubepods.storage.DiskSpace;
+import io.kubepods.storage.DiskTrends;
 import io.kubepods.storage.NodeDisk;
 import io.kubepods.storage.NodeDisk.Signal;
 import io.kubepods.storage.PodDisk;
 import io.kubepods.storage.PodDisk.Kind;
-import io.kubepods.storage.Trends;
 import io.kubepods.storage.Use;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,7 +62,7 @@ final class SummaryReader {
             .with(list(FS.with(WORD, "name").with(object().with(NAME, "name"), "pvcRef"), MAX_VOLUMES), "volume");
 
     private final PodSource source;
-    private final Trends trends = new Trends();
+    private final DiskTrends trends = new DiskTrends();
     private DiskSpace last = DiskSpace.OFF;
     private Instant now = Instant.EPOCH;
 
@@ -152,7 +152,7 @@ final class SummaryReader {
                 addFixed(uid + "/" + volume.name(), fs, fixed);
             }
         }
-        Use inodes = use(uid, total, number(total, "inodesUsed"), Trends.FEW_INODES);
+        Use inodes = use(uid, total, number(total, "inodesUsed"), DiskTrends.FEW_INODES);
         pods.put(
                 uid,
                 new PodDisk(
@@ -167,7 +167,7 @@ final class SummaryReader {
     }
 
     private void addPart(String owner, Kind kind, String name, JsonNode fs, List<PodDisk.Part> parts) {
-        Use use = use(owner + kind + name, fs, number(fs, "usedBytes"), Trends.FEW_BYTES);
+        Use use = use(owner + kind + name, fs, number(fs, "usedBytes"), DiskTrends.FEW_BYTES);
         if (use != null) {
             parts.add(new PodDisk.Part(kind, name, use));
         }
@@ -175,12 +175,12 @@ final class SummaryReader {
 
     /** A block device has a capacity, but neither used nor available bytes. */
     private void addFixed(String key, JsonNode fs, List<PodDisk.FixedVolume> fixed) {
-        Use use = use(key, fs, number(fs, "usedBytes"), Trends.FEW_BYTES);
+        Use use = use(key, fs, number(fs, "usedBytes"), DiskTrends.FEW_BYTES);
         long available = number(fs, "availableBytes");
         if (use == null || available < 0 || use.amount() + available == 0) {
             return;
         }
-        Use inodes = use(key + "/inodes", fs, number(fs, "inodesUsed"), Trends.FEW_INODES);
+        Use inodes = use(key + "/inodes", fs, number(fs, "inodesUsed"), DiskTrends.FEW_INODES);
         fixed.add(new PodDisk.FixedVolume(
                 text(fs, "name"),
                 text(fs.path("pvcRef"), "name"),

@@ -19,7 +19,7 @@ final class RunningServer implements AutoCloseable {
     static final Duration SHORT = Duration.ofMillis(100);
 
     /** Timeouts are so long that they end only forgotten connections. */
-    static final Limits PATIENT = limits(512, 64, LONG, LONG, LONG);
+    static final ServerLimits PATIENT = limits(512, 64, LONG, LONG, LONG);
 
     // An unpooled allocator knows the exact number of unreleased bytes. The server uses both kinds in the same way.
     private final UnpooledByteBufAllocator alloc = new UnpooledByteBufAllocator(true, true);
@@ -31,19 +31,19 @@ final class RunningServer implements AutoCloseable {
         this(PATIENT, routes);
     }
 
-    RunningServer(Limits limits, Map<String, Route> routes) throws IOException {
+    RunningServer(ServerLimits limits, Map<String, Route> routes) throws IOException {
         this(limits, routes, ServerSecurity.NONE);
     }
 
-    RunningServer(Limits limits, Map<String, Route> routes, ServerSecurity security) throws IOException {
+    RunningServer(ServerLimits limits, Map<String, Route> routes, ServerSecurity security) throws IOException {
         server = new HttpServer(ListenAddress.parse("127.0.0.1:0"), routes, security, limits, alloc);
     }
 
-    static Limits limits(int connections, int queued, Duration idle, Duration receive, Duration write) {
+    static ServerLimits limits(int connections, int queued, Duration idle, Duration receive, Duration write) {
         return limits(connections, queued, 36 << 20, 36 << 20, idle, receive, write, LONG, LONG);
     }
 
-    static Limits limits(
+    static ServerLimits limits(
             int connections,
             int queued,
             int responseBytes,
@@ -53,7 +53,7 @@ final class RunningServer implements AutoCloseable {
             Duration write,
             Duration linger,
             Duration grace) {
-        Limits limits = new Limits();
+        ServerLimits limits = new ServerLimits();
         limits.connections = connections;
         limits.queued = queued;
         limits.lineBytes = 200;

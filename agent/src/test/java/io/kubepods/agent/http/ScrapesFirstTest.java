@@ -42,7 +42,7 @@ class ScrapesFirstTest {
     @SuppressWarnings("NullAway.Init") // each test starts it
     private RunningServer server;
 
-    private void start(Limits limits, ServerSecurity security) throws IOException {
+    private void start(ServerLimits limits, ServerSecurity security) throws IOException {
         Route named = request -> {
             answered.addAll(request.query().keySet());
             return Response.text(200, "ok");

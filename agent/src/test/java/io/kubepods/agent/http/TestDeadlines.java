@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Timeouts that expire when the test says so. */
-final class TestDeadlines implements Limits.Deadlines {
+final class TestDeadlines implements ServerLimits.Deadlines {
     private record Deadline(EventExecutor loop, Promise<Void> promise, Runnable end) {}
 
     private final List<Deadline> deadlines = new CopyOnWriteArrayList<>();

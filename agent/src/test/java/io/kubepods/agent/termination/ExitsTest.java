@@ -9,7 +9,7 @@ import io.kubepods.PlainNode;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.PodSearch;
 import io.kubepods.agent.view.ProblemText;
-import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.termination.Termination;
 import java.io.IOException;
@@ -134,7 +134,7 @@ class ExitsTest extends EndsNode {
         restartAgent();
         assertEquals(
                 before,
-                Ends.problem(log().all().get(0)).before().stream()
+                EndProblems.problem(log().all().get(0)).before().stream()
                         .map(Problem::title)
                         .collect(Collectors.joining()));
     }
@@ -162,11 +162,12 @@ class ExitsTest extends EndsNode {
 
     @ParameterizedTest
     @CsvSource({"Always, DOWN", "OnFailure, SUCCEEDED"})
-    void onlyWorkThatCanCompleteMakesUpForAnEarlierEnd(String policy, Ends.Since since) {
+    void onlyWorkThatCanCompleteMakesUpForAnEarlierEnd(String policy, EndProblems.Since since) {
         String spec = "restartPolicy: " + policy;
         end("", spec, exit(1, 1, "Error"));
         assertEquals(
                 since,
-                Ends.since(last(), pod(1, DELETED, spec, "phase: Succeeded, " + exit(2, 0, "Completed")), false));
+                EndProblems.since(
+                        last(), pod(1, DELETED, spec, "phase: Succeeded, " + exit(2, 0, "Completed")), false));
     }
 }

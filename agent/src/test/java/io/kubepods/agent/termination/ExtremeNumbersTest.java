@@ -10,7 +10,7 @@ import io.kubepods.Seed;
 import io.kubepods.agent.http.Request;
 import io.kubepods.agent.http.Route;
 import io.kubepods.agent.metrics.NodeMetrics;
-import io.kubepods.agent.plugin.evidence.PodEvidence;
+import io.kubepods.agent.plugin.evidence.PodDiagnosis;
 import io.kubepods.agent.plugin.objects.Event;
 import io.kubepods.agent.plugin.objects.Events;
 import io.kubepods.agent.pods.ApiPods;
@@ -111,7 +111,7 @@ class ExtremeNumbersTest extends EndsNode {
                     .map(reason -> Event.of(filled(EVENT.formatted(uid(1), reason))))
                     .toList();
             PodReport report = random.nextBoolean() ? PodSearch.explain(sampler, "shop/p1") : null;
-            Diagnosis diagnosis = new PodEvidence(
+            Diagnosis diagnosis = new PodDiagnosis(
                             pod, Events.of(events), MissingNode.getInstance(), List.of(), report, List.of(), now())
                     .diagnosis();
             assertFalse(diagnosis.hasFailure(), () -> diagnosis.notChecked() + " for " + pod);

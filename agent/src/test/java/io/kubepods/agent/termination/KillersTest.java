@@ -7,7 +7,7 @@ import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.SimulatedNode;
-import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.EndProblems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayDeque;
@@ -41,7 +41,7 @@ class KillersTest extends EndsNode {
     }
 
     private String verdict() {
-        return causes() + " " + Ends.problem(last()).id();
+        return causes() + " " + EndProblems.problem(last()).id();
     }
 
     @ParameterizedTest

@@ -10,7 +10,7 @@ import io.kubepods.agent.plugin.cluster.Snapshot;
 import io.kubepods.agent.plugin.cluster.Snapshot.ListedPod;
 import io.kubepods.agent.plugin.cluster.Snapshot.OnNode;
 import io.kubepods.agent.plugin.cluster.Target;
-import io.kubepods.agent.plugin.evidence.PodEvidence;
+import io.kubepods.agent.plugin.evidence.PodDiagnosis;
 import io.kubepods.agent.plugin.evidence.WorkloadProblems;
 import io.kubepods.agent.plugin.objects.Events;
 import io.kubepods.diagnosis.Diagnosis;
@@ -126,7 +126,7 @@ final class Explainer {
         PodReport report = reports.get(place);
         List<Incident> kills = ooms.getOrDefault(place, List.of());
         Events events = snapshot.api().eventsOf(target.namespace() + "/" + place.pod);
-        Diagnosis all = new PodEvidence(
+        Diagnosis all = new PodDiagnosis(
                         json,
                         pod == null ? events.ofPodsOn(place.node) : events,
                         snapshot.api().nodes().getOrDefault(place.node, MissingNode.getInstance()),

@@ -63,13 +63,13 @@ public record Incidents(Instant since, Coverage coverage, List<Incident> inciden
     }
 
     public static Incidents of(Snapshot snapshot, Instant since) {
-        TerminationEvidence evidence = new TerminationEvidence(snapshot);
+        TerminationJoin join = new TerminationJoin(snapshot);
         Stream<Incident> terminations = snapshot.agents().terminations().stream()
-                .map(each -> Incident.of(each.node(), each.value(), evidence.problem(each.value())));
+                .map(each -> Incident.of(each.node(), each.value(), join.problem(each.value())));
         Stream<Incident> ooms = snapshot.agents().ooms().stream().map(each -> Incident.of(each.node(), each.value()));
         List<Incident> newestFirst = Stream.concat(terminations, ooms)
                 .sorted(Comparator.comparing(Incident::time).reversed())
                 .toList();
-        return new Incidents(since, snapshot.coverage().withFailedChecks(evidence.failed), newestFirst);
+        return new Incidents(since, snapshot.coverage().withFailedChecks(join.failed), newestFirst);
     }
 }

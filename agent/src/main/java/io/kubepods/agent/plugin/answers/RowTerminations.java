@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
 /** Checks the terminations in the rows of {@code top} against Events, so that it agrees with {@code explain}. */
 final class RowTerminations {
     private final Map<String, List<TerminationReport.Entry>> byPod;
-    private final TerminationEvidence evidence;
+    private final TerminationJoin join;
     private final Instant now;
 
-    RowTerminations(Snapshot snapshot, TerminationEvidence evidence) {
+    RowTerminations(Snapshot snapshot, TerminationJoin join) {
         byPod = snapshot.agents().terminations().stream()
                 .map(Snapshot.OnNode::value)
                 .collect(Collectors.groupingBy(TerminationReport.Entry::podPath));
-        this.evidence = evidence;
+        this.join = join;
         now = snapshot.time();
     }
 
@@ -40,7 +40,7 @@ final class RowTerminations {
         return records.stream()
                 .filter(end -> end.problems().stream().anyMatch(problem::isSameEnd))
                 .findFirst()
-                .map(evidence::problem)
+                .map(join::problem)
                 .map(each -> each.toBuilder()
                         .severity(each.isNote() ? 0 : problem.severity())
                         .count(problem.count())

@@ -4,7 +4,7 @@ import static io.kubepods.agent.kube.KubernetesJson.text;
 
 import io.kubepods.agent.plugin.cluster.ClusterPod;
 import io.kubepods.agent.plugin.cluster.Snapshot;
-import io.kubepods.agent.plugin.evidence.PodEvidence;
+import io.kubepods.agent.plugin.evidence.PodDiagnosis;
 import io.kubepods.agent.plugin.objects.Events;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
@@ -46,7 +46,7 @@ final class StatusRows {
         now = snapshot.time();
         idle = snapshot.agents().rows().kept().stream()
                 .map(Snapshot.OnNode::value)
-                .filter(row -> PodEvidence.isIdle(row.cpu().cores()))
+                .filter(row -> PodDiagnosis.isIdle(row.cpu().cores()))
                 .map(ContainerReport::path)
                 .collect(Collectors.toSet());
         snapshot.api()
@@ -60,14 +60,14 @@ final class StatusRows {
     private void add(ClusterPod pod, JsonNode json, Events events) {
         listed.add(pod.podPath());
         Diagnosis diagnosis =
-                PodEvidence.ofStatus(json, events, name -> idle.contains(pod.podPath() + "/" + name), now);
+                PodDiagnosis.ofStatus(json, events, name -> idle.contains(pod.podPath() + "/" + name), now);
         if (diagnosis.hasFailure()) {
             failed.add(pod.podPath());
         }
         // An agent knows more about ends, but needs some seconds to record one.
         List<Problem> problems = diagnosis.problems().stream()
                 .filter(each -> each.time() == null
-                        || each.time().plus(PodEvidence.UNRECORDED).isAfter(now))
+                        || each.time().plus(PodDiagnosis.UNRECORDED).isAfter(now))
                 .toList();
         if (!problems.isEmpty()) {
             byPod.put(pod.podPath(), new Troubled(pod, text(json.path("status"), "qosClass"), problems));

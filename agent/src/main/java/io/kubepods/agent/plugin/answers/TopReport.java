@@ -38,8 +38,8 @@ public record TopReport(
         Snapshot.Rows fetched = snapshot.agents().rows();
         StatusRows statuses = new StatusRows(snapshot);
         List<Row> rows = new ArrayList<>();
-        TerminationEvidence evidence = new TerminationEvidence(snapshot);
-        RowTerminations terminations = new RowTerminations(snapshot, evidence);
+        TerminationJoin join = new TerminationJoin(snapshot);
+        RowTerminations terminations = new RowTerminations(snapshot, join);
         fetched.kept().forEach(each -> rows.add(new Row(each.node(), statuses.join(terminations.check(each.value())))));
         rows.addAll(statuses.rest());
 
@@ -50,7 +50,7 @@ public record TopReport(
                 .forEach(pod -> withoutData.put(pod.podPath(), pod.status()));
         rows.forEach(row -> withoutData.remove(row.container.podPath()));
 
-        statuses.failed.addAll(evidence.failed);
+        statuses.failed.addAll(join.failed);
         Coverage coverage = snapshot.coverage().withFailedChecks(statuses.failed);
         return new TopReport(
                 snapshot.time(),

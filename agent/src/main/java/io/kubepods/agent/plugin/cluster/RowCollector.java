@@ -5,7 +5,7 @@ import static io.kubepods.agent.kube.KubernetesJson.text;
 import io.kubepods.agent.client.AgentAnswer;
 import io.kubepods.agent.plugin.cluster.Snapshot.ListedPod;
 import io.kubepods.agent.plugin.cluster.Snapshot.OnNode;
-import io.kubepods.agent.plugin.evidence.PodEvidence;
+import io.kubepods.agent.plugin.evidence.PodDiagnosis;
 import io.kubepods.agent.pods.PodReader;
 import io.kubepods.agent.view.AgentVersion.Ability;
 import io.kubepods.diagnosis.checks.ends.OomKilled;
@@ -154,7 +154,7 @@ final class RowCollector {
 
     /** Only Events say that a volume or the sandbox keeps a pod from starting, and why the kubelet has stopped a container. */
     private Set<String> podsThatNeedEvents() {
-        Instant recent = sources.clock().instant().minus(PodEvidence.UNRECORDED);
+        Instant recent = sources.clock().instant().minus(PodDiagnosis.UNRECORDED);
         Stream<String> changing = objects.pods().stream()
                 .filter(each -> !each.pod().node().isEmpty() && isStartingOrHasStopped(each.json(), recent))
                 .map(each -> each.pod().pod());

@@ -1,23 +1,23 @@
 package io.kubepods.agent.plugin.evidence;
 
-import static io.kubepods.agent.plugin.evidence.PodEvidence.UNRECORDED;
+import static io.kubepods.agent.plugin.evidence.PodDiagnosis.UNRECORDED;
 import static io.kubepods.diagnosis.HumanUnits.duration;
 
 import io.kubepods.agent.plugin.objects.Api;
 import io.kubepods.agent.plugin.objects.ApiPod;
 import io.kubepods.agent.plugin.objects.Event;
 import io.kubepods.agent.plugin.objects.Events;
-import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.kubelet.ContainerExit;
 import io.kubepods.kubelet.Lifecycle;
 import io.kubepods.kubelet.Pod;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
+import io.kubepods.termination.Causes;
 import io.kubepods.termination.EndedContainer;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
-import io.kubepods.termination.Verdicts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
 
     /** Returns the problem that remains if no probe has failed. */
     Problem withoutProbe() {
-        Problem plain = Ends.problem(facts);
+        Problem plain = EndProblems.problem(facts);
         // The agent's evidence stays, because the report of an end lacks the OOM kills that the container had survived.
         Problem.Builder refuted = withoutEvidence(plain);
         problem.evidence().forEach(refuted::evidence);
@@ -91,7 +91,7 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
                                 each.disruption() != null && parsed.uid().equals(each.podUid()))) {
             Instant time = Objects.requireNonNullElse(
                     disruption.time(), parsed.endedAt().orElse(pod.created()));
-            found.add(termination(time, parsed.uid(), Verdicts.of(disruption), List.of(), disruption));
+            found.add(termination(time, parsed.uid(), Causes.of(disruption), List.of(), disruption));
         }
         Set<String> known = recorded.stream()
                 .flatMap(each -> each.containers().stream())
@@ -101,7 +101,9 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
         parsed.containers().forEach((id, instance) -> {
             Termination end = known.contains(id) ? null : ofInstance(pod, id, instance);
             if (end != null
-                    && (!isWatched || !pod.isOlder(end.time(), UNRECORDED) || since(end, pod) == Ends.Since.DOWN)) {
+                    && (!isWatched
+                            || !pod.isOlder(end.time(), UNRECORDED)
+                            || since(end, pod) == EndProblems.Since.DOWN)) {
                 found.add(end);
             }
         });
@@ -179,7 +181,7 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
             return null;
         }
         Instant time = Objects.requireNonNullElse(exit.finishedAt(), pod.created());
-        boolean isOom = Verdicts.isOom(exit, null);
+        boolean isOom = Causes.isOom(exit, null);
         boolean isStopped = pod.parsed().lifecycle().disruption() != null && instance.current();
         if (!isOom && (isStopped || wasDeleted(pod, instance, exit, time))) {
             return null;
@@ -192,8 +194,8 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
 
     private static @Nullable TerminationCause cause(
             ApiPod pod, Pod.Container instance, ContainerExit exit, Instant time) {
-        TerminationCause cause = Verdicts.of(pod.parsed(), instance.name(), exit, time);
-        return cause != null && Verdicts.hasEndedWithSandbox(pod.parsed(), instance, time)
+        TerminationCause cause = Causes.of(pod.parsed(), instance.name(), exit, time);
+        return cause != null && Causes.hasEndedWithSandbox(pod.parsed(), instance, time)
                 ? TerminationCause.STOPPED
                 : cause;
     }
@@ -255,19 +257,19 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
     }
 
     static Problem aged(Termination end, @Nullable ApiPod pod, Instant now) {
-        return Ends.summarize(List.of(end), now, each -> since(each, pod), bug -> {})
+        return EndProblems.summarize(List.of(end), now, each -> since(each, pod), bug -> {})
                 .get(0);
     }
 
-    private static Ends.Since since(Termination end, @Nullable ApiPod pod) {
+    private static EndProblems.Since since(Termination end, @Nullable ApiPod pod) {
         if (pod == null) {
-            return Ends.Since.DOWN;
+            return EndProblems.Since.DOWN;
         }
         if (!end.podUid().equals(pod.parsed().uid())) {
-            return Ends.Since.RUNS_AGAIN;
+            return EndProblems.Since.RUNS_AGAIN;
         }
         boolean runs = end.containers().stream()
                 .anyMatch(each -> pod.statusOf(each.container()).path("state").has("running"));
-        return Ends.since(end, pod.parsed(), runs);
+        return EndProblems.since(end, pod.parsed(), runs);
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 public final class PluginCatalogue {
     static final List<PodCheck> CHECKS = List.of(
             new Deletion(),
-            new Completion(),
+            new Completed(),
             new SpecProblems(),
             new NodeNotReady(),
             new Scheduling(),
@@ -26,7 +26,7 @@ public final class PluginCatalogue {
     /** The kinds of problems that only the plugin finds. */
     public static final List<Kind> KINDS = Stream.of(
                     CHECKS.stream().flatMap(check -> check.kinds().stream()),
-                    Stream.of(EndEvidence.HOOK_FAILED),
+                    Stream.of(EndProofs.HOOK_FAILED),
                     WorkloadProblems.KINDS.stream(),
                     AMENDMENTS.stream().flatMap(step -> step.kinds().stream()))
             .flatMap(kinds -> kinds)

@@ -138,8 +138,7 @@ public final class WorkloadProblems {
         if (!failed.isMissingNode()) {
             add(failedJob(failed).time(Api.time(failed, "lastTransitionTime")));
         } else if (!condition("Complete", "True").isMissingNode()) {
-            add(Completion.COMPLETED.note(
-                    workload + " completed " + ago(Api.time(status, "completionTime", now), now)));
+            add(Completed.COMPLETED.note(workload + " completed " + ago(Api.time(status, "completionTime", now), now)));
         } else if (spec.path("suspend").asBoolean(false)) {
             idle("is suspended");
         } else {

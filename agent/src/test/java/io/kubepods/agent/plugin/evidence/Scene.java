@@ -96,7 +96,7 @@ final class Scene {
     }
 
     Diagnosis diagnosis() {
-        return new PodEvidence(
+        return new PodDiagnosis(
                         pod,
                         canListEvents ? Events.of(events) : Events.UNREADABLE,
                         node,

@@ -2,7 +2,7 @@ package io.kubepods.diagnosis.checks.ends;
 
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 
-import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.limits.OpenFilesNearLimit;
@@ -23,7 +23,7 @@ final class LimitEvidence {
 
     static Problem.Builder add(Problem.Builder problem, Facts facts) {
         Termination end = Objects.requireNonNull(facts.end());
-        for (Problem before : Ends.before(end)) {
+        for (Problem before : EndProblems.before(end)) {
             if (SUSPICIONS.containsKey(before.id())) {
                 return problem.suspicion(SUSPICIONS.get(before.id()))
                         .fix(before.fix())

@@ -1,7 +1,7 @@
 package io.kubepods.diagnosis.checks.ends;
 
 import io.kubepods.diagnosis.Check;
-import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
@@ -46,7 +46,7 @@ public final class ProbeFailed implements Check {
                 || container.earlierOomKills() != null) {
             return Result.FINE;
         }
-        Optional<Problem> slowness = slowness(Ends.before(end));
+        Optional<Problem> slowness = slowness(EndProblems.before(end));
         boolean looksAskedToEnd = end.cause() == TerminationCause.KILLED || end.cause() == TerminationCause.EXITED;
         if (slowness.isEmpty() && !looksAskedToEnd) {
             return Result.FINE;

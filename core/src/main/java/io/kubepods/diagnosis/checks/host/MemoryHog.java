@@ -5,7 +5,7 @@ import static io.kubepods.diagnosis.HumanUnits.limit;
 import static java.util.Objects.requireNonNullElse;
 
 import io.kubepods.diagnosis.Check;
-import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.memory.NodeMemoryShort;
@@ -51,7 +51,7 @@ public final class MemoryHog implements Check {
         long held = workingSet - requireNonNullElse(facts.podCgroup().activeFileBytes(), 0L);
         long request = Math.max(0, PodResources.of(facts.spec()).requests().memoryBytes());
         List<Termination> caused = facts.node().shortages().stream()
-                .filter(end -> end.time().isAfter(facts.time().minus(Ends.JUST_NOW)))
+                .filter(end -> end.time().isAfter(facts.time().minus(EndProblems.JUST_NOW)))
                 .filter(end -> !end.podUid().equals(pod.uid()) && isCausedBy(end, pod))
                 .toList();
         return isFarAbove(held, request, facts.node())

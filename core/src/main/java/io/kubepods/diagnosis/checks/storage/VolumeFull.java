@@ -4,7 +4,7 @@ import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 
 import io.kubepods.diagnosis.Check;
-import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
@@ -82,7 +82,7 @@ public final class VolumeFull implements Check {
         Pod pod = facts.pod();
         return pod != null
                 && pod.lastExit()
-                        .filter(facts.time().minus(Ends.JUST_NOW)::isBefore)
+                        .filter(facts.time().minus(EndProblems.JUST_NOW)::isBefore)
                         .isPresent();
     }
 

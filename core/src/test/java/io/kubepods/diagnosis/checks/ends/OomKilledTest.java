@@ -1,6 +1,6 @@
 package io.kubepods.diagnosis.checks.ends;
 
-import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.FactsText;
 import io.kubepods.diagnosis.Problem;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +24,7 @@ class OomKilledTest {
             exit.code=137, exit.reason=OOMKilled | oom_killed 100 OOM-killed, according to its status. The agent was not running then…
             """)
     void verdicts(String facts, String verdict) {
-        Problem problem = Ends.problem(FactsText.end("cause=OOM, " + facts));
+        Problem problem = EndProblems.problem(FactsText.end("cause=OOM, " + facts));
         FactsText.assertVerdict(verdict, problem.id() + " " + FactsText.line(problem));
     }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Effort;
 import io.kubepods.Seed;
-import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.FactsText;
 import io.kubepods.diagnosis.checks.memory.MemoryNearLimit;
 import io.kubepods.diagnosis.checks.memory.PodMemoryNearLimit;
@@ -23,7 +23,8 @@ class OomPartsTest {
     private static final Pattern AMOUNT = Pattern.compile("([\\d.]+)(?:([KMGT])i)?");
 
     private static String kill(String facts) {
-        return FactsText.line(Ends.problem(FactsText.end("cause=OOM, " + facts.replace("~", "oom.victim.memory."))));
+        return FactsText.line(
+                EndProblems.problem(FactsText.end("cause=OOM, " + facts.replace("~", "oom.victim.memory."))));
     }
 
     @ParameterizedTest

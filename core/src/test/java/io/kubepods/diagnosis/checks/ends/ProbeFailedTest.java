@@ -1,6 +1,6 @@
 package io.kubepods.diagnosis.checks.ends;
 
-import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.FactsText;
 import io.kubepods.diagnosis.Problem;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +37,7 @@ class ProbeFailedTest {
                         + " | probe_failed …Before: throttled in 90 % of periods by its CPU limit. …",
             })
     void verdicts(String facts, String verdict) {
-        Problem problem = Ends.problem(FactsText.end(facts));
+        Problem problem = EndProblems.problem(FactsText.end(facts));
         FactsText.assertVerdict(verdict, problem.id() + " " + FactsText.line(problem));
     }
 }

@@ -4,7 +4,7 @@ import static io.kubepods.diagnosis.FactsText.assertVerdict;
 import static io.kubepods.diagnosis.FactsText.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.FactsText;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.IoWait;
@@ -154,7 +154,7 @@ class HostChecksTest {
                 "cause=KILLED, exit.code=137, containers.0.killer.name=of-a-later-version | killed owner …",
             })
     void ends(String facts, String verdict) {
-        Problem problem = Ends.problem(FactsText.end(facts));
+        Problem problem = EndProblems.problem(FactsText.end(facts));
         assertVerdict(verdict, problem.id() + " " + problem.fixedBy() + " " + FactsText.line(problem));
     }
 }

@@ -3,7 +3,7 @@ package io.kubepods.diagnosis.checks.limits;
 import static io.kubepods.diagnosis.FactsText.assertVerdict;
 import static io.kubepods.diagnosis.FactsText.verdict;
 
-import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.FactsText;
 import io.kubepods.diagnosis.Problem;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,8 +81,8 @@ class LimitChecksTest {
             limits.shmemBytes=128Mi                                  | error 80 failed with exit code 1. Read its log.
             """)
     void beforeAnError(String facts, String expected) {
-        Problem problem =
-                Ends.problem(FactsText.end("cause=ERROR, exit.code=1, " + facts.replace("~", "limits.refusal.")));
+        Problem problem = EndProblems.problem(
+                FactsText.end("cause=ERROR, exit.code=1, " + facts.replace("~", "limits.refusal.")));
         assertVerdict(expected, problem.id() + " " + FactsText.line(problem));
     }
 }

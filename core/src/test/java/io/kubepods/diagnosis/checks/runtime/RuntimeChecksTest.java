@@ -3,7 +3,7 @@ package io.kubepods.diagnosis.checks.runtime;
 import static io.kubepods.diagnosis.FactsText.assertVerdict;
 import static io.kubepods.diagnosis.FactsText.verdict;
 
-import io.kubepods.diagnosis.Ends;
+import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.FactsText;
 import io.kubepods.diagnosis.checks.cpu.Throttled;
 import org.junit.jupiter.api.Test;
@@ -86,7 +86,7 @@ class RuntimeChecksTest {
                 "cause=OOM, watched=true, oom.cause=CONTAINER_LIMIT, oom.limitBytes=100Mi, oom.victim.command=java, oom.victim.anonRss=%dMi, "
                         + "name=JVM, isProven=true, heap.isFixed=true, heap.option=-Xmx, heap.bytes=%dMi";
         String ofEnd = runtime(facts.formatted(held, heap)).replace("running.0.", "before.0.");
-        assertVerdict(expected, FactsText.line(Ends.problem(FactsText.end(ofEnd))));
+        assertVerdict(expected, FactsText.line(EndProblems.problem(FactsText.end(ofEnd))));
     }
 
     /** The JVM does not start with an initial heap above its maximum. */

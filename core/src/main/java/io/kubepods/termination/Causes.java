@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides from a pod's status whether an end is abnormal, and its cause. */
-public final class Verdicts {
+public final class Causes {
     /** A process may notice that its child was killed, and then end by itself. */
     private static final Duration OOM_TO_EXIT = Duration.ofSeconds(10);
 
@@ -28,7 +28,7 @@ public final class Verdicts {
     /** The first restart has no back-off either. But a shorter run can end before the status shows its sandbox. */
     private static final Duration LONG_FIRST_RUN = Duration.ofMinutes(1);
 
-    private Verdicts() {}
+    private Causes() {}
 
     public static TerminationCause of(Lifecycle.Disruption disruption) {
         return switch (disruption.reason()) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class TrendTest {
+class DiskTrendTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             a straight line         | 10 20 30 40                                        | 10
@@ -24,7 +24,7 @@ class TrendTest {
             teeth on a rising floor | 0 30 20 50 40 70 60 90                             | 10
             """)
     void growthPerMinute(String name, String amounts, double expected) {
-        Trend trend = new Trend();
+        DiskTrend trend = new DiskTrend();
         long second = 0;
         for (String amount : amounts.split(" ", -1)) {
             second += 60;
@@ -35,7 +35,7 @@ class TrendTest {
 
     @Test
     void aRepeatedMeasurementIsNoPause() {
-        Trend trend = new Trend();
+        DiskTrend trend = new DiskTrend();
         for (int minute = 0; minute < 100; minute++) {
             long measuredAt = minute / 2 * 120L;
             trend.add(measuredAt, measuredAt);
@@ -45,7 +45,7 @@ class TrendTest {
 
     @Test
     void startsAgainIfTheClockIsSetBack() {
-        Trend trend = new Trend();
+        DiskTrend trend = new DiskTrend();
         for (long second : new long[] {600, 660, 720, 780, 60}) {
             trend.add(second, second);
         }
@@ -63,7 +63,7 @@ class TrendTest {
 
     @Test
     void aCycleOfTwoHoursGrowsOnlyInItsFirstRound() {
-        Trend trend = new Trend();
+        DiskTrend trend = new DiskTrend();
         for (int minute = 0; minute < 24 * 60; minute++) {
             trend.add(60L * minute, 6_000 + 20 * (minute % 120));
             assertEquals(minute >= 3 && minute < 120, trend.use().perSecond() > 0, "minute " + minute);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Used by the thread that holds the sampler's lock.
  */
-public final class Advice {
+public final class UsageObserver {
     /** The time until the first value. Tests shorten it with the system property. */
     public static final Duration ENOUGH = Duration.ofSeconds(Long.getLong("kubepods.advice.seconds", 600));
 
@@ -28,8 +28,8 @@ public final class Advice {
 
     static final long START_NANOS = 5 * MINUTE_NANOS;
 
-    private final CpuAdvice cpu = new CpuAdvice();
-    private final MemoryAdvice memory = new MemoryAdvice();
+    private final CpuObserver cpu = new CpuObserver();
+    private final MemoryObserver memory = new MemoryObserver();
     private boolean hasBegun;
     private long begin;
     private long now;
@@ -55,11 +55,11 @@ public final class Advice {
         cpu.poll(time, usageMicros, missedMicros);
     }
 
-    public CpuAdvice cpu() {
+    public CpuObserver cpu() {
         return cpu;
     }
 
-    public MemoryAdvice memory() {
+    public MemoryObserver memory() {
         return memory;
     }
 
@@ -70,7 +70,7 @@ public final class Advice {
 
     /** A script may start the runtime late, so the search is repeated at growing intervals, and if the memory has grown. */
     public boolean needsRuntimeSearch() {
-        boolean hasGrown = memory.peakWithoutCache() > 1.25 * memoryAtSearch + MemoryAdvice.FEW_BYTES;
+        boolean hasGrown = memory.peakWithoutCache() > 1.25 * memoryAtSearch + MemoryObserver.FEW_BYTES;
         return (runtime == null || runtime == AdaptiveRuntime.HIDDEN) && (now - begin >= nextSearchAge || hasGrown);
     }
 

@@ -8,7 +8,7 @@ package io.kubepods.dashboards;
  * <p>Each {@code {@}} repeats all selected namespaces, and VictoriaMetrics refuses a query above 16 KiB. So selectors that read little and
  * cannot add rows have only {@link #CLUSTER}.
  */
-enum Needs {
+enum NeedQueries {
     CPU("cpu", "cores"),
     MEMORY("memory", "bytes");
 
@@ -29,7 +29,7 @@ enum Needs {
     private final String resource;
     private final String unit;
 
-    Needs(String resource, String unit) {
+    NeedQueries(String resource, String unit) {
         this.resource = resource;
         this.unit = unit;
     }

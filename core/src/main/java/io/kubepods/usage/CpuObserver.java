@@ -8,8 +8,8 @@ import io.kubepods.advice.Resource;
 import io.kubepods.cgroup.Value;
 import org.jspecify.annotations.Nullable;
 
-/** The CPU request and limit of one container. Used by {@link Advice}. */
-public final class CpuAdvice {
+/** The CPU request and limit of one container. Used by {@link UsageObserver}. */
+public final class CpuObserver {
     /** The request covers the usage in all but this share of the time. */
     private static final double ABOVE_REQUEST = 0.05;
 
@@ -53,7 +53,7 @@ public final class CpuAdvice {
     private static final long MAX_POLL_NANOS = 60_000_000_000L;
     private static final double NANOS_PER_MICRO = 1_000;
 
-    final PeriodHistogram periods = new PeriodHistogram(Advice.WINDOW.toNanos() / 2);
+    final PeriodHistogram periods = new PeriodHistogram(UsageObserver.WINDOW.toNanos() / 2);
     private UsageHistory history = new UsageHistory();
     /** Replaces the history before a running container gets its first value. Otherwise each rollout would raise the request. */
     private @Nullable UsageHistory afterStart;
@@ -84,7 +84,7 @@ public final class CpuAdvice {
     private long nanosSinceContention;
     private double waitingShare;
 
-    CpuAdvice() {}
+    CpuObserver() {}
 
     /** Call before the first poll if the container was created after this time. */
     public void started(long time) {
@@ -95,7 +95,7 @@ public final class CpuAdvice {
     }
 
     public boolean isContentionDue() {
-        return nanosSinceContention >= Advice.MINUTE_NANOS;
+        return nanosSinceContention >= UsageObserver.MINUTE_NANOS;
     }
 
     /** @param share of the last minute in which it waited for CPUs that others used; NaN if unknown. Call after a poll. */
@@ -131,11 +131,11 @@ public final class CpuAdvice {
             isBusierThanSampled |= recentCores > BUSIER * Math.max(sampledCores, sampledBefore);
             double wanted = used + Math.min(used, waited);
             history.add(micros, wanted);
-            if (isStartSeen && now - startedAt <= Advice.START_NANOS) {
+            if (isStartSeen && now - startedAt <= UsageObserver.START_NANOS) {
                 startCores = Math.max(startCores, wanted / micros);
             } else if (afterStart != null) {
                 afterStart.add(micros, wanted);
-                if (now - startedAt >= Advice.ENOUGH.toNanos()) {
+                if (now - startedAt >= UsageObserver.ENOUGH.toNanos()) {
                     history = afterStart;
                     afterStart = null;
                 }
@@ -182,7 +182,7 @@ public final class CpuAdvice {
             return Need.UNKNOWN;
         }
         Need need = new Need(
-                Advice.withoutRaising(millis(cores), limit.amount()),
+                UsageObserver.withoutRaising(millis(cores), limit.amount()),
                 limit.basis().kind() == Kind.THROTTLED ? Kind.THROTTLED : Kind.USUAL_CPU);
         if (contended.count() >= CONTENDED_MINUTES) {
             // Waiting is not all demand: a task may wait long for a short piece of work.
@@ -191,7 +191,7 @@ public final class CpuAdvice {
             need = new Need(millis(cores + waitingShare) > now ? more : now, basis, null);
         }
         return need.settled(now, Math.max(FEW_MILLIS, 0.1 * now))
-                .atLeast(Advice.withoutRaising(settings.minCpuMillis(), now), Kind.FLOOR);
+                .atLeast(UsageObserver.withoutRaising(settings.minCpuMillis(), now), Kind.FLOOR);
     }
 
     /** The smallest limit that throttles fewer than 1 % of the periods in which the container runs, in cores; NaN if unknown. */
@@ -199,7 +199,7 @@ public final class CpuAdvice {
         if (sampledCores + sampledBefore == 0 && !(history.exceeded(0) <= 2 * IDLE_CORES)) {
             return Double.NaN; // averages say nothing about bursts
         }
-        double cores = periods.limit(Advice.MAX_THROTTLED);
+        double cores = periods.limit(UsageObserver.MAX_THROTTLED);
         return Double.isNaN(cores) ? 0 : cores;
     }
 
@@ -224,8 +224,8 @@ public final class CpuAdvice {
         long start = millis(Math.max(inOnePeriod, OF_START * startCores));
         long floor = Math.max(millis(LEAST_LIMIT), settings.minCpuMillis());
         return need.settled(now, (1.1 * margin - 1) * now)
-                .atLeast(Advice.withoutRaising(start, now), Kind.CPU_START)
-                .atLeast(Advice.withoutRaising(floor, now), Kind.FLOOR)
+                .atLeast(UsageObserver.withoutRaising(start, now), Kind.CPU_START)
+                .atLeast(UsageObserver.withoutRaising(floor, now), Kind.FLOOR)
                 .doubted(isStartSeen ? null : Kind.START_NOT_SEEN);
     }
 

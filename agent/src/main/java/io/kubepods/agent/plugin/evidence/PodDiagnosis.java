@@ -42,7 +42,7 @@ import tools.jackson.databind.node.MissingNode;
  * @param report null if no agent gave one
  * @param ooms the agent's OOM kills of a pod without a report
  */
-public record PodEvidence(
+public record PodDiagnosis(
         JsonNode pod,
         Events events,
         JsonNode node,
@@ -55,14 +55,14 @@ public record PodEvidence(
 
     /** Returns what needs no report and no other object. {@code isIdle} tests the name of a container. */
     public static Diagnosis ofStatus(JsonNode pod, Events events, Predicate<String> isIdle, Instant now) {
-        return new PodEvidence(pod, events, MissingNode.getInstance(), List.of(), null, List.of(), now)
+        return new PodDiagnosis(pod, events, MissingNode.getInstance(), List.of(), null, List.of(), now)
                 .diagnosis(isIdle);
     }
 
     /** Returns the problem of one end that an agent has recorded. */
     public static Problem ofEnd(TerminationReport.Entry entry, JsonNode pod, Events events, Instant now) {
         ApiPod api = ApiPod.of(pod, events, now).orElse(null);
-        return new EndEvidence(api, events, now, new HashSet<>())
+        return new EndProofs(api, events, now, new HashSet<>())
                 .join(AgentVerdicts.of(entry, api, now)).toBuilder().count(1).build();
     }
 
@@ -125,7 +125,7 @@ public record PodEvidence(
         } else if (ends.stream().noneMatch(end -> end.facts().disruption() != null)) {
             ends.addAll(End.ofEvents(events, now));
         }
-        EndEvidence evidence = new EndEvidence(api, events, now, notChecked);
+        EndProofs evidence = new EndProofs(api, events, now, notChecked);
         found.addAll(merged(ends.stream().map(evidence::join).toList()));
         if (report != null) {
             found.replaceAll(each -> LaterRaise.addTo(each, report, api, owners));
@@ -166,7 +166,7 @@ public record PodEvidence(
 
     /** Only an Event can prove that the kubelet has killed a container that exited with 0 and is not restarted. */
     private void addKilledCompletions(ApiPod api, List<Problem> found) {
-        EndEvidence evidence = new EndEvidence(api, events, now, new HashSet<>());
+        EndProofs evidence = new EndProofs(api, events, now, new HashSet<>());
         for (End end : End.ofCompletions(api)) {
             Problem problem = evidence.join(end);
             if (PluginCatalogue.has(problem, Trait.KILLED_BY_KUBELET)

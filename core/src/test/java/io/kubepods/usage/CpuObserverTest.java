@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class CpuAdviceTest {
+class CpuObserverTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private final CpuAdvice advice = new CpuAdvice();
+    private final CpuObserver observer = new CpuObserver();
     private long now;
     private long used;
     private long missed;
@@ -24,9 +24,9 @@ class CpuAdviceTest {
             now += SECOND;
             used += Math.round(cores * 1e6);
             missed += Math.round(missedCores * 1e6);
-            advice.poll(now, used, missed);
-            advice.contention(contention);
-            advice.sampled(new double[] {cores, cores, 0}, 3);
+            observer.poll(now, used, missed);
+            observer.contention(contention);
+            observer.sampled(new double[] {cores, cores, 0}, 3);
         }
     }
 
@@ -44,7 +44,7 @@ class CpuAdviceTest {
     void request(
             String name, double cores, double missedCores, double contention, long spec, double expected, Kind kind) {
         run(600, cores, missedCores, contention);
-        Need need = advice.request(spec, Need.UNKNOWN, AdviceSettings.DEFAULT);
+        Need need = observer.request(spec, Need.UNKNOWN, AdviceSettings.DEFAULT);
         assertEquals(expected, (double) need.amount(), 0.056 * expected);
         assertEquals(kind, need.basis().kind());
     }
@@ -52,10 +52,10 @@ class CpuAdviceTest {
     @ParameterizedTest
     @CsvSource({"0.005, -1, 100", "0.05, -1, 500", "0.3, -1, 1000", "4, -1, 3000", "0.3, 500, 500"})
     void theLimitCoversTheStartHoursLater(double startCores, long spec, long expected) {
-        advice.started(0);
+        observer.started(0);
         run(3, startCores, 0, 0);
         run(20_000, 0.01, 0, 0);
-        Need need = advice.limit(spec, 0, AdviceSettings.DEFAULT);
+        Need need = observer.limit(spec, 0, AdviceSettings.DEFAULT);
         assertEquals(expected, need.amount());
         assertNull(need.doubt());
     }
@@ -66,17 +66,17 @@ class CpuAdviceTest {
         run(5, limit, threads - limit, 0);
         assertEquals(
                 expected,
-                advice.limit(Math.round(limit * 1e3), limit, AdviceSettings.DEFAULT)
+                observer.limit(Math.round(limit * 1e3), limit, AdviceSettings.DEFAULT)
                         .amount());
     }
 
     @ParameterizedTest
     @CsvSource({"240, 2000", "510, 100"})
     void theStartCountsOnlyForTheRequestOfAShortRun(int calmSeconds, double expected) {
-        advice.started(0);
+        observer.started(0);
         run(90, 2, 0, 0);
         run(calmSeconds, 0.1, 0, 0);
-        Need need = advice.request(100, Need.UNKNOWN, AdviceSettings.DEFAULT);
+        Need need = observer.request(100, Need.UNKNOWN, AdviceSettings.DEFAULT);
         assertEquals(expected, (double) need.amount(), 0.056 * expected);
     }
 
@@ -84,16 +84,16 @@ class CpuAdviceTest {
     void aBurstInTheLastPollIsNoWorkWithoutRest() {
         run(60, 0.001, 0, 0);
         run(2, 0.2, 7.8, 0);
-        long inBurst = advice.limit(200, 0.2, AdviceSettings.DEFAULT).amount();
+        long inBurst = observer.limit(200, 0.2, AdviceSettings.DEFAULT).amount();
         run(10, 0.001, 0, 0);
-        assertEquals(inBurst, advice.limit(200, 0.2, AdviceSettings.DEFAULT).amount());
+        assertEquals(inBurst, observer.limit(200, 0.2, AdviceSettings.DEFAULT).amount());
     }
 
     @ParameterizedTest
     @CsvSource({"0.25, 1000", "0.01, 480"})
     void onlyABusyThreadThatThePodsLimitStopsGetsACore(double cores, long expected) {
         run(60, cores, 1 - cores, 0);
-        assertEquals(expected, advice.limit(400, 0.4, AdviceSettings.DEFAULT).amount());
+        assertEquals(expected, observer.limit(400, 0.4, AdviceSettings.DEFAULT).amount());
     }
 
     /** A throttled thread gets one core too. The periods of one thread show a little more or less than a core. */
@@ -102,11 +102,11 @@ class CpuAdviceTest {
     void oneBusyThreadNeedsOneCore(double inOnePeriod, double inTheNext, long expected) {
         for (int second = 1; second <= 600; second++) {
             used += Math.round((inOnePeriod + inTheNext) / 2 * 1e6);
-            advice.poll(second * SECOND, used, 0);
-            advice.sampled(new double[] {inOnePeriod, inTheNext}, 2);
+            observer.poll(second * SECOND, used, 0);
+            observer.sampled(new double[] {inOnePeriod, inTheNext}, 2);
         }
 
-        Need need = advice.limit(4_000, 0, AdviceSettings.DEFAULT);
+        Need need = observer.limit(4_000, 0, AdviceSettings.DEFAULT);
 
         assertEquals(expected, Resource.CPU.roundLimit(need.amount()));
     }
@@ -116,6 +116,6 @@ class CpuAdviceTest {
         run(600, 0.1, 0, 0);
         assertEquals(
                 Kind.START_NOT_SEEN,
-                advice.limit(2_000, 0, AdviceSettings.DEFAULT).doubt());
+                observer.limit(2_000, 0, AdviceSettings.DEFAULT).doubt());
     }
 }

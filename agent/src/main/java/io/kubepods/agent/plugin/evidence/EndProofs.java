@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /** Proves or refutes what is suspected about an end, and adds the messages that only the plugin may show. */
-final class EndEvidence {
+final class EndProofs {
     static final Kind HOOK_FAILED = new Kind(
                     "hook_failed",
                     Check.Scope.POD,
@@ -61,7 +61,7 @@ final class EndEvidence {
      * @param all of all pods with its name
      * @param notChecked gets what Events cannot decide
      */
-    EndEvidence(@Nullable ApiPod pod, Events all, Instant now, Set<String> notChecked) {
+    EndProofs(@Nullable ApiPod pod, Events all, Instant now, Set<String> notChecked) {
         this.pod = pod;
         this.all = all;
         this.now = now;

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class EndEvidenceTest {
+class EndProofsTest {
     private static final String LIVENESS = "livenessProbe: {periodSeconds: 5}";
     private static final String KILL = "Container app failed liveness probe, will be restarted";
     private static final String GOT_500 = "Liveness probe failed: HTTP probe failed with statuscode: 500";

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class PodEvidenceTest {
+class PodDiagnosisTest {
     private static final String THROTTLED =
             "time: @0, problems: [{id: throttled, severity: 60, container: app, title: throttled, fix: Raise its limits.cpu., fixedBy: owner, resource: cpu}]";
 
@@ -83,7 +83,7 @@ class PodEvidenceTest {
     void aCheckWithABugChangesNothing() {
         List<Problem> problems = new ArrayList<>(List.of(Problem.titled("slow").build()));
         Set<String> notChecked = new HashSet<>();
-        PodEvidence.step("Startup", problems, notChecked, copy -> {
+        PodDiagnosis.step("Startup", problems, notChecked, copy -> {
             copy.clear();
             throw new IllegalStateException();
         });

@@ -8,11 +8,11 @@ import io.kubepods.cgroup.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memory request and limit of one container. Used by {@link Advice}.
+ * The memory request and limit of one container. Used by {@link UsageObserver}.
  *
  * <p>Page cache fills any limit. So cache in use keeps a limit from falling, but raises it only if pages are read again and again.
  */
-public final class MemoryAdvice {
+public final class MemoryObserver {
     /** A limit is too small if tasks wait for memory in more than this share of the time, with little cache left. */
     private static final double STALLED = 0.01;
 
@@ -41,9 +41,9 @@ public final class MemoryAdvice {
     private static final double NANOS_PER_MINUTE = 60e9;
 
     /** Usage and swap without cold cache. At least the working set, by which the kubelet chooses the pods to evict. */
-    private final HighestOfHour needs = new HighestOfHour(Advice.WINDOW.toNanos());
+    private final HighestOfHour needs = new HighestOfHour(UsageObserver.WINDOW.toNanos());
 
-    private final HighestOfHour withoutCache = new HighestOfHour(Advice.WINDOW.toNanos());
+    private final HighestOfHour withoutCache = new HighestOfHour(UsageObserver.WINDOW.toNanos());
     private final MinutesOfHour refaulting = new MinutesOfHour();
     private final ReplacedFiles replaced = new ReplacedFiles();
 
@@ -80,7 +80,7 @@ public final class MemoryAdvice {
     /** The last memory.peak of a job's pod with several containers. */
     private long podPeak = Value.ABSENT;
 
-    MemoryAdvice() {}
+    MemoryObserver() {}
 
     public void sample(long now, MemoryUse use, boolean isSeenFromBirth) {
         boolean isFirst = lastPeak == Value.ABSENT;
@@ -94,7 +94,7 @@ public final class MemoryAdvice {
         }
         needs.add(now, need + (isFirst || now - lastTime <= 0 ? 0 : missingCache(now, use)));
         skip(now);
-        if (isFirst || (isSeenFromBirth && now - firstTime < Advice.START_NANOS)) {
+        if (isFirst || (isSeenFromBirth && now - firstTime < UsageObserver.START_NANOS)) {
             peakNeed = Math.max(peakNeed, need);
         }
         between(now, need, use.usage - use.cache + use.swapped);
@@ -160,7 +160,7 @@ public final class MemoryAdvice {
             shortageAt = now;
             return use.coldCache;
         }
-        if (now - shortageAt >= Advice.WINDOW.toNanos()) {
+        if (now - shortageAt >= UsageObserver.WINDOW.toNanos()) {
             shortage = null;
         }
         return refaults ? use.coldCache : 0;
@@ -239,7 +239,7 @@ public final class MemoryAdvice {
         }
         return new Need(Math.max(1, need), basis, null)
                 .settled(now, Math.max(FEW_BYTES, LITTLE * now))
-                .atLeast(Advice.withoutRaising(settings.minMemoryBytes(), now), Kind.FLOOR);
+                .atLeast(UsageObserver.withoutRaising(settings.minMemoryBytes(), now), Kind.FLOOR);
     }
 
     Need limit(long now, AdviceSettings settings, boolean isCacheUseKnown) {
@@ -267,7 +267,7 @@ public final class MemoryAdvice {
         }
         return new Need(amount, basis, null)
                 .settled(now, 0)
-                .atLeast(Advice.withoutRaising(floor, now), Kind.FLOOR)
+                .atLeast(UsageObserver.withoutRaising(floor, now), Kind.FLOOR)
                 .doubted(mayHidePeak || !hasPeakFile ? Kind.PEAK_UNKNOWN : null)
                 .doubted(isVague || unseenPeak == Value.ABSENT ? Kind.START_NOT_SEEN : null)
                 .doubted(isVague && !isCacheUseKnown ? Kind.CACHE_USE_UNKNOWN : null);

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Limits of the server. Tests change them before the start. */
-final class Limits {
+/** The limits of the server. Tests change them before the start. */
+final class ServerLimits {
     int connections = 512;
     int queued = 100; // scrapes that wait for a thread, and as many other requests; most connections stay free
     int lineBytes = 4_096;

@@ -2,7 +2,7 @@ package io.kubepods.agent.plugin.answers;
 
 import io.kubepods.agent.plugin.cluster.Snapshot;
 import io.kubepods.agent.plugin.cluster.Snapshot.ListedPod;
-import io.kubepods.agent.plugin.evidence.PodEvidence;
+import io.kubepods.agent.plugin.evidence.PodDiagnosis;
 import io.kubepods.agent.plugin.objects.Events;
 import io.kubepods.agent.view.ReportedProblems;
 import io.kubepods.diagnosis.Problem;
@@ -14,14 +14,14 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.MissingNode;
 
 /** Joins an agent's records with their pods' status and Events, as {@code explain} does. */
-final class TerminationEvidence {
+final class TerminationJoin {
     /** The pods for which that has failed. */
     final Set<String> failed = new TreeSet<>();
 
     private final Snapshot snapshot;
     private final Map<String, ListedPod> pods;
 
-    TerminationEvidence(Snapshot snapshot) {
+    TerminationJoin(Snapshot snapshot) {
         this.snapshot = snapshot;
         pods = snapshot.api().pods().stream()
                 .collect(Collectors.toMap(each -> each.pod().podPath(), each -> each));
@@ -35,7 +35,7 @@ final class TerminationEvidence {
         }
         ListedPod pod = pods.get(end.podPath());
         try {
-            return PodEvidence.ofEnd(
+            return PodDiagnosis.ofEnd(
                     end, pod == null ? MissingNode.getInstance() : pod.json(), events, snapshot.time());
         } catch (RuntimeException bug) {
             failed.add(end.podPath());

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The server's limits on time and connections, and its shutdown. Tests wait for a closed socket or a latch, never for a clock. */
-class LimitsTest {
+class ServerLimitsTest {
     /** Cannot be compressed, and is stored in 4 MiB. */
     private static final byte[] NOISE = new byte[4_000_000];
 
@@ -58,7 +58,7 @@ class LimitsTest {
     @Test
     void endsAnIdleConnectionThatHasBeenUsed() throws Exception {
         TestDeadlines deadlines = new TestDeadlines();
-        Limits limits = limits(9, 9, LONG, LONG, LONG);
+        ServerLimits limits = limits(9, 9, LONG, LONG, LONG);
         limits.deadlines = deadlines;
         try (RunningServer server = new RunningServer(limits, routes);
                 Wire used = server.connect()) {
@@ -91,7 +91,7 @@ class LimitsTest {
     @Test
     void doesNotCountTheTimeOfTheRoute() throws Exception {
         TestDeadlines deadlines = new TestDeadlines();
-        Limits limits = limits(9, 9, LONG, LONG, LONG);
+        ServerLimits limits = limits(9, 9, LONG, LONG, LONG);
         limits.deadlines = deadlines;
         try (RunningServer server = new RunningServer(limits, routes);
                 Wire idle = server.connect();
@@ -120,7 +120,7 @@ class LimitsTest {
 
     @Test
     void doesNotWaitForEverForAClientToEndToo() throws Exception {
-        Limits limits = limits(9, 9, 1_000, 1_000, LONG, LONG, LONG, SHORT, LONG);
+        ServerLimits limits = limits(9, 9, 1_000, 1_000, LONG, LONG, LONG, SHORT, LONG);
         try (RunningServer server = new RunningServer(limits, routes);
                 Wire wire = server.connect()) {
             wire.send("GET /a HTTP/1.0\n\n");
@@ -176,7 +176,7 @@ class LimitsTest {
 
     @Test
     void slowClientsKeepNobodyOut() throws Exception {
-        Limits limits = limits(3, 9, 36 << 20, 1 << 30, LONG, LONG, LONG, LONG, LONG);
+        ServerLimits limits = limits(3, 9, 36 << 20, 1 << 30, LONG, LONG, LONG, LONG, LONG);
         try (RunningServer server = new RunningServer(limits, routes)) {
             Queue<Wire> slow = new ArrayDeque<>();
             for (int i = 0; i < 10; i++) {
@@ -273,7 +273,7 @@ class LimitsTest {
 
     @Test
     void whoReadsSlowestLosesItsResponseWhenMemoryIsShort() throws Exception {
-        Limits limits = limits(99, 9, 36 << 20, 9 << 20, LONG, LONG, LONG, LONG, LONG);
+        ServerLimits limits = limits(99, 9, 36 << 20, 9 << 20, LONG, LONG, LONG, LONG, LONG);
         try (RunningServer server = new RunningServer(limits, routes);
                 Wire first = server.connect().get("/noise");
                 Wire second = server.connect()) {
@@ -336,7 +336,7 @@ class LimitsTest {
 
     @Test
     void closeDoesNotWaitForAClientThatHasItsResponse() throws Exception {
-        Limits limits = limits(9, 9, 1_000, 1_000, LONG, LONG, LONG, LONG, LONG);
+        ServerLimits limits = limits(9, 9, 1_000, 1_000, LONG, LONG, LONG, LONG, LONG);
         RunningServer server = new RunningServer(limits, routes);
         try (Wire held = server.connect().get("/held");
                 Wire idle = server.connect()) {
@@ -352,7 +352,7 @@ class LimitsTest {
 
     @Test
     void closeDoesNotWaitForEver() throws Exception {
-        Limits limits = limits(9, 9, 1_000, 1_000, LONG, LONG, LONG, LONG, SHORT);
+        ServerLimits limits = limits(9, 9, 1_000, 1_000, LONG, LONG, LONG, LONG, SHORT);
         RunningServer server = new RunningServer(limits, routes);
         try (Wire held = server.connect().get("/held")) {
             entered.await();

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the records of ends into problems. */
-public final class Ends {
+public final class EndProblems {
     /** An end has its full severity for this long. */
     public static final Duration JUST_NOW = Duration.ofMinutes(10);
 
@@ -32,7 +32,7 @@ public final class Ends {
 
     private static final int UNEXPLAINED = 50;
 
-    private Ends() {}
+    private EndProblems() {}
 
     /** What has become of a container or pod since its end. */
     public enum Since {

@@ -6,7 +6,7 @@ import static io.kubepods.dashboards.Column.value;
 import java.util.stream.Stream;
 
 /** Panels about OOMs and other ends, which several dashboards share. */
-final class Ends {
+final class EndPanels {
     static final String CAUSES =
             "container_limit: raise the container's limit or fix its leak. inner_limit: raise the limit"
                     + " that Docker or systemd has set inside the container. pod_limit: raise the pod's limit, or the containers' limits"
@@ -15,7 +15,7 @@ final class Ends {
 
     static final String NO_OOM = "No OOM in this time range.";
 
-    private Ends() {}
+    private EndPanels() {}
 
     /** @param ooms counts by container and cause */
     static Graph oomBars(String ooms) {

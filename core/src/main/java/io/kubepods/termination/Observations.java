@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the kernel's files showed of containers and pods. It outlives their cgroups, because the API reports an end later. */
-final class Evidence {
+final class Observations {
     private static final int MAX_REMOVED = 256;
     /** A full list drops this many at once, because every Job adds to it. */
     private static final int DROPPED_AT_ONCE = 32;
@@ -75,7 +75,7 @@ final class Evidence {
 
     private record SeenPod(String namespace, String uid, MemoryHistory memory, long seenAt) {}
 
-    Evidence(NodeModel model, MemoryReader memories, PodSource pods, WallClock clock) {
+    Observations(NodeModel model, MemoryReader memories, PodSource pods, WallClock clock) {
         this.model = model;
         this.memories = memories;
         this.pods = pods;

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class MemoryAdviceTest {
+class MemoryObserverTest {
     private static final long MIB = 1 << 20;
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final AdviceSettings NO_FLOOR = new AdviceSettings(0.2, 0.15, 0, 0);
 
-    private final MemoryAdvice advice = new MemoryAdvice();
+    private final MemoryObserver observer = new MemoryObserver();
     private final MemoryUse use = new MemoryUse();
     private boolean isSeenFromBirth = true;
     private long hotMib;
@@ -31,17 +31,17 @@ class MemoryAdviceTest {
         use.cache = use.coldCache + hotMib * MIB;
         use.usage = anonMib * MIB + use.cache;
         use.peak = use.peak == Value.ABSENT ? Value.ABSENT : Math.max(use.peak, use.usage);
-        advice.sample(second * SECOND, use, isSeenFromBirth);
+        observer.sample(second * SECOND, use, isSeenFromBirth);
     }
 
     private Needs.Need limit() {
-        return advice.limit(limitNow, NO_FLOOR, true);
+        return observer.limit(limitNow, NO_FLOOR, true);
     }
 
     private void assertNeeds(long requestMib, long peakMib) {
         assertEquals(
                 requestMib * MIB,
-                advice.request(Quantities.ABSENT, limit(), NO_FLOOR).amount());
+                observer.request(Quantities.ABSENT, limit(), NO_FLOOR).amount());
         assertEquals(1.15 * peakMib * MIB, (double) limit().amount(), 1);
         assertNull(limit().doubt());
     }
@@ -70,7 +70,8 @@ class MemoryAdviceTest {
         sample(15, 4, 4_000);
         assertNeeds(124, 124);
         assertEquals(
-                Kind.CACHE_USE_UNKNOWN, advice.limit(limitNow, NO_FLOOR, false).doubt());
+                Kind.CACHE_USE_UNKNOWN,
+                observer.limit(limitNow, NO_FLOOR, false).doubt());
     }
 
     @Test
@@ -195,7 +196,7 @@ class MemoryAdviceTest {
         hotMib = 7_000;
         sample(0, anon, 0);
         assertEquals(
-                expected * MIB, advice.request(now * MIB, limit(), NO_FLOOR).amount());
+                expected * MIB, observer.request(now * MIB, limit(), NO_FLOOR).amount());
     }
 
     @Test
@@ -203,7 +204,7 @@ class MemoryAdviceTest {
         isSeenFromBirth = false;
         sample(0, 5, 150);
         assertEquals(Kind.START_NOT_SEEN, limit().doubt());
-        Needs.Need withFloor = advice.limit(limitNow, AdviceSettings.DEFAULT, true);
+        Needs.Need withFloor = observer.limit(limitNow, AdviceSettings.DEFAULT, true);
         assertEquals(178, withFloor.amount() / MIB);
         assertNull(withFloor.doubt());
     }
@@ -235,22 +236,22 @@ class MemoryAdviceTest {
 
     @Test
     void newContainersAreSampledMoreOften() {
-        assertTrue(advice.needsSample(0, true));
+        assertTrue(observer.needsSample(0, true));
         sample(0, 100, 0);
-        assertTrue(advice.needsSample(SECOND, true));
+        assertTrue(observer.needsSample(SECOND, true));
         sample(100, 100, 0);
-        assertFalse(advice.needsSample(105 * SECOND, true));
-        assertTrue(advice.needsSample(115 * SECOND, true));
+        assertFalse(observer.needsSample(105 * SECOND, true));
+        assertTrue(observer.needsSample(115 * SECOND, true));
         sample(10_000, 100, 0);
-        assertFalse(advice.needsSample(10_060 * SECOND, true));
-        assertTrue(advice.needsSample(10_100 * SECOND, true));
+        assertFalse(observer.needsSample(10_060 * SECOND, true));
+        assertTrue(observer.needsSample(10_100 * SECOND, true));
     }
 
     @Test
     void oldContainersAreSampledSeldom() {
-        assertTrue(advice.needsSample(0, false));
-        advice.skip(0);
-        assertFalse(advice.needsSample(80 * SECOND, false));
-        assertTrue(advice.needsSample(100 * SECOND, false));
+        assertTrue(observer.needsSample(0, false));
+        observer.skip(0);
+        assertFalse(observer.needsSample(80 * SECOND, false));
+        assertTrue(observer.needsSample(100 * SECOND, false));
     }
 }

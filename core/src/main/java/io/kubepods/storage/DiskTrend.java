@@ -1,7 +1,7 @@
 package io.kubepods.storage;
 
 /** The last 32 measurements of one amount. Finds steady growth in them, which a single step, a sawtooth and growth that levels off are not. */
-final class Trend {
+final class DiskTrend {
     private static final int SIZE = 32;
 
     /** A window is cut into this many parts, and each must have a higher floor than the one before. */

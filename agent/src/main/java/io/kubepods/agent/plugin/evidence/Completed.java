@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Reports a pod that has ended, unless a termination says why. */
-final class Completion implements PodCheck {
+final class Completed implements PodCheck {
     static final Kind COMPLETED =
             new Kind("completed", Check.Scope.POD, "A note: the pod or Job has done its work.", "Nothing.");
 
