@@ -1,24 +1,20 @@
 package io.kubepods;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.Arrays;
-import java.util.stream.Stream;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks the dependencies between core's packages and on libraries. Only the listed ones are allowed. */
+/** Checks the dependencies between core's packages, and those on libraries. */
 @Tag("any-jdk")
 class ArchitectureTest {
     private static final JavaClasses CORE = new ClassFileImporter()
@@ -26,95 +22,27 @@ class ArchitectureTest {
             .withImportOption(location -> !location.contains("/core/testing/"))
             .importPackages("io.kubepods");
 
-    @Test
-    void coreHasClasses() {
-        assertTrue(CORE.contain("io.kubepods.kernel.PosixFiles"));
-        assertTrue(CORE.contain("io.kubepods.cgroup.CgroupTree"));
-        assertTrue(CORE.contain("io.kubepods.sampler.NodeSampler"));
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '>',
-            value = {
-                "kernel     > ''",
-                "fairness   > ''",
-                "json       > ''",
-                "cgroup     > fairness kernel kubelet",
-                "procfs     > kernel cgroup",
-                "host       > fairness kernel cgroup procfs",
-                "runtime    > ''",
-                "kubelet    > runtime",
-                "history    > json cgroup",
-                "growth     > ''",
-                "storage    > kubelet",
-                "throttling > cgroup",
-                "advice     > cgroup procfs kubelet",
-                "usage      > cgroup procfs kubelet advice",
-                "audit      > cgroup procfs kubelet",
-                "limits     > kernel cgroup procfs",
-                "node       > runtime host growth storage history kernel cgroup procfs kubelet throttling advice usage audit limits",
-                "processes  > runtime kernel cgroup procfs history usage node",
-                "oom.log    > kernel cgroup",
-                "oom        > fairness kernel cgroup procfs kubelet node",
-                "termination > runtime host growth fairness cgroup kubelet history throttling node oom limits",
-                "report     > json fairness history termination cgroup procfs kubelet throttling advice audit node oom diagnosis",
-                "sizing     > runtime growth fairness cgroup procfs kubelet advice usage node oom",
-                "diagnosis  > runtime host growth storage json cgroup procfs kubelet history audit node oom termination limits",
-                "reporter   > runtime host growth storage json fairness history termination cgroup procfs kubelet throttling advice usage audit node oom diagnosis report limits",
-                "sampler    > processes growth storage fairness termination kernel cgroup procfs kubelet node oom sizing diagnosis report reporter",
-            })
-    void arrows(String from, String to) {
-        String[] allowed = Arrays.stream((from + " " + to).trim().split(" +", -1))
-                .map(name -> "io.kubepods." + name + "..")
-                .toArray(String[]::new);
-        noClasses()
-                .that()
-                .resideInAPackage("io.kubepods." + from + "..")
-                .should()
-                .dependOnClassesThat(resideInAnyPackage("io.kubepods..").and(not(resideInAnyPackage(allowed))))
-                .allowEmptyShould(true)
-                .check(CORE);
-    }
+    /** Each may use only those before it. */
+    private static final List<String> STAGES =
+            List.of("model", "linux", "measure", "ends", "sizing", "diagnosis", "report", "sampler");
 
     @Test
-    void everyClassIsInOneOfThosePackages() {
-        classes()
-                .should()
-                .resideInAnyPackage(Stream.of(
-                                "kernel",
-                                "fairness",
-                                "json",
-                                "cgroup",
-                                "procfs",
-                                "host",
-                                "kubelet",
-                                "throttling",
-                                "history",
-                                "growth",
-                                "storage",
-                                "termination",
-                                "advice",
-                                "usage",
-                                "sizing",
-                                "diagnosis",
-                                "reporter",
-                                "audit",
-                                "limits",
-                                "node",
-                                "oom",
-                                "report",
-                                "runtime",
-                                "processes",
-                                "sampler")
-                        .map(name -> "io.kubepods." + name + "..")
-                        .toArray(String[]::new))
-                .check(CORE);
+    void dataFlowsOneWay() {
+        String[] all = STAGES.stream().map(name -> "io.kubepods." + name + "..").toArray(String[]::new);
+        classes().should().resideInAnyPackage(all).check(CORE);
+        for (int stage = 0; stage < all.length - 1; stage++) {
+            noClasses()
+                    .that()
+                    .resideInAPackage(all[stage])
+                    .should()
+                    .dependOnClassesThat(resideInAnyPackage(Arrays.copyOfRange(all, stage + 1, all.length)))
+                    .check(CORE);
+        }
     }
 
     @Test
     void noCycles() {
-        slices().matching("io.kubepods.(*)..").should().beFreeOfCycles().check(CORE);
+        slices().matching("io.kubepods.(*).(*)..").should().beFreeOfCycles().check(CORE);
     }
 
     @Test
@@ -140,7 +68,7 @@ class ArchitectureTest {
     void onlyTheKernelPackageCallsTheCLibrary() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("io.kubepods.kernel..")
+                .resideOutsideOfPackage("io.kubepods.linux.kernel..")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("com.sun.jna..").or(simpleName("Libc")))
                 .check(CORE);
@@ -150,10 +78,10 @@ class ArchitectureTest {
     void reportsDoNoIo() {
         noClasses()
                 .that()
-                .resideInAnyPackage("io.kubepods.report..", "io.kubepods.reporter..", "io.kubepods.diagnosis..")
+                .resideInAnyPackage("io.kubepods.report..", "io.kubepods.diagnosis..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("java.io..", "java.nio..", "org.slf4j..", "io.kubepods.kernel..")
+                .resideInAnyPackage("java.io..", "java.nio..", "org.slf4j..", "io.kubepods.linux.kernel..")
                 .orShould()
                 .dependOnClassesThat()
                 .haveNameMatching(".*(Reader|Sampler|CgroupTree|CgroupRoot)|java\\.lang\\.(System|Runtime|Process.*)")

@@ -2,7 +2,7 @@ package io.kubepods;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.kernel.PosixFiles;
+import io.kubepods.linux.kernel.PosixFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,16 +1,17 @@
 package io.kubepods.agent;
 
-import io.kubepods.agent.access.WebSecurity;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.cli.Version;
-import io.kubepods.agent.exposition.Format;
-import io.kubepods.agent.exposition.MetricSource;
-import io.kubepods.agent.http.HttpServer;
-import io.kubepods.agent.http.Route;
 import io.kubepods.agent.metrics.AgentMetrics;
 import io.kubepods.agent.metrics.CadvisorMetrics;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.metrics.exposition.Format;
+import io.kubepods.agent.metrics.exposition.MetricSource;
+import io.kubepods.agent.server.access.WebSecurity;
+import io.kubepods.agent.server.http.HttpServer;
+import io.kubepods.agent.server.http.Route;
+import io.kubepods.agent.state.FileThread;
 import io.kubepods.agent.view.Routes;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package io.kubepods.agent;
 
-import io.kubepods.agent.http.Response;
+import io.kubepods.agent.server.http.Response;
 import java.time.Duration;
 
 /** Answers the kubelet's liveness and readiness probes. */

@@ -1,9 +1,9 @@
 package io.kubepods.agent;
 
 import io.kubepods.agent.demo.DemoNode;
-import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.agent.kubernetes.pods.PodsFile;
+import io.kubepods.ends.termination.Terminations;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.termination.Terminations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

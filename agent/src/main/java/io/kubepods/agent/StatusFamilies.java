@@ -1,15 +1,16 @@
 package io.kubepods.agent;
 
-import io.kubepods.agent.access.WebSecurity;
-import io.kubepods.agent.exposition.Families;
-import io.kubepods.agent.exposition.Family;
-import io.kubepods.agent.kube.ApiException.Reason;
-import io.kubepods.agent.pods.PodEvents;
-import io.kubepods.agent.pods.PodWatcher;
-import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.agent.kubernetes.kube.ApiException.Reason;
+import io.kubepods.agent.kubernetes.pods.PodEvents;
+import io.kubepods.agent.kubernetes.pods.PodWatcher;
+import io.kubepods.agent.kubernetes.pods.PodsFile;
+import io.kubepods.agent.metrics.exposition.Families;
+import io.kubepods.agent.metrics.exposition.Family;
+import io.kubepods.agent.server.access.WebSecurity;
+import io.kubepods.agent.state.StateFile;
+import io.kubepods.ends.termination.Terminations;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.sampler.Status;
-import io.kubepods.termination.Terminations;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

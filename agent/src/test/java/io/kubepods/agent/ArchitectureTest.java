@@ -1,10 +1,12 @@
 package io.kubepods.agent;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasReturnType.Predicates.rawReturnType;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,8 +17,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,139 +33,63 @@ class ArchitectureTest {
             .withImportOption(location -> !location.contains("/dashboards/"))
             .importPackages("io.kubepods");
 
+    /** Each may use only those before it. */
+    private static final List<String> GROUPS = List.of(
+            "agent.text..",
+            "agent.logging..",
+            "agent.kubernetes..",
+            "agent.server..",
+            "agent.metrics..",
+            "agent.view..",
+            "agent.state..",
+            "agent.demo..",
+            "agent.client..",
+            "agent.cli..",
+            "agent");
+
+    private static final List<String> PLUGIN = List.of(
+            "plugin.objects..",
+            "plugin.check..",
+            "plugin.fetch..",
+            "plugin.answers..",
+            "plugin.advise..",
+            "plugin.print..",
+            "plugin");
+
     @Test
-    void arrowsGoOneWay() {
-        layeredArchitecture()
-                .consideringOnlyDependenciesInLayers()
-                .layer("kernel")
-                .definedBy("io.kubepods.kernel")
-                .layer("kubelet")
-                .definedBy("io.kubepods.kubelet")
-                .layer("storage")
-                .definedBy("io.kubepods.storage")
-                .layer("cgroup")
-                .definedBy("io.kubepods.cgroup")
-                .layer("node")
-                .definedBy(
-                        "io.kubepods.advice",
-                        "io.kubepods.usage",
-                        "io.kubepods.sizing",
-                        "io.kubepods.diagnosis..",
-                        "io.kubepods.reporter",
-                        "io.kubepods.procfs",
-                        "io.kubepods.throttling",
-                        "io.kubepods.history",
-                        "io.kubepods.growth",
-                        "io.kubepods.termination",
-                        "io.kubepods.audit",
-                        "io.kubepods.node",
-                        "io.kubepods.oom..",
-                        "io.kubepods.report",
-                        "io.kubepods.sampler")
-                .layer("kube")
-                .definedBy("io.kubepods.agent.kube")
-                .layer("pods")
-                .definedBy("io.kubepods.agent.pods")
-                .layer("events")
-                .definedBy("io.kubepods.agent.events")
-                .layer("metrics")
-                .definedBy("io.kubepods.agent.metrics")
-                .layer("http")
-                .definedBy("io.kubepods.agent.http")
-                .layer("access")
-                .definedBy("io.kubepods.agent.access")
-                .layer("pem")
-                .definedBy("io.kubepods.agent.pem")
-                .layer("exposition")
-                .definedBy("io.kubepods.agent.exposition")
-                .layer("logging")
-                .definedBy("io.kubepods.agent.logging")
-                .layer("view")
-                .definedBy("io.kubepods.agent.view")
-                .layer("demo")
-                .definedBy("io.kubepods.agent.demo")
-                .layer("client")
-                .definedBy("io.kubepods.agent.client")
-                .layer("objects")
-                .definedBy("io.kubepods.agent.plugin.objects")
-                .layer("evidence")
-                .definedBy("io.kubepods.agent.plugin.evidence")
-                .layer("cluster")
-                .definedBy("io.kubepods.agent.plugin.cluster")
-                .layer("answers")
-                .definedBy("io.kubepods.agent.plugin.answers")
-                .layer("workloads")
-                .definedBy("io.kubepods.agent.plugin.workloads")
-                .layer("plugin")
-                .definedBy("io.kubepods.agent.plugin")
-                .layer("cli")
-                .definedBy("io.kubepods.agent.cli")
-                .layer("agent")
-                .definedBy("io.kubepods.agent")
-                .whereLayer("kernel")
-                .mayNotAccessAnyLayer()
-                .whereLayer("kubelet")
-                .mayNotAccessAnyLayer()
-                .whereLayer("cgroup")
-                .mayOnlyAccessLayers("kernel", "kubelet")
-                .whereLayer("storage")
-                .mayOnlyAccessLayers("kubelet")
-                .whereLayer("node")
-                .mayOnlyAccessLayers("storage", "cgroup", "kernel", "kubelet")
-                .whereLayer("kube")
-                .mayOnlyAccessLayers("pem")
-                .whereLayer("pods")
-                .mayOnlyAccessLayers("kube", "storage", "kubelet")
-                .whereLayer("events")
-                .mayOnlyAccessLayers("pods", "node", "storage", "kubelet")
-                .whereLayer("metrics")
-                .mayOnlyAccessLayers("exposition", "node", "cgroup", "kernel", "kubelet")
-                .whereLayer("http")
-                .mayNotAccessAnyLayer()
-                .whereLayer("access")
-                .mayOnlyAccessLayers("http", "kube", "pem")
-                .whereLayer("pem")
-                .mayNotAccessAnyLayer()
-                .whereLayer("exposition")
-                .mayOnlyAccessLayers("http", "node", "cgroup", "kernel", "kubelet")
-                .whereLayer("logging")
-                .mayNotAccessAnyLayer()
-                .whereLayer("view")
-                .mayOnlyAccessLayers("http", "node", "cgroup", "kernel", "kubelet")
-                .whereLayer("demo")
-                .mayOnlyAccessLayers("kubelet")
-                .whereLayer("client")
-                .mayOnlyAccessLayers("http", "kube", "view", "node")
-                .whereLayer("objects")
-                .mayOnlyAccessLayers("kube", "pods", "node", "kubelet")
-                .whereLayer("evidence")
-                .mayOnlyAccessLayers("objects", "kube", "pods", "view", "node", "kubelet")
-                .whereLayer("cluster")
-                .mayOnlyAccessLayers("evidence", "objects", "client", "kube", "pods", "view", "node", "kubelet")
-                .whereLayer("answers")
-                .mayOnlyAccessLayers("cluster", "evidence", "objects", "kube", "view", "node", "kubelet")
-                .whereLayer("workloads")
-                .mayOnlyAccessLayers("cluster", "client", "kube", "pods", "view", "node", "kubelet")
-                .whereLayer("plugin")
-                .mayOnlyAccessLayers(
-                        "workloads",
-                        "answers",
-                        "cluster",
-                        "evidence",
-                        "objects",
-                        "client",
-                        "kube",
-                        "view",
-                        "logging",
-                        "cli",
-                        "node",
-                        "kubelet")
-                .whereLayer("plugin")
-                .mayNotBeAccessedByAnyLayer()
-                .whereLayer("cli")
-                .mayOnlyBeAccessedByLayers("agent", "plugin")
-                .whereLayer("agent")
-                .mayNotBeAccessedByAnyLayer()
+    void dependenciesGoOneWay() {
+        String[] all = Stream.concat(GROUPS.stream(), PLUGIN.stream())
+                .map("io.kubepods."::concat)
+                .toArray(String[]::new);
+        classes()
+                .that()
+                .resideInAnyPackage("io.kubepods.agent..", "io.kubepods.plugin..")
+                .should()
+                .resideInAnyPackage(all)
+                .check(OURS);
+        for (int group = 0; group < all.length - 1; group++) {
+            noClasses()
+                    .that()
+                    .resideInAPackage(all[group])
+                    .should()
+                    .dependOnClassesThat(resideInAnyPackage(Arrays.copyOfRange(all, group + 1, all.length)))
+                    .check(OURS);
+        }
+        slices().matching("io.kubepods.(*).(*)..").should().beFreeOfCycles().check(OURS);
+    }
+
+    /** The plugin also runs on macOS and Windows. */
+    @Test
+    void thePluginReadsNoKernel() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.kubepods.plugin..")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(
+                        "io.kubepods.linux.kernel..",
+                        "io.kubepods.sampler..",
+                        "io.kubepods.agent",
+                        "io.kubepods.agent.metrics.."))
                 .check(OURS);
     }
 
@@ -169,7 +97,7 @@ class ArchitectureTest {
     void thePluginJudgesWithoutRequestsAndClocks() {
         noClasses()
                 .that()
-                .resideInAnyPackage("..plugin.answers", "..plugin.evidence", "..plugin.objects")
+                .resideInAnyPackage("..plugin.answers", "..plugin.check", "..plugin.objects")
                 .should()
                 .dependOnClassesThat(nameMatching(
                         "(io.kubepods|java.time).*\\.(Cluster|ObjectSource|Agents|Collector|InstantSource)"))

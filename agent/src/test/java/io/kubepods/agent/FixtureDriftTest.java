@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.support.Fixtures;
-import io.kubepods.audit.Audit;
-import io.kubepods.audit.Audit.Verdict;
-import io.kubepods.audit.EnforcedFile;
-import io.kubepods.node.NodeModel;
+import io.kubepods.measure.audit.Audit;
+import io.kubepods.measure.audit.Audit.Verdict;
+import io.kubepods.measure.audit.EnforcedFile;
+import io.kubepods.measure.node.NodeModel;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Path;

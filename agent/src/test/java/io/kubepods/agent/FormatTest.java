@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.agent.exposition.Format;
-import io.kubepods.agent.exposition.MetricSource;
-import io.kubepods.agent.kube.Wait;
+import io.kubepods.agent.kubernetes.kube.Wait;
 import io.kubepods.agent.metrics.CadvisorMetrics;
 import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.metrics.exposition.Format;
+import io.kubepods.agent.metrics.exposition.MetricSource;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Fixtures;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.support.SimulatedAgent;
-import io.kubepods.kubelet.PodSource;
+import io.kubepods.model.kubelet.PodSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;

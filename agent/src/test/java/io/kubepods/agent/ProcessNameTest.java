@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.kubepods.PlainNode;
-import io.kubepods.agent.kube.TestApiServer;
-import io.kubepods.agent.kube.Wait;
+import io.kubepods.agent.kubernetes.kube.TestApiServer;
+import io.kubepods.agent.kubernetes.kube.Wait;
 import io.kubepods.agent.support.ConfigBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;

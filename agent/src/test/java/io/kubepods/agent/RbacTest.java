@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.PlainNode;
 import io.kubepods.agent.cli.Config;
-import io.kubepods.agent.kube.ChartRules;
-import io.kubepods.agent.kube.TestApiServer;
-import io.kubepods.agent.kube.Wait;
-import io.kubepods.agent.pods.PodWatcher.KubeletAccess;
+import io.kubepods.agent.kubernetes.kube.ChartRules;
+import io.kubepods.agent.kubernetes.kube.TestApiServer;
+import io.kubepods.agent.kubernetes.kube.Wait;
+import io.kubepods.agent.kubernetes.pods.PodWatcher.KubeletAccess;
 import io.kubepods.agent.support.ConfigBuilder;
 import io.kubepods.agent.support.LocalHttp;
 import java.io.IOException;

@@ -3,10 +3,10 @@ package io.kubepods.agent;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
-import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.metrics.MetricGroup;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.support.BenchmarkNode;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Fixtures;

@@ -1,6 +1,5 @@
 package io.kubepods.diagnosis;
 
-import io.kubepods.audit.Finding;
 import io.kubepods.diagnosis.checks.AuditFinding;
 import io.kubepods.diagnosis.checks.Drift;
 import io.kubepods.diagnosis.checks.IoWait;
@@ -53,6 +52,7 @@ import io.kubepods.diagnosis.checks.storage.FillsNodeDisk;
 import io.kubepods.diagnosis.checks.storage.NodeDiskShort;
 import io.kubepods.diagnosis.checks.storage.StorageNearLimit;
 import io.kubepods.diagnosis.checks.storage.VolumeFull;
+import io.kubepods.measure.audit.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

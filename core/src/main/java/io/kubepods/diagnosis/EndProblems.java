@@ -1,14 +1,14 @@
 package io.kubepods.diagnosis;
 
 import io.kubepods.diagnosis.checks.ends.Ended;
-import io.kubepods.kubelet.ContainerExit;
-import io.kubepods.kubelet.Lifecycle.RestartPolicy;
-import io.kubepods.kubelet.Pod;
-import io.kubepods.node.Known;
-import io.kubepods.oom.OomIncident;
-import io.kubepods.termination.EndedContainer;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.measure.Known;
+import io.kubepods.model.kubelet.ContainerExit;
+import io.kubepods.model.kubelet.Lifecycle.RestartPolicy;
+import io.kubepods.model.kubelet.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;

@@ -1,13 +1,13 @@
 package io.kubepods.diagnosis;
 
-import io.kubepods.audit.Finding;
-import io.kubepods.kubelet.Pod;
-import io.kubepods.kubelet.PodSpec;
-import io.kubepods.kubelet.Unready;
-import io.kubepods.limits.SharedMemory;
-import io.kubepods.node.Measurements;
-import io.kubepods.storage.DiskSpace;
-import io.kubepods.termination.Termination;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.measure.audit.Finding;
+import io.kubepods.measure.limits.SharedMemory;
+import io.kubepods.measure.node.Measurements;
+import io.kubepods.measure.storage.DiskSpace;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.Unready;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package io.kubepods.diagnosis;
 
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 
-import io.kubepods.growth.Trend;
+import io.kubepods.measure.growth.Trend;
 
 /** The words for steady growth of memory, before a kill and after it. */
 public final class GrowthWords {

@@ -1,6 +1,6 @@
 package io.kubepods.diagnosis;
 
-import io.kubepods.kubelet.QuantityText;
+import io.kubepods.model.kubelet.QuantityText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.kubepods.diagnosis;
 
-import io.kubepods.termination.TerminationLog;
+import io.kubepods.ends.termination.TerminationLog;
 import java.time.Instant;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.kubepods.report;
 
-import io.kubepods.advice.Basis;
-import io.kubepods.advice.ResourceSetting;
-import io.kubepods.json.Code;
+import io.kubepods.measure.needs.Basis;
+import io.kubepods.measure.needs.ResourceSetting;
+import io.kubepods.model.Code;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

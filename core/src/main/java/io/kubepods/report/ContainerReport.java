@@ -1,13 +1,13 @@
 package io.kubepods.report;
 
-import io.kubepods.audit.EnforcedFile;
-import io.kubepods.audit.Finding;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.json.Code;
-import io.kubepods.node.Known;
-import io.kubepods.node.LimitUse;
-import io.kubepods.oom.OomCause;
-import io.kubepods.termination.TerminationCause;
+import io.kubepods.ends.oom.OomCause;
+import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.measure.Known;
+import io.kubepods.measure.LimitUse;
+import io.kubepods.measure.audit.EnforcedFile;
+import io.kubepods.measure.audit.Finding;
+import io.kubepods.model.Code;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

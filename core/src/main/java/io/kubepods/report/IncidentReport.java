@@ -1,10 +1,10 @@
 package io.kubepods.report;
 
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.fairness.Gap;
-import io.kubepods.json.Code;
-import io.kubepods.oom.OomCause;
-import io.kubepods.oom.OomIncident;
+import io.kubepods.ends.oom.OomCause;
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.model.Code;
+import io.kubepods.model.Gap;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

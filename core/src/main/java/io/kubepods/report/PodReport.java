@@ -1,14 +1,14 @@
 package io.kubepods.report;
 
-import io.kubepods.audit.Audit;
-import io.kubepods.audit.EnforcedFile;
-import io.kubepods.audit.Finding;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.history.Timeline;
-import io.kubepods.json.Code;
-import io.kubepods.kubelet.Resize;
-import io.kubepods.oom.OomCause;
+import io.kubepods.ends.oom.OomCause;
+import io.kubepods.measure.audit.Audit;
+import io.kubepods.measure.audit.EnforcedFile;
+import io.kubepods.measure.audit.Finding;
+import io.kubepods.measure.history.Timeline;
+import io.kubepods.model.Code;
+import io.kubepods.model.kubelet.Resize;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

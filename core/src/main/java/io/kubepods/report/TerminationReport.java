@@ -1,14 +1,14 @@
 package io.kubepods.report;
 
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.fairness.Gap;
-import io.kubepods.json.Code;
-import io.kubepods.kubelet.Lifecycle;
-import io.kubepods.oom.OomCause;
-import io.kubepods.termination.EndedContainer;
-import io.kubepods.termination.Shortage;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
+import io.kubepods.ends.oom.OomCause;
+import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.ends.termination.Shortage;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.model.Code;
+import io.kubepods.model.Gap;
+import io.kubepods.model.kubelet.Lifecycle;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.kubepods.sampler;
 
-import io.kubepods.cgroup.CgroupRoot;
-import io.kubepods.cgroup.CgroupTree;
-import io.kubepods.procfs.InitProcessReader;
+import io.kubepods.linux.cgroup.CgroupRoot;
+import io.kubepods.linux.cgroup.CgroupTree;
+import io.kubepods.linux.procfs.InitProcessReader;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

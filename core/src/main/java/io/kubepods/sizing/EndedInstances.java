@@ -1,11 +1,11 @@
 package io.kubepods.sizing;
 
-import io.kubepods.advice.Needs;
-import io.kubepods.fairness.FairShare;
-import io.kubepods.kubelet.ContainerExit;
-import io.kubepods.kubelet.Pod;
-import io.kubepods.kubelet.PodSource;
-import io.kubepods.usage.UsageObserver;
+import io.kubepods.measure.needs.Needs;
+import io.kubepods.measure.needs.UsageObserver;
+import io.kubepods.model.FairShare;
+import io.kubepods.model.kubelet.ContainerExit;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,18 +1,18 @@
 package io.kubepods.sizing;
 
-import static io.kubepods.kubelet.Quantities.ABSENT;
+import static io.kubepods.model.kubelet.Quantities.ABSENT;
 
-import io.kubepods.advice.Needs;
-import io.kubepods.advice.Resource;
-import io.kubepods.cgroup.MemoryEvents;
-import io.kubepods.cgroup.Value;
-import io.kubepods.kubelet.ContainerExit;
-import io.kubepods.kubelet.Pod;
-import io.kubepods.kubelet.PodSpec;
-import io.kubepods.node.ContainerState;
-import io.kubepods.node.NodeModel;
-import io.kubepods.oom.OomCause;
-import io.kubepods.oom.OomIncident;
+import io.kubepods.ends.oom.OomCause;
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.linux.cgroup.MemoryEvents;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.needs.Needs;
+import io.kubepods.measure.needs.Resource;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.model.kubelet.ContainerExit;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

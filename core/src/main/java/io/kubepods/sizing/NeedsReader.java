@@ -1,23 +1,23 @@
 package io.kubepods.sizing;
 
-import io.kubepods.advice.AdviceSettings;
-import io.kubepods.advice.Basis;
-import io.kubepods.advice.Needs;
-import io.kubepods.advice.Resource;
-import io.kubepods.cgroup.Cgroup;
-import io.kubepods.cgroup.CgroupFile;
-import io.kubepods.cgroup.CgroupReader;
-import io.kubepods.cgroup.CgroupSample;
-import io.kubepods.cgroup.MemoryStat;
-import io.kubepods.kubelet.Pod;
-import io.kubepods.kubelet.PodSpec;
-import io.kubepods.kubelet.Resources;
-import io.kubepods.node.ContainerState;
-import io.kubepods.procfs.AdaptiveRuntime;
-import io.kubepods.procfs.RuntimeFinder;
-import io.kubepods.runtime.RuntimeFacts;
-import io.kubepods.usage.MemoryObserver;
-import io.kubepods.usage.UsageObserver;
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.linux.cgroup.MemoryStat;
+import io.kubepods.linux.procfs.AdaptiveRuntime;
+import io.kubepods.linux.procfs.RuntimeFinder;
+import io.kubepods.measure.needs.AdviceSettings;
+import io.kubepods.measure.needs.Basis;
+import io.kubepods.measure.needs.MemoryObserver;
+import io.kubepods.measure.needs.Needs;
+import io.kubepods.measure.needs.Resource;
+import io.kubepods.measure.needs.UsageObserver;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.Resources;
+import io.kubepods.model.runtime.RuntimeFacts;
 import java.util.Objects;
 
 /** Finds the {@link Needs} of one instance of a container, with what only its processes and its pod's cgroup show. */

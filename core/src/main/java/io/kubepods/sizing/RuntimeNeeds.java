@@ -1,19 +1,19 @@
 package io.kubepods.sizing;
 
-import static io.kubepods.advice.Resource.CPU;
-import static io.kubepods.advice.Resource.MEMORY;
+import static io.kubepods.measure.needs.Resource.CPU;
+import static io.kubepods.measure.needs.Resource.MEMORY;
 
-import io.kubepods.advice.Basis;
-import io.kubepods.advice.Basis.Kind;
-import io.kubepods.advice.Needs;
-import io.kubepods.advice.Needs.Need;
-import io.kubepods.advice.Resource;
-import io.kubepods.kubelet.ContainerSpec;
-import io.kubepods.kubelet.Resources;
-import io.kubepods.node.ContainerState;
-import io.kubepods.runtime.Heap;
-import io.kubepods.runtime.RuntimeFacts;
-import io.kubepods.runtime.RuntimeState;
+import io.kubepods.measure.needs.Basis;
+import io.kubepods.measure.needs.Basis.Kind;
+import io.kubepods.measure.needs.Needs;
+import io.kubepods.measure.needs.Needs.Need;
+import io.kubepods.measure.needs.Resource;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.model.kubelet.ContainerSpec;
+import io.kubepods.model.kubelet.Resources;
+import io.kubepods.model.runtime.Heap;
+import io.kubepods.model.runtime.RuntimeFacts;
+import io.kubepods.model.runtime.RuntimeState;
 import org.jspecify.annotations.Nullable;
 
 /** Adds what a runtime needs beyond its measured use. */

@@ -1,7 +1,7 @@
 package io.kubepods.sizing;
 
-import io.kubepods.kubelet.Pod;
-import io.kubepods.kubelet.Workload;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.Workload;
 
 /** Equal for all replicas or runs of a workload. */
 record WorkloadId(String namespace, Workload workload) {

@@ -2,8 +2,8 @@ package io.kubepods.diagnosis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.kubelet.Pod;
-import io.kubepods.termination.Termination;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.model.kubelet.Pod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,12 +3,12 @@ package io.kubepods.diagnosis;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.cgroup.Value;
-import io.kubepods.kubelet.Pod;
-import io.kubepods.kubelet.PodResources;
-import io.kubepods.kubelet.PodText;
-import io.kubepods.kubelet.Workload;
-import io.kubepods.termination.Termination;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodResources;
+import io.kubepods.model.kubelet.PodText;
+import io.kubepods.model.kubelet.Workload;
 import java.lang.reflect.RecordComponent;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.kubepods.SimulatedNode;
-import io.kubepods.kernel.KernelFiles;
-import io.kubepods.kubelet.PodSource;
-import io.kubepods.node.ContainerState;
+import io.kubepods.linux.kernel.KernelFiles;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.model.kubelet.PodSource;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;

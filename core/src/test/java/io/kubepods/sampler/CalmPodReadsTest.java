@@ -7,7 +7,7 @@ import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.PlainNode;
-import io.kubepods.throttling.ThrottleWindow;
+import io.kubepods.measure.throttling.ThrottleWindow;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

@@ -3,11 +3,11 @@ package io.kubepods.sampler;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.kubepods.SimulatedNode;
-import io.kubepods.advice.AdviceSettings;
-import io.kubepods.kernel.Errno;
-import io.kubepods.kernel.KernelFiles;
-import io.kubepods.kubelet.PodSource;
-import io.kubepods.usage.UsageObserver;
+import io.kubepods.linux.kernel.Errno;
+import io.kubepods.linux.kernel.KernelFiles;
+import io.kubepods.measure.needs.AdviceSettings;
+import io.kubepods.measure.needs.UsageObserver;
+import io.kubepods.model.kubelet.PodSource;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

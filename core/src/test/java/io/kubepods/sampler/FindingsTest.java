@@ -6,11 +6,11 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.audit.Finding;
-import io.kubepods.kubelet.KubeletText;
-import io.kubepods.kubelet.PodText;
-import io.kubepods.kubelet.Quantities;
-import io.kubepods.node.ContainerState;
+import io.kubepods.measure.audit.Finding;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.model.kubelet.KubeletText;
+import io.kubepods.model.kubelet.PodText;
+import io.kubepods.model.kubelet.Quantities;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;

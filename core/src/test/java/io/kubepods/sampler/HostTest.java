@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
-import io.kubepods.cgroup.CgroupFile;
 import io.kubepods.diagnosis.ProblemLine;
+import io.kubepods.linux.cgroup.CgroupFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode.ProcessFiles;
-import io.kubepods.cgroup.CgroupFile;
-import io.kubepods.node.ContainerState;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.measure.node.ContainerState;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.kubepods.cgroup.CgroupFile;
-import io.kubepods.cgroup.CgroupSample;
-import io.kubepods.cgroup.MemoryEvents;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.linux.cgroup.MemoryEvents;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

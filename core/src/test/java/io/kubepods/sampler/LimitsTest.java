@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.kubepods.PlainNode;
-import io.kubepods.limits.Limits;
-import io.kubepods.node.ContainerState;
-import io.kubepods.node.Measurements;
+import io.kubepods.measure.limits.Limits;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.Measurements;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

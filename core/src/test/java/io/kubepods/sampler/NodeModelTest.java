@@ -11,12 +11,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.cgroup.Cgroup;
-import io.kubepods.cgroup.CgroupFile;
-import io.kubepods.cgroup.Value;
-import io.kubepods.node.ContainerState;
-import io.kubepods.node.NodeModel;
-import io.kubepods.node.PodState;
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.PodState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -9,12 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
-import io.kubepods.cgroup.Cgroup;
-import io.kubepods.cgroup.CgroupFile;
-import io.kubepods.cgroup.CpuStat;
-import io.kubepods.cgroup.Value;
-import io.kubepods.node.ContainerState;
-import io.kubepods.node.NodeModel;
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CpuStat;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeModel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,11 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
 import io.kubepods.SimulatedNode;
-import io.kubepods.kernel.Inotify;
-import io.kubepods.kernel.KernelFiles;
-import io.kubepods.kubelet.Pod;
-import io.kubepods.kubelet.PodSource;
-import io.kubepods.node.PodState;
+import io.kubepods.linux.kernel.Inotify;
+import io.kubepods.linux.kernel.KernelFiles;
+import io.kubepods.measure.node.PodState;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;

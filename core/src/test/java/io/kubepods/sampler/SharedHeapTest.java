@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
-import io.kubepods.kubelet.Pod;
+import io.kubepods.model.kubelet.Pod;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

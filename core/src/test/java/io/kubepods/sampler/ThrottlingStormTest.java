@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Seed;
-import io.kubepods.cgroup.Value;
-import io.kubepods.node.ContainerState;
-import io.kubepods.throttling.ThrottleWindow;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.throttling.ThrottleWindow;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;

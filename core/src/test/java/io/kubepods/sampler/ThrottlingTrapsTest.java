@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.cgroup.CpuStat;
-import io.kubepods.cgroup.Value;
-import io.kubepods.node.ContainerState;
-import io.kubepods.node.PodState;
-import io.kubepods.throttling.ThrottleWindow;
+import io.kubepods.linux.cgroup.CpuStat;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.PodState;
+import io.kubepods.measure.throttling.ThrottleWindow;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;

@@ -5,9 +5,9 @@ import static io.kubepods.PlainNode.podPath;
 
 import io.kubepods.PlainNode;
 import io.kubepods.SimulatedNode;
-import io.kubepods.kernel.KernelFiles;
-import io.kubepods.kubelet.PodSource;
-import io.kubepods.node.NodeModel;
+import io.kubepods.linux.kernel.KernelFiles;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.model.kubelet.PodSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -10,9 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.kubepods.PlainNode;
-import io.kubepods.kernel.PosixFiles;
-import io.kubepods.node.Measurements;
-import io.kubepods.node.Reclaim;
+import io.kubepods.linux.kernel.PosixFiles;
+import io.kubepods.measure.node.Measurements;
+import io.kubepods.measure.node.Reclaim;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

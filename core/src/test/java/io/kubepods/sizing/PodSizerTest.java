@@ -1,21 +1,21 @@
 package io.kubepods.sizing;
 
-import static io.kubepods.advice.Resource.CPU;
-import static io.kubepods.advice.Resource.MEMORY;
+import static io.kubepods.measure.needs.Resource.CPU;
+import static io.kubepods.measure.needs.Resource.MEMORY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.advice.Basis.Kind;
-import io.kubepods.advice.Needs;
-import io.kubepods.advice.Needs.Need;
-import io.kubepods.advice.Recommendation;
-import io.kubepods.advice.ResourceSetting;
-import io.kubepods.advice.SideEffect;
-import io.kubepods.kubelet.ContainerSpec;
-import io.kubepods.kubelet.PodSpec;
-import io.kubepods.kubelet.QosClass;
-import io.kubepods.kubelet.Quantities;
-import io.kubepods.kubelet.Resources;
-import io.kubepods.kubelet.Workload;
+import io.kubepods.measure.needs.Basis.Kind;
+import io.kubepods.measure.needs.Needs;
+import io.kubepods.measure.needs.Needs.Need;
+import io.kubepods.measure.needs.Recommendation;
+import io.kubepods.measure.needs.ResourceSetting;
+import io.kubepods.measure.needs.SideEffect;
+import io.kubepods.model.kubelet.ContainerSpec;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.QosClass;
+import io.kubepods.model.kubelet.Quantities;
+import io.kubepods.model.kubelet.Resources;
+import io.kubepods.model.kubelet.Workload;
 import java.util.List;
 import java.util.Set;
 import java.util.function.ToLongFunction;

@@ -1,12 +1,12 @@
 package io.kubepods;
 
-import io.kubepods.cgroup.HeapCapacity;
-import io.kubepods.kernel.Errno;
-import io.kubepods.kernel.KernelDirectories;
-import io.kubepods.kernel.KernelFiles;
-import io.kubepods.kernel.KernelLog;
-import io.kubepods.kernel.PosixFiles;
-import io.kubepods.kubelet.PodSource;
+import io.kubepods.linux.cgroup.HeapCapacity;
+import io.kubepods.linux.kernel.Errno;
+import io.kubepods.linux.kernel.KernelDirectories;
+import io.kubepods.linux.kernel.KernelFiles;
+import io.kubepods.linux.kernel.KernelLog;
+import io.kubepods.linux.kernel.PosixFiles;
+import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.sampler.NodeSampler;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -6,11 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.kubepods.PlainNode;
-import io.kubepods.agent.kube.Wait;
-import io.kubepods.agent.plugin.SimulatedCluster;
-import io.kubepods.agent.plugin.SimulatedCluster.Result;
+import io.kubepods.agent.kubernetes.kube.Wait;
+import io.kubepods.agent.state.StateFile;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.RunningJar;
+import io.kubepods.plugin.SimulatedCluster;
+import io.kubepods.plugin.SimulatedCluster.Result;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -40,7 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** This version with the jars of the released commits. {@code agent/lab/build-releases} builds them. */
 class ReleasesLiveTest {
-    private static final String PLUGIN = "io.kubepods.agent.plugin.Plugin";
+    private static final String PLUGIN = "io.kubepods.plugin.Plugin";
     private static final String WITH_PLUGIN = "493012cb";
     private static final List<String> FORMATS = List.of("text", "wide", "json", "yaml");
 

@@ -1,6 +1,6 @@
 package io.kubepods.agent.cli;
 
-import io.kubepods.advice.AdviceSettings;
+import io.kubepods.measure.needs.AdviceSettings;
 import java.util.Map;
 import picocli.CommandLine.Option;
 

@@ -1,10 +1,10 @@
 package io.kubepods.agent.cli;
 
 import io.kubepods.agent.demo.DemoNode;
-import io.kubepods.agent.http.ListenAddress;
-import io.kubepods.agent.kube.ApiServer;
+import io.kubepods.agent.kubernetes.kube.ApiServer;
+import io.kubepods.agent.kubernetes.pods.PodWatcher.KubeletAccess;
 import io.kubepods.agent.metrics.MetricSettings;
-import io.kubepods.agent.pods.PodWatcher.KubeletAccess;
+import io.kubepods.agent.server.http.ListenAddress;
 import io.kubepods.agent.view.Routes;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package io.kubepods.agent.cli;
 
-import io.kubepods.agent.http.ListenAddress;
-import io.kubepods.agent.kube.ApiServer;
-import io.kubepods.agent.kube.ErrorMessages;
+import io.kubepods.agent.kubernetes.kube.ApiServer;
+import io.kubepods.agent.kubernetes.kube.ErrorMessages;
+import io.kubepods.agent.kubernetes.pods.PodWatcher.KubeletAccess;
 import io.kubepods.agent.logging.Logging;
 import io.kubepods.agent.metrics.MetricGroup;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.Profile;
-import io.kubepods.agent.pods.PodWatcher.KubeletAccess;
+import io.kubepods.agent.server.http.ListenAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

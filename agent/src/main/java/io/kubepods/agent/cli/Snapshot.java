@@ -1,7 +1,7 @@
 package io.kubepods.agent.cli;
 
-import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,7 +1,7 @@
 package io.kubepods.agent.cli;
 
 import io.kubepods.agent.view.TopText;
-import io.kubepods.kernel.TerminalSize;
+import io.kubepods.linux.kernel.TerminalSize;
 import io.kubepods.report.NodeReport;
 import io.kubepods.sampler.NodeSampler;
 import java.io.PrintStream;

@@ -1,7 +1,7 @@
 package io.kubepods.agent.client;
 
 import io.kubepods.agent.client.HttpExchange.Reply;
-import io.kubepods.agent.http.ListenAddress;
+import io.kubepods.agent.server.http.ListenAddress;
 import io.kubepods.agent.view.ReportJson;
 import java.io.EOFException;
 import java.io.IOException;

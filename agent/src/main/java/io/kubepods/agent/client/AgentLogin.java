@@ -2,9 +2,9 @@ package io.kubepods.agent.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kubepods.agent.kube.ClientTls;
-import io.kubepods.agent.kube.ErrorMessages;
-import io.kubepods.agent.kube.TextFile;
+import io.kubepods.agent.kubernetes.kube.ClientTls;
+import io.kubepods.agent.kubernetes.kube.ErrorMessages;
+import io.kubepods.agent.kubernetes.kube.TextFile;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.kubepods.agent.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kubepods.agent.kube.ErrorMessages;
+import io.kubepods.agent.kubernetes.kube.ErrorMessages;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;

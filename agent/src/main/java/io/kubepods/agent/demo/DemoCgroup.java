@@ -2,10 +2,10 @@ package io.kubepods.agent.demo;
 
 import static java.util.stream.Collectors.joining;
 
-import io.kubepods.kubelet.Cpu;
-import io.kubepods.kubelet.Cpu.WeightFormula;
-import io.kubepods.kubelet.Memory;
-import io.kubepods.kubelet.Quantities;
+import io.kubepods.model.kubelet.Cpu;
+import io.kubepods.model.kubelet.Cpu.WeightFormula;
+import io.kubepods.model.kubelet.Memory;
+import io.kubepods.model.kubelet.Quantities;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.kubepods.agent.demo;
 
 import io.kubepods.agent.demo.DemoPodSpec.Workload;
-import io.kubepods.kubelet.Cpu;
-import io.kubepods.kubelet.Memory;
-import io.kubepods.kubelet.Quantities;
+import io.kubepods.model.kubelet.Cpu;
+import io.kubepods.model.kubelet.Memory;
+import io.kubepods.model.kubelet.Quantities;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

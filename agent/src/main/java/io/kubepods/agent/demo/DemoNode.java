@@ -1,10 +1,10 @@
 package io.kubepods.agent.demo;
 
-import io.kubepods.kubelet.Cpu;
-import io.kubepods.kubelet.Cpu.WeightFormula;
-import io.kubepods.kubelet.PodResources;
-import io.kubepods.kubelet.QosClass;
-import io.kubepods.kubelet.Quantities;
+import io.kubepods.model.kubelet.Cpu;
+import io.kubepods.model.kubelet.Cpu.WeightFormula;
+import io.kubepods.model.kubelet.PodResources;
+import io.kubepods.model.kubelet.QosClass;
+import io.kubepods.model.kubelet.Quantities;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.DirectoryNotEmptyException;

@@ -2,10 +2,10 @@ package io.kubepods.agent.demo;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.kubepods.kubelet.Cpu.WeightFormula;
-import io.kubepods.kubelet.OomScoreAdj;
-import io.kubepods.kubelet.PodResources;
-import io.kubepods.kubelet.PodSpec;
+import io.kubepods.model.kubelet.Cpu.WeightFormula;
+import io.kubepods.model.kubelet.OomScoreAdj;
+import io.kubepods.model.kubelet.PodResources;
+import io.kubepods.model.kubelet.PodSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.kubepods.agent.demo;
 
 import static java.util.stream.Collectors.joining;
 
-import io.kubepods.kubelet.PodPriority;
-import io.kubepods.kubelet.QosClass;
-import io.kubepods.kubelet.QuantityText;
-import io.kubepods.kubelet.ResourceAmounts;
-import io.kubepods.kubelet.Resources;
+import io.kubepods.model.kubelet.PodPriority;
+import io.kubepods.model.kubelet.QosClass;
+import io.kubepods.model.kubelet.QuantityText;
+import io.kubepods.model.kubelet.ResourceAmounts;
+import io.kubepods.model.kubelet.Resources;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;

@@ -2,11 +2,11 @@ package io.kubepods.agent.demo;
 
 import static java.lang.Integer.parseInt;
 
-import io.kubepods.kubelet.ContainerSpec;
-import io.kubepods.kubelet.PodPriority;
-import io.kubepods.kubelet.PodSpec;
-import io.kubepods.kubelet.ResourceAmounts;
-import io.kubepods.kubelet.Resources;
+import io.kubepods.model.kubelet.ContainerSpec;
+import io.kubepods.model.kubelet.PodPriority;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.ResourceAmounts;
+import io.kubepods.model.kubelet.Resources;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,19 +1,19 @@
 package io.kubepods.agent.metrics;
 
-import static io.kubepods.advice.Resource.CPU;
-import static io.kubepods.advice.Resource.MEMORY;
+import static io.kubepods.measure.needs.Resource.CPU;
+import static io.kubepods.measure.needs.Resource.MEMORY;
 
-import io.kubepods.advice.Basis.Kind;
-import io.kubepods.advice.PodRecommendation;
-import io.kubepods.advice.Recommendation;
-import io.kubepods.advice.Resource;
-import io.kubepods.advice.ResourceSetting;
-import io.kubepods.agent.exposition.Families;
-import io.kubepods.agent.exposition.Family;
-import io.kubepods.agent.exposition.MetricUnits;
-import io.kubepods.agent.exposition.Scrape;
-import io.kubepods.agent.exposition.Table;
-import io.kubepods.kubelet.Quantities;
+import io.kubepods.agent.metrics.exposition.Families;
+import io.kubepods.agent.metrics.exposition.Family;
+import io.kubepods.agent.metrics.exposition.MetricUnits;
+import io.kubepods.agent.metrics.exposition.Scrape;
+import io.kubepods.agent.metrics.exposition.Table;
+import io.kubepods.measure.needs.Basis.Kind;
+import io.kubepods.measure.needs.PodRecommendation;
+import io.kubepods.measure.needs.Recommendation;
+import io.kubepods.measure.needs.Resource;
+import io.kubepods.measure.needs.ResourceSetting;
+import io.kubepods.model.kubelet.Quantities;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.EnumSet;
 import java.util.List;

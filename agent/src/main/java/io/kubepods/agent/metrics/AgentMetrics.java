@@ -1,13 +1,13 @@
 package io.kubepods.agent.metrics;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.kubepods.agent.exposition.Families;
-import io.kubepods.agent.exposition.Family;
-import io.kubepods.agent.exposition.MetricSource;
-import io.kubepods.agent.exposition.Scrape;
-import io.kubepods.cgroup.CgroupFile;
-import io.kubepods.kernel.ErrorCounts;
-import io.kubepods.kernel.ErrorCounts.Kind;
+import io.kubepods.agent.metrics.exposition.Families;
+import io.kubepods.agent.metrics.exposition.Family;
+import io.kubepods.agent.metrics.exposition.MetricSource;
+import io.kubepods.agent.metrics.exposition.Scrape;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.kernel.ErrorCounts;
+import io.kubepods.linux.kernel.ErrorCounts.Kind;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.sampler.Status;
 import io.micrometer.core.instrument.FunctionCounter;

@@ -1,6 +1,6 @@
 package io.kubepods.agent.metrics;
 
-import io.kubepods.agent.exposition.Family;
+import io.kubepods.agent.metrics.exposition.Family;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Stream;

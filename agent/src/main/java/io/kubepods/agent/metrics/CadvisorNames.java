@@ -1,7 +1,7 @@
 package io.kubepods.agent.metrics;
 
-import io.kubepods.kubelet.Pod;
-import io.kubepods.node.PodState;
+import io.kubepods.measure.node.PodState;
+import io.kubepods.model.kubelet.Pod;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -1,15 +1,15 @@
 package io.kubepods.agent.metrics;
 
-import io.kubepods.agent.exposition.MetricUnits;
-import io.kubepods.cgroup.Cgroup;
-import io.kubepods.cgroup.CgroupFile;
-import io.kubepods.cgroup.CgroupSample;
-import io.kubepods.cgroup.CpuMax;
-import io.kubepods.cgroup.CpuStat;
-import io.kubepods.kubelet.Pod;
-import io.kubepods.node.ContainerState;
-import io.kubepods.node.NodeState;
-import io.kubepods.node.PodState;
+import io.kubepods.agent.metrics.exposition.MetricUnits;
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.linux.cgroup.CpuMax;
+import io.kubepods.linux.cgroup.CpuStat;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeState;
+import io.kubepods.measure.node.PodState;
+import io.kubepods.model.kubelet.Pod;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.time.Instant;
 import java.util.Objects;

@@ -1,11 +1,11 @@
 package io.kubepods.agent.metrics;
 
-import io.kubepods.agent.exposition.EncodedLabels;
-import io.kubepods.agent.exposition.Families;
-import io.kubepods.agent.exposition.Family;
-import io.kubepods.agent.exposition.MetricUnits;
-import io.kubepods.cgroup.CgroupName;
-import io.kubepods.cgroup.IoStat;
+import io.kubepods.agent.metrics.exposition.EncodedLabels;
+import io.kubepods.agent.metrics.exposition.Families;
+import io.kubepods.agent.metrics.exposition.Family;
+import io.kubepods.agent.metrics.exposition.MetricUnits;
+import io.kubepods.linux.cgroup.CgroupName;
+import io.kubepods.linux.cgroup.IoStat;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.Arrays;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.kubepods.agent.metrics;
 
-import io.kubepods.advice.AdviceSettings;
-import io.kubepods.agent.exposition.Family;
-import io.kubepods.agent.exposition.Table;
+import io.kubepods.agent.metrics.exposition.Family;
+import io.kubepods.agent.metrics.exposition.Table;
+import io.kubepods.measure.needs.AdviceSettings;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.List;
 import java.util.Map;

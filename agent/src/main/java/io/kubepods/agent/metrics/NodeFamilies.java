@@ -1,9 +1,9 @@
 package io.kubepods.agent.metrics;
 
-import io.kubepods.agent.exposition.Families;
-import io.kubepods.agent.exposition.Family;
-import io.kubepods.agent.exposition.MetricUnits;
-import io.kubepods.node.NodeState;
+import io.kubepods.agent.metrics.exposition.Families;
+import io.kubepods.agent.metrics.exposition.Family;
+import io.kubepods.agent.metrics.exposition.MetricUnits;
+import io.kubepods.measure.node.NodeState;
 import java.util.List;
 
 /**

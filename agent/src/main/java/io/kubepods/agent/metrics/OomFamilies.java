@@ -1,11 +1,11 @@
 package io.kubepods.agent.metrics;
 
-import io.kubepods.agent.exposition.Families;
-import io.kubepods.agent.exposition.Family;
-import io.kubepods.agent.exposition.MetricUnits;
-import io.kubepods.oom.OomCause;
-import io.kubepods.oom.OomSeries;
-import io.kubepods.oom.OomTotals;
+import io.kubepods.agent.metrics.exposition.Families;
+import io.kubepods.agent.metrics.exposition.Family;
+import io.kubepods.agent.metrics.exposition.MetricUnits;
+import io.kubepods.ends.oom.OomCause;
+import io.kubepods.ends.oom.OomSeries;
+import io.kubepods.ends.oom.OomTotals;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
 package io.kubepods.agent.metrics;
 
-import io.kubepods.agent.exposition.Families;
-import io.kubepods.agent.exposition.Family;
+import io.kubepods.agent.metrics.exposition.Families;
+import io.kubepods.agent.metrics.exposition.Family;
 import io.kubepods.report.OngoingProblem;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.kubepods.agent.metrics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kubepods.agent.exposition.Family;
+import io.kubepods.agent.metrics.exposition.Family;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,9 +1,9 @@
 package io.kubepods.agent.metrics;
 
-import io.kubepods.agent.exposition.Family;
-import io.kubepods.audit.EnforcedFile;
-import io.kubepods.cgroup.CgroupFile;
-import io.kubepods.node.SliceState;
+import io.kubepods.agent.metrics.exposition.Family;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.measure.audit.EnforcedFile;
+import io.kubepods.measure.node.SliceState;
 import java.util.EnumSet;
 import java.util.List;
 

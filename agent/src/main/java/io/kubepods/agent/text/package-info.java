@@ -1,4 +1,4 @@
-/** Makes text from pods, processes and servers safe to show to people. */
+/** Small formats of text that several packages need. */
 @NullMarked
 package io.kubepods.agent.text;
 

@@ -1,10 +1,10 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.advice.Basis;
-import io.kubepods.advice.ResourceSetting.Change;
 import io.kubepods.agent.text.SafeText;
 import io.kubepods.diagnosis.HumanUnits;
-import io.kubepods.json.Code;
+import io.kubepods.measure.needs.Basis;
+import io.kubepods.measure.needs.ResourceSetting.Change;
+import io.kubepods.model.Code;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.AdviceReport.Container;
 import io.kubepods.report.AdviceReport.Setting;

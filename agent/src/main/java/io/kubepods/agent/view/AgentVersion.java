@@ -1,6 +1,6 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.json.Code;
+import io.kubepods.model.Code;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;

@@ -1,7 +1,7 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.audit.Audit;
-import io.kubepods.audit.EnforcedFile;
+import io.kubepods.measure.audit.Audit;
+import io.kubepods.measure.audit.EnforcedFile;
 import io.kubepods.report.PodReport;
 
 /** Describes the comparison of a file with the spec. */

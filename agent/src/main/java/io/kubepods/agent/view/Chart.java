@@ -1,11 +1,11 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.history.Series;
-import io.kubepods.history.Timeline;
-import io.kubepods.kubelet.QuantityText;
+import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.measure.history.Series;
+import io.kubepods.measure.history.Timeline;
+import io.kubepods.model.kubelet.QuantityText;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
-import io.kubepods.termination.TerminationCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import gg.jte.html.HtmlInterceptor;
 import gg.jte.html.HtmlTemplateOutput;
 import gg.jte.html.OwaspHtmlTemplateOutput;
 import gg.jte.output.WriterOutput;
-import io.kubepods.agent.http.Response;
+import io.kubepods.agent.server.http.Response;
 import io.kubepods.agent.text.SafeText;
 import io.kubepods.report.PodName;
 import java.io.BufferedWriter;

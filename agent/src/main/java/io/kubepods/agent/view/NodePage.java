@@ -1,8 +1,8 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.agent.http.Response;
+import io.kubepods.agent.server.http.Response;
 import io.kubepods.diagnosis.HumanUnits;
-import io.kubepods.fairness.FairShare;
+import io.kubepods.model.FairShare;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.TerminationReport;

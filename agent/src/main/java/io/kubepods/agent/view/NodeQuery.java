@@ -1,6 +1,6 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.agent.http.Request;
+import io.kubepods.agent.server.http.Request;
 import io.kubepods.report.ContainerOrder;
 import io.kubepods.report.ContainerReport;
 import java.util.List;

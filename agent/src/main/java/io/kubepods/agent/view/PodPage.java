@@ -1,6 +1,6 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.agent.http.Response;
+import io.kubepods.agent.server.http.Response;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;

@@ -1,15 +1,15 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.kubelet.Pod;
-import io.kubepods.node.ContainerState;
-import io.kubepods.node.NodeModel;
-import io.kubepods.node.PodState;
-import io.kubepods.oom.OomHistory;
+import io.kubepods.ends.oom.OomHistory;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.Terminations;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.PodState;
+import io.kubepods.model.kubelet.Pod;
 import io.kubepods.report.PodReport;
-import io.kubepods.reporter.PodReporter;
+import io.kubepods.report.reporter.PodReporter;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.Terminations;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;

@@ -4,7 +4,7 @@ import io.kubepods.agent.text.SafeText;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
-import io.kubepods.history.Timeline;
+import io.kubepods.measure.history.Timeline;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

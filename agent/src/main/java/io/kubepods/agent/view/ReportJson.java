@@ -1,6 +1,6 @@
 package io.kubepods.agent.view;
 
-import static io.kubepods.agent.kube.KubernetesJson.text;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
@@ -9,7 +9,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.kubepods.agent.text.SafeText;
-import io.kubepods.json.Code;
+import io.kubepods.model.Code;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;

@@ -1,14 +1,14 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.audit.Audit;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.json.Code;
-import io.kubepods.oom.OomCause;
+import io.kubepods.ends.oom.OomCause;
+import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.measure.audit.Audit;
+import io.kubepods.model.Code;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
-import io.kubepods.termination.TerminationCause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,12 +1,12 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.agent.http.Request;
-import io.kubepods.agent.http.Response;
-import io.kubepods.agent.http.Route;
+import io.kubepods.agent.server.http.Request;
+import io.kubepods.agent.server.http.Response;
+import io.kubepods.agent.server.http.Route;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
-import io.kubepods.reporter.IncidentReporter;
+import io.kubepods.report.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.sampler.Status;
 import java.io.IOException;

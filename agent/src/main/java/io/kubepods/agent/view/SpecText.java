@@ -1,7 +1,7 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.audit.Audit;
-import io.kubepods.kubelet.Resize;
+import io.kubepods.measure.audit.Audit;
+import io.kubepods.model.kubelet.Resize;
 import io.kubepods.report.PodReport;
 import java.util.ArrayList;
 import java.util.Comparator;

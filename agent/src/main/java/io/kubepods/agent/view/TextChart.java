@@ -2,8 +2,8 @@ package io.kubepods.agent.view;
 
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.history.Series;
-import io.kubepods.history.Timeline;
+import io.kubepods.measure.history.Series;
+import io.kubepods.measure.history.Timeline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;

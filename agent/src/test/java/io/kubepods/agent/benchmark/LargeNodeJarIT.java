@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.agent.exposition.Format;
+import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.support.BenchmarkNode;
 import io.kubepods.agent.support.RunningJar;
 import io.prometheus.metrics.expositionformats.generated.Metrics;

@@ -3,7 +3,7 @@ package io.kubepods.agent.benchmark;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.agent.exposition.Format;
+import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.support.ProtobufExposition;
 import io.kubepods.agent.support.RunningJar;
 import java.io.ByteArrayInputStream;

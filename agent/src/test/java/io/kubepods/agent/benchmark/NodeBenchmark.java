@@ -1,7 +1,7 @@
 package io.kubepods.agent.benchmark;
 
-import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.metrics.MetricGroup;
+import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.support.BenchmarkNode;
 import io.kubepods.agent.support.RunningJar;
 import java.io.IOException;

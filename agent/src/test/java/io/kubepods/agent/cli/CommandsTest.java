@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.advice.AdviceSettings;
 import io.kubepods.agent.Main;
-import io.kubepods.agent.kube.KubeconfigFile;
+import io.kubepods.agent.kubernetes.kube.KubeconfigFile;
 import io.kubepods.agent.metrics.MetricGroup;
 import io.kubepods.agent.support.Fixtures;
+import io.kubepods.measure.needs.AdviceSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

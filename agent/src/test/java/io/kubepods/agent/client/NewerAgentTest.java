@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.client.HttpExchange.Reply;
-import io.kubepods.agent.plugin.SimulatedCluster;
 import io.kubepods.agent.view.AdviceText;
 import io.kubepods.agent.view.AgentVersion.Ability;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.ReportJson;
+import io.kubepods.plugin.SimulatedCluster;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.PodReport;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kubepods.agent.Agent;
 import io.kubepods.agent.cli.Config;
-import io.kubepods.agent.exposition.Family;
-import io.kubepods.agent.kube.Wait;
+import io.kubepods.agent.kubernetes.kube.Wait;
 import io.kubepods.agent.metrics.AllFamilies;
 import io.kubepods.agent.metrics.MetricSettings;
+import io.kubepods.agent.metrics.exposition.Family;
 import io.kubepods.agent.support.ConfigBuilder;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Fixtures;

@@ -1,7 +1,7 @@
 package io.kubepods.agent.contract;
 
 import io.kubepods.agent.view.ReportJson;
-import io.kubepods.json.Code;
+import io.kubepods.model.Code;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;

@@ -5,7 +5,7 @@ import static io.kubepods.PlainNode.podPath;
 
 import io.kubepods.PlainNode;
 import io.kubepods.agent.Agent;
-import io.kubepods.agent.kube.TestApiServer;
+import io.kubepods.agent.kubernetes.kube.TestApiServer;
 import io.kubepods.agent.support.ConfigBuilder;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.Main;
 import io.kubepods.agent.cli.Commands;
-import io.kubepods.agent.plugin.Plugin;
+import io.kubepods.plugin.Plugin;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,13 +1,13 @@
 package io.kubepods.agent.contract;
 
 import io.kubepods.agent.Agent;
-import io.kubepods.agent.plugin.SimulatedCluster;
-import io.kubepods.agent.plugin.SimulatedCluster.Result;
-import io.kubepods.agent.plugin.answers.Explanation;
-import io.kubepods.agent.plugin.answers.Incidents;
-import io.kubepods.agent.plugin.answers.TopReport;
-import io.kubepods.agent.plugin.workloads.WorkloadAdvice;
 import io.kubepods.agent.support.Fixtures;
+import io.kubepods.plugin.SimulatedCluster;
+import io.kubepods.plugin.SimulatedCluster.Result;
+import io.kubepods.plugin.advise.WorkloadAdvice;
+import io.kubepods.plugin.answers.Explanation;
+import io.kubepods.plugin.answers.Incidents;
+import io.kubepods.plugin.answers.TopReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.kubepods.agent.contract;
 
 import io.kubepods.GoldenFile;
-import io.kubepods.agent.plugin.evidence.PluginCatalogue;
 import io.kubepods.diagnosis.Catalogue;
 import io.kubepods.diagnosis.Check;
+import io.kubepods.plugin.check.PluginCatalogue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

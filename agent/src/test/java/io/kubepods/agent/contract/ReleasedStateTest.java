@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.PlainNode;
 import io.kubepods.agent.Agent;
-import io.kubepods.agent.StateFile;
+import io.kubepods.agent.state.StateFile;
 import io.kubepods.agent.support.ConfigBuilder;
 import io.kubepods.agent.support.Exposition;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.kubepods.agent.contract;
 
 import io.kubepods.agent.Agent;
-import io.kubepods.agent.exposition.Family;
-import io.kubepods.agent.kube.Wait;
+import io.kubepods.agent.kubernetes.kube.Wait;
 import io.kubepods.agent.metrics.AllFamilies;
+import io.kubepods.agent.metrics.exposition.Family;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.LocalHttp;

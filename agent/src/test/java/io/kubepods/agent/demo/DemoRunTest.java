@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -19,7 +19,7 @@ class LayoutTest {
     }
 
     private static LoggingEvent event(String message, @Nullable Throwable thrown) {
-        Logger logger = new LoggerContext().getLogger("io.kubepods.kernel.ErrorCounts");
+        Logger logger = new LoggerContext().getLogger("io.kubepods.linux.kernel.ErrorCounts");
         LoggingEvent event = new LoggingEvent("", logger, Level.WARN, message, thrown, null);
         event.setInstant(Instant.parse("2026-11-30T21:00:00Z"));
         return event;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.SimulatedNode;
-import io.kubepods.agent.pods.ApiPods;
+import io.kubepods.agent.kubernetes.pods.ApiPods;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
-import io.kubepods.kubelet.Pod;
-import io.kubepods.kubelet.PodSource;
-import io.kubepods.oom.OomState;
+import io.kubepods.ends.oom.OomState;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Files;

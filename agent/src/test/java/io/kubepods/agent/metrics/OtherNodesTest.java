@@ -10,11 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
 import io.kubepods.SimulatedNode;
-import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.agent.kubernetes.pods.PodsFile;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Fixtures;
-import io.kubepods.cgroup.CgroupName;
+import io.kubepods.linux.cgroup.CgroupName;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,15 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.Node;
-import io.kubepods.agent.exposition.Family;
-import io.kubepods.agent.exposition.Format;
+import io.kubepods.agent.metrics.exposition.Family;
+import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.support.BenchmarkNode;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.ServedCounters;
-import io.kubepods.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Files;

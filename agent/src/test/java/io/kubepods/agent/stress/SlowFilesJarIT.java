@@ -4,7 +4,7 @@ import static io.kubepods.PlainNode.containerPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.PlainNode;
-import io.kubepods.agent.kube.Wait;
+import io.kubepods.agent.kubernetes.kube.Wait;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.RunningJar;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.kubepods.agent.support;
 
 import io.kubepods.agent.cli.Config;
-import io.kubepods.agent.http.ListenAddress;
-import io.kubepods.agent.kube.TestApiServer;
+import io.kubepods.agent.kubernetes.kube.TestApiServer;
+import io.kubepods.agent.kubernetes.pods.PodWatcher.KubeletAccess;
 import io.kubepods.agent.metrics.MetricSettings;
-import io.kubepods.agent.pods.PodWatcher.KubeletAccess;
+import io.kubepods.agent.server.http.ListenAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

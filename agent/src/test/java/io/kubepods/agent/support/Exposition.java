@@ -2,8 +2,8 @@ package io.kubepods.agent.support;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kubepods.agent.exposition.Format;
-import io.kubepods.agent.exposition.MetricSource;
+import io.kubepods.agent.metrics.exposition.Format;
+import io.kubepods.agent.metrics.exposition.MetricSource;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;

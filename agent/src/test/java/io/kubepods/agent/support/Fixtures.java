@@ -5,7 +5,7 @@ import io.kubepods.NodeArchive;
 import io.kubepods.PlainNode;
 import io.kubepods.Repository;
 import io.kubepods.agent.cli.Config;
-import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.agent.kubernetes.pods.PodsFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

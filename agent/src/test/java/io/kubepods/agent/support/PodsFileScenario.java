@@ -3,7 +3,7 @@ package io.kubepods.agent.support;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.SimulatedNode;
-import io.kubepods.agent.pods.PodsFile;
+import io.kubepods.agent.kubernetes.pods.PodsFile;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.kubepods.agent.support;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kubepods.agent.exposition.Format;
-import io.kubepods.agent.exposition.MetricSource;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.Profile;
+import io.kubepods.agent.metrics.exposition.Format;
+import io.kubepods.agent.metrics.exposition.MetricSource;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.sampler.NodeSampler;
 import java.io.ByteArrayOutputStream;

@@ -2,10 +2,10 @@ package io.kubepods.agent.support;
 
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.NodeMonitor;
-import io.kubepods.agent.StateFile;
-import io.kubepods.agent.pods.PodEvents.PodEvent;
+import io.kubepods.agent.kubernetes.pods.PodEvents.PodEvent;
+import io.kubepods.agent.state.StateFile;
+import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.storage.DiskSpace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.kubepods.agent.termination;
 
 import io.kubepods.SimulatedNode;
-import io.kubepods.agent.pods.ApiPods;
+import io.kubepods.agent.kubernetes.pods.ApiPods;
 import io.kubepods.agent.support.SimulatedAgent;
+import io.kubepods.ends.termination.TerminationLog;
+import io.kubepods.ends.termination.Terminations;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.termination.TerminationLog;
-import io.kubepods.termination.Terminations;
 import java.nio.file.Path;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;

@@ -3,7 +3,7 @@ package io.kubepods.agent.termination;
 import static io.kubepods.PlainNode.podPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.kubelet.Lifecycle;
+import io.kubepods.model.kubelet.Lifecycle;
 import java.time.Instant;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

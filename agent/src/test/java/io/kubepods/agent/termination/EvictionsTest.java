@@ -9,7 +9,7 @@ import io.kubepods.PlainNode;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.PodSearch;
 import io.kubepods.agent.view.ProblemText;
-import io.kubepods.kubelet.Pod;
+import io.kubepods.model.kubelet.Pod;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.stream.Stream;

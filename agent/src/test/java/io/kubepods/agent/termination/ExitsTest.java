@@ -11,7 +11,7 @@ import io.kubepods.agent.view.PodSearch;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.termination.Termination;
+import io.kubepods.ends.termination.Termination;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.agent.view.PodSearch;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationLog;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.TerminationLog;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;

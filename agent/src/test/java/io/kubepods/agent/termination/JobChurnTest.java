@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.LiveHeap;
-import io.kubepods.termination.TerminationLog;
+import io.kubepods.ends.termination.TerminationLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.stream.IntStream;

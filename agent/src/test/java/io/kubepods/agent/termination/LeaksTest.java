@@ -13,7 +13,7 @@ import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.PodSearch;
-import io.kubepods.growth.FloorHistories;
+import io.kubepods.measure.growth.FloorHistories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.stream.Collectors;

@@ -2,7 +2,7 @@ package io.kubepods.agent.termination;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.kubelet.Lifecycle;
+import io.kubepods.model.kubelet.Lifecycle;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
-import io.kubepods.agent.pods.ApiPods;
+import io.kubepods.agent.kubernetes.pods.ApiPods;
 import io.kubepods.agent.support.ServedCounters;
-import io.kubepods.reporter.ProblemTracker;
+import io.kubepods.report.reporter.ProblemTracker;
 import java.io.IOException;
 import java.util.List;
 import java.util.TreeMap;

@@ -3,7 +3,7 @@ package io.kubepods.agent.termination;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.kubepods.kubelet.ContainerExit;
+import io.kubepods.model.kubelet.ContainerExit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -6,10 +6,10 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 
 import io.kubepods.PlainNode;
-import io.kubepods.agent.pods.ApiPods;
-import io.kubepods.kubelet.Pod;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCount;
+import io.kubepods.agent.kubernetes.pods.ApiPods;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.TerminationCount;
+import io.kubepods.model.kubelet.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

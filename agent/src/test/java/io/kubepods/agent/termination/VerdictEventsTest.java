@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
-import io.kubepods.agent.pods.ApiPods;
-import io.kubepods.agent.pods.PodEvents.PodEvent;
-import io.kubepods.growth.FloorHistories;
+import io.kubepods.agent.kubernetes.pods.ApiPods;
+import io.kubepods.agent.kubernetes.pods.PodEvents.PodEvent;
+import io.kubepods.measure.growth.FloorHistories;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
 import io.kubepods.Seed;
-import io.kubepods.advice.AdviceSettings;
 import io.kubepods.agent.contract.Contract;
 import io.kubepods.agent.contract.JsonFields;
 import io.kubepods.agent.support.PodsFileScenario;
+import io.kubepods.measure.needs.AdviceSettings;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.PodReport;
 import java.io.IOException;

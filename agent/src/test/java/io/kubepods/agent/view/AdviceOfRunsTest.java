@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kubepods.PlainNode;
 import io.kubepods.agent.support.PodsFileScenario;
-import io.kubepods.termination.Terminations;
+import io.kubepods.ends.termination.Terminations;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

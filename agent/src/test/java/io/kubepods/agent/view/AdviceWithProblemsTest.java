@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
-import io.kubepods.advice.Basis;
-import io.kubepods.advice.Basis.Kind;
 import io.kubepods.agent.support.PodsFileScenario;
+import io.kubepods.measure.needs.Basis;
+import io.kubepods.measure.needs.Basis.Kind;
 import io.kubepods.report.AdviceReport;
-import io.kubepods.reporter.AdviceSentences;
+import io.kubepods.report.reporter.AdviceSentences;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;

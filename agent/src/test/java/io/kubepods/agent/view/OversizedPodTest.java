@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.support.PodsFileScenario;
-import io.kubepods.audit.EnforcedFile;
+import io.kubepods.measure.audit.EnforcedFile;
 import io.kubepods.report.PodReport;
 import java.io.IOException;
 import java.util.List;

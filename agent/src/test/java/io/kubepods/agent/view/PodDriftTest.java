@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.SimulatedNode;
-import io.kubepods.agent.http.Request;
+import io.kubepods.agent.server.http.Request;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.TerminationReport;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.history.Series;
-import io.kubepods.history.Timeline;
+import io.kubepods.measure.history.Series;
+import io.kubepods.measure.history.Timeline;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.LongStream;

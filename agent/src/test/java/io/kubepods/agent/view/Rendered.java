@@ -1,8 +1,8 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.agent.http.Request;
-import io.kubepods.agent.http.Response;
-import io.kubepods.agent.http.Route;
+import io.kubepods.agent.server.http.Request;
+import io.kubepods.agent.server.http.Response;
+import io.kubepods.agent.server.http.Route;
 import io.kubepods.sampler.NodeSampler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

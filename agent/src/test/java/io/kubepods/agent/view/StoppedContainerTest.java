@@ -5,7 +5,7 @@ import static io.kubepods.PlainNode.podPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.agent.http.Response;
+import io.kubepods.agent.server.http.Response;
 import io.kubepods.agent.support.PodsFileScenario;
 import io.kubepods.report.PodReport;
 import java.io.IOException;

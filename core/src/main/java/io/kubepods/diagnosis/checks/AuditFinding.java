@@ -1,9 +1,9 @@
 package io.kubepods.diagnosis.checks;
 
-import io.kubepods.audit.Finding;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.measure.audit.Finding;
 
 /** Reports one {@link Finding} of the audit. Those in the spec are notes, because they may be meant. */
 public record AuditFinding(Finding finding) implements Check {

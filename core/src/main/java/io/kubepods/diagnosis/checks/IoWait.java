@@ -9,8 +9,8 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
-import io.kubepods.host.Host;
-import io.kubepods.node.Measurements;
+import io.kubepods.measure.host.Host;
+import io.kubepods.measure.node.Measurements;
 import java.util.ArrayList;
 import java.util.List;
 

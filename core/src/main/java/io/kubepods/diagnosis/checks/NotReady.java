@@ -6,7 +6,7 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
-import io.kubepods.kubelet.Unready;
+import io.kubepods.model.kubelet.Unready;
 import java.time.Duration;
 
 public final class NotReady implements Check {

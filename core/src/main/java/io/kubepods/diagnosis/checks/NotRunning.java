@@ -6,8 +6,8 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
-import io.kubepods.kubelet.Pod;
-import io.kubepods.kubelet.Unready;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.Unready;
 import java.time.Duration;
 import java.util.Objects;
 

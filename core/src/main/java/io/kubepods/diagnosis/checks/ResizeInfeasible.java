@@ -4,7 +4,7 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
-import io.kubepods.kubelet.Resize;
+import io.kubepods.model.kubelet.Resize;
 
 public final class ResizeInfeasible implements Check {
     public static final String ID = "resize_infeasible";

@@ -4,7 +4,7 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
-import io.kubepods.kubelet.Pod;
+import io.kubepods.model.kubelet.Pod;
 import java.util.Objects;
 
 public final class Restarted implements Check {

@@ -2,8 +2,8 @@ package io.kubepods.diagnosis.checks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.audit.Finding;
 import io.kubepods.diagnosis.FactsText;
+import io.kubepods.measure.audit.Finding;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -5,8 +5,8 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
 import io.kubepods.agent.logging.Logging;
-import io.kubepods.agent.plugin.Plugin;
 import io.kubepods.lab.exam.Expectation.Answer;
+import io.kubepods.plugin.Plugin;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

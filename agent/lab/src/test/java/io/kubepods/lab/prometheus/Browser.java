@@ -1,6 +1,6 @@
 package io.kubepods.lab.prometheus;
 
-import io.kubepods.agent.kube.Wait;
+import io.kubepods.agent.kubernetes.kube.Wait;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

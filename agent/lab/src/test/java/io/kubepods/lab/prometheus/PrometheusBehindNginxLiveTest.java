@@ -1,12 +1,12 @@
 package io.kubepods.lab.prometheus;
 
-import static io.kubepods.agent.plugin.SimulatedCluster.TLS;
 import static io.kubepods.lab.prometheus.RecordedWeek.BEGIN;
 import static io.kubepods.lab.prometheus.RecordedWeek.WEEK;
+import static io.kubepods.plugin.SimulatedCluster.TLS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.agent.plugin.SimulatedCluster;
+import io.kubepods.plugin.SimulatedCluster;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

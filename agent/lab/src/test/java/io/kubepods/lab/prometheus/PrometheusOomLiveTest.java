@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kubepods.agent.Node;
 import io.kubepods.agent.cli.Config;
-import io.kubepods.agent.exposition.Format;
 import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.support.ConfigBuilder;
 import io.kubepods.agent.support.DayNode;
 import io.kubepods.agent.support.Exposition.Sample;

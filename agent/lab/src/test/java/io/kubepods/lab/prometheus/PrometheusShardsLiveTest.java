@@ -5,7 +5,7 @@ import static io.kubepods.lab.prometheus.RecordedWeek.WEEK;
 import static io.kubepods.lab.prometheus.RecordedWeek.sample;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.agent.plugin.SimulatedCluster;
+import io.kubepods.plugin.SimulatedCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,14 +2,14 @@ package io.kubepods.lab.replay;
 
 import static io.kubepods.report.ContainerOrder.TROUBLE;
 
-import io.kubepods.agent.plugin.answers.Explanation;
-import io.kubepods.agent.plugin.answers.Explanation.Replica;
-import io.kubepods.agent.plugin.answers.Incidents;
-import io.kubepods.agent.plugin.answers.TopReport;
-import io.kubepods.agent.plugin.cluster.Selection;
-import io.kubepods.agent.pods.PodEvents.PodEvent;
+import io.kubepods.agent.kubernetes.pods.PodEvents.PodEvent;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.lab.exam.Expectation;
+import io.kubepods.plugin.answers.Explanation;
+import io.kubepods.plugin.answers.Explanation.Replica;
+import io.kubepods.plugin.answers.Incidents;
+import io.kubepods.plugin.answers.TopReport;
+import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.OngoingProblem;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package io.kubepods.lab.replay;
 
-import io.kubepods.agent.plugin.PluginTexts;
-import io.kubepods.agent.plugin.answers.Explanation;
-import io.kubepods.agent.plugin.cluster.Target;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.lab.exam.Expectation;
 import io.kubepods.lab.exam.Grade;
 import io.kubepods.lab.exam.Trouble;
+import io.kubepods.plugin.answers.Explanation;
+import io.kubepods.plugin.fetch.Target;
+import io.kubepods.plugin.print.PluginTexts;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

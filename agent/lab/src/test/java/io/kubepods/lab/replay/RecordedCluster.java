@@ -1,8 +1,8 @@
 package io.kubepods.lab.replay;
 
-import static io.kubepods.agent.kube.KubernetesJson.text;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import io.kubepods.agent.plugin.cluster.ObjectSource;
+import io.kubepods.plugin.fetch.ObjectSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

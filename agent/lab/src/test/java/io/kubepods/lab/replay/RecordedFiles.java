@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.kubepods.PlainNode;
 import io.kubepods.SimulatedNode;
-import io.kubepods.kernel.Errno;
-import io.kubepods.kernel.KernelDirectories;
-import io.kubepods.kernel.KernelDirectory;
-import io.kubepods.kernel.KernelFile;
-import io.kubepods.kernel.KernelFiles;
+import io.kubepods.linux.kernel.Errno;
+import io.kubepods.linux.kernel.KernelDirectories;
+import io.kubepods.linux.kernel.KernelDirectory;
+import io.kubepods.linux.kernel.KernelFile;
+import io.kubepods.linux.kernel.KernelFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

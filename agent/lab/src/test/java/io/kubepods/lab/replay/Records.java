@@ -1,11 +1,11 @@
 package io.kubepods.lab.replay;
 
-import io.kubepods.termination.EndedContainer;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
-import io.kubepods.termination.TerminationCount;
-import io.kubepods.termination.TerminationLog;
-import io.kubepods.termination.Terminations;
+import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.ends.termination.TerminationCount;
+import io.kubepods.ends.termination.TerminationLog;
+import io.kubepods.ends.termination.Terminations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

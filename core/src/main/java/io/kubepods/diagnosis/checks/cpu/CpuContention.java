@@ -10,7 +10,7 @@ import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.IoWait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.host.CpuStolen;
-import io.kubepods.node.Measurements;
+import io.kubepods.measure.node.Measurements;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;

@@ -7,8 +7,8 @@ import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
-import io.kubepods.kubelet.PodSpec;
-import io.kubepods.node.Measurements;
+import io.kubepods.measure.node.Measurements;
+import io.kubepods.model.kubelet.PodSpec;
 import java.util.Objects;
 import java.util.Set;
 

@@ -8,7 +8,7 @@ import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
-import io.kubepods.node.Measurements;
+import io.kubepods.measure.node.Measurements;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;

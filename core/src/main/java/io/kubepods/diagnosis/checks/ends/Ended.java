@@ -3,7 +3,7 @@ package io.kubepods.diagnosis.checks.ends;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.termination.EndedContainer;
+import io.kubepods.ends.termination.EndedContainer;
 import java.util.Objects;
 
 /** Takes every end that no other check does, so it must be the last of them. */

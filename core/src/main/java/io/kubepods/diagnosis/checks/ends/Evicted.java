@@ -5,10 +5,10 @@ import static io.kubepods.diagnosis.HumanUnits.bytes;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.kubelet.Lifecycle;
-import io.kubepods.termination.Shortage;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
+import io.kubepods.ends.termination.Shortage;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.model.kubelet.Lifecycle;
 import java.util.Objects;
 
 public final class Evicted implements Check {

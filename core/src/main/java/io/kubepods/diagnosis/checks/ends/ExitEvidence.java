@@ -5,11 +5,11 @@ import static io.kubepods.diagnosis.HumanUnits.duration;
 
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.kubelet.ContainerExit;
-import io.kubepods.oom.OomIncident;
-import io.kubepods.termination.EndedContainer;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.model.kubelet.ContainerExit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

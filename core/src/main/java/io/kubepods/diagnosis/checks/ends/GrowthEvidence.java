@@ -3,14 +3,14 @@ package io.kubepods.diagnosis.checks.ends;
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.duration;
 
-import io.kubepods.cgroup.Value;
 import io.kubepods.diagnosis.GrowthWords;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.growth.Trend;
-import io.kubepods.history.Growth;
-import io.kubepods.oom.OomIncident;
-import io.kubepods.termination.EndedContainer;
-import io.kubepods.termination.Termination;
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.growth.Trend;
+import io.kubepods.measure.history.Growth;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -3,8 +3,8 @@ package io.kubepods.diagnosis.checks.ends;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.termination.EndedContainer;
-import io.kubepods.termination.TerminationCause;
+import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.ends.termination.TerminationCause;
 
 public final class Killed implements Check {
     public static final String ID = "killed";

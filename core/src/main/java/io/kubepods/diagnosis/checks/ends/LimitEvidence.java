@@ -8,8 +8,8 @@ import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.limits.OpenFilesNearLimit;
 import io.kubepods.diagnosis.checks.limits.SharedMemoryFull;
 import io.kubepods.diagnosis.checks.limits.ThreadsRefused;
-import io.kubepods.limits.SharedMemory;
-import io.kubepods.termination.Termination;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.measure.limits.SharedMemory;
 import java.util.Map;
 import java.util.Objects;
 

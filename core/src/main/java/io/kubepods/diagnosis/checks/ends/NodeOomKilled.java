@@ -2,14 +2,14 @@ package io.kubepods.diagnosis.checks.ends;
 
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 
-import io.kubepods.cgroup.Value;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
-import io.kubepods.oom.OomIncident;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.linux.cgroup.Value;
 import java.util.Objects;
 
 public final class NodeOomKilled implements Check {

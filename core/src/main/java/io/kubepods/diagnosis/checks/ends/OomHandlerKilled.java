@@ -4,10 +4,10 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
-import io.kubepods.termination.EndedContainer;
-import io.kubepods.termination.Killer;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
+import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.ends.termination.Killer;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.TerminationCause;
 import java.util.Objects;
 
 public final class OomHandlerKilled implements Check {

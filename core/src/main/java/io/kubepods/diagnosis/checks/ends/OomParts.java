@@ -4,16 +4,16 @@ import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.listed;
 import static java.util.Objects.requireNonNullElse;
 
-import io.kubepods.cgroup.Value;
 import io.kubepods.diagnosis.MemoryParts;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.limits.Limits;
-import io.kubepods.node.Measurements;
-import io.kubepods.oom.OomCause;
-import io.kubepods.oom.OomIncident;
-import io.kubepods.oom.log.OomKill;
-import io.kubepods.oom.log.OomMemory;
-import io.kubepods.termination.Termination;
+import io.kubepods.ends.oom.OomCause;
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.oom.log.OomKill;
+import io.kubepods.ends.oom.log.OomMemory;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.limits.Limits;
+import io.kubepods.measure.node.Measurements;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.kubepods.diagnosis.checks.ends;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.termination.TerminationCause;
+import io.kubepods.ends.termination.TerminationCause;
 import java.util.Objects;
 
 public final class Preempted implements Check {

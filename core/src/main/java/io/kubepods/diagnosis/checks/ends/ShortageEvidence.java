@@ -4,8 +4,8 @@ import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.termination.Shortage;
-import io.kubepods.termination.Termination;
+import io.kubepods.ends.termination.Shortage;
+import io.kubepods.ends.termination.Termination;
 import java.util.List;
 import java.util.stream.Collectors;
 

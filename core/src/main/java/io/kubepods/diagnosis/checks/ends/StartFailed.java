@@ -3,9 +3,9 @@ package io.kubepods.diagnosis.checks.ends;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.kubelet.ContainerExit;
-import io.kubepods.termination.EndedContainer;
-import io.kubepods.termination.TerminationCause;
+import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.model.kubelet.ContainerExit;
 
 public final class StartFailed implements Check {
     @Override

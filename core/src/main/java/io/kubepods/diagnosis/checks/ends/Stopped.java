@@ -3,9 +3,9 @@ package io.kubepods.diagnosis.checks.ends;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.kubelet.Lifecycle;
-import io.kubepods.termination.EndedContainer;
-import io.kubepods.termination.Termination;
+import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.model.kubelet.Lifecycle;
 import java.util.Objects;
 
 public final class Stopped implements Check {

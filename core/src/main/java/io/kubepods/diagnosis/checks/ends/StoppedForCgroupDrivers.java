@@ -5,9 +5,9 @@ import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.host.CgroupDrivers;
-import io.kubepods.termination.EndedContainer;
-import io.kubepods.termination.Killer;
-import io.kubepods.termination.TerminationCause;
+import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.ends.termination.Killer;
+import io.kubepods.ends.termination.TerminationCause;
 import java.util.Set;
 
 /** The kubelet stops a pod if its cgroup lacks a controller (SyncPod of kubelet.go, and Validate of cm/cgroup_v2_manager_linux.go, 1.34). */

@@ -5,7 +5,7 @@ import static io.kubepods.diagnosis.HumanUnits.cores;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.kubelet.PodResources;
+import io.kubepods.model.kubelet.PodResources;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -10,9 +10,9 @@ import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
-import io.kubepods.host.Host;
-import io.kubepods.node.LimitUse;
-import io.kubepods.node.Measurements;
+import io.kubepods.measure.LimitUse;
+import io.kubepods.measure.host.Host;
+import io.kubepods.measure.node.Measurements;
 import java.util.Set;
 
 /** A task counts as running while its CPU is stolen, so a container can be slow without any pressure. */

@@ -4,8 +4,8 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.IoWait;
-import io.kubepods.host.Host;
-import io.kubepods.node.Measurements;
+import io.kubepods.measure.host.Host;
+import io.kubepods.measure.node.Measurements;
 import java.util.List;
 import java.util.stream.Stream;
 

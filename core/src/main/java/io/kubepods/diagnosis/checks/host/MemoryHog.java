@@ -9,11 +9,11 @@ import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.memory.NodeMemoryShort;
-import io.kubepods.kubelet.Pod;
-import io.kubepods.kubelet.PodResources;
-import io.kubepods.node.Measurements;
-import io.kubepods.termination.Shortage;
-import io.kubepods.termination.Termination;
+import io.kubepods.ends.termination.Shortage;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.measure.node.Measurements;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodResources;
 import java.util.List;
 import java.util.Objects;
 

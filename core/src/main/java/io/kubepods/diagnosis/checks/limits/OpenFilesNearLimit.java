@@ -4,8 +4,8 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.ListenOverflows;
-import io.kubepods.limits.Limits;
-import io.kubepods.node.LimitUse;
+import io.kubepods.measure.LimitUse;
+import io.kubepods.measure.limits.Limits;
 import java.util.Set;
 
 public final class OpenFilesNearLimit implements Check {

@@ -7,8 +7,8 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
-import io.kubepods.limits.SharedMemory;
-import io.kubepods.node.LimitUse;
+import io.kubepods.measure.LimitUse;
+import io.kubepods.measure.limits.SharedMemory;
 import java.util.Objects;
 
 public final class SharedMemoryFull implements Check {

@@ -3,8 +3,8 @@ package io.kubepods.diagnosis.checks.limits;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.limits.Limits;
-import io.kubepods.node.LimitUse;
+import io.kubepods.measure.LimitUse;
+import io.kubepods.measure.limits.Limits;
 
 public final class ThreadsNearLimit implements Check {
     @Override

@@ -5,7 +5,7 @@ import static io.kubepods.diagnosis.HumanUnits.duration;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.limits.Limits.Refusal;
+import io.kubepods.measure.limits.Limits.Refusal;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;

@@ -6,8 +6,8 @@ import static io.kubepods.diagnosis.HumanUnits.limit;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.kubelet.PodMemoryLimit;
-import io.kubepods.oom.UnattributedMemory;
+import io.kubepods.ends.oom.UnattributedMemory;
+import io.kubepods.model.kubelet.PodMemoryLimit;
 
 public final class LeftoverFiles implements Check {
     public static final String ID = "leftover_files";

@@ -10,7 +10,7 @@ import io.kubepods.diagnosis.checks.IoWait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.cpu.CpuContention;
 import io.kubepods.diagnosis.checks.host.DiskHog;
-import io.kubepods.node.Reclaim;
+import io.kubepods.measure.node.Reclaim;
 import java.util.Set;
 
 public final class MemoryHigh implements Check {

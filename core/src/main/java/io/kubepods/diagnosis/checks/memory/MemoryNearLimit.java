@@ -8,9 +8,9 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.MemoryParts;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.kubelet.PodSpec;
-import io.kubepods.node.LimitUse;
-import io.kubepods.node.Measurements;
+import io.kubepods.measure.LimitUse;
+import io.kubepods.measure.node.Measurements;
+import io.kubepods.model.kubelet.PodSpec;
 import org.jspecify.annotations.Nullable;
 
 public final class MemoryNearLimit implements Check {

@@ -4,9 +4,9 @@ import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 import static java.util.Objects.requireNonNullElse;
 
-import io.kubepods.node.LimitUse;
-import io.kubepods.node.Measurements;
-import io.kubepods.node.Reclaim;
+import io.kubepods.measure.LimitUse;
+import io.kubepods.measure.node.Measurements;
+import io.kubepods.measure.node.Reclaim;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -8,8 +8,8 @@ import io.kubepods.diagnosis.checks.Drift;
 import io.kubepods.diagnosis.checks.NotRunning;
 import io.kubepods.diagnosis.checks.ends.OomKilled;
 import io.kubepods.diagnosis.checks.ends.StartFailed;
-import io.kubepods.kubelet.QuantityText;
-import io.kubepods.kubelet.Resources;
+import io.kubepods.model.kubelet.QuantityText;
+import io.kubepods.model.kubelet.Resources;
 import java.math.BigDecimal;
 import java.util.Set;
 

@@ -7,8 +7,8 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.MemoryParts;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.kubelet.PodMemoryLimit;
-import io.kubepods.node.LimitUse;
+import io.kubepods.measure.LimitUse;
+import io.kubepods.model.kubelet.PodMemoryLimit;
 
 public final class PodMemoryNearLimit implements Check {
     @Override

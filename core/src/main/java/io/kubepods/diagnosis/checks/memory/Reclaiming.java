@@ -12,9 +12,9 @@ import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.cpu.CpuContention;
 import io.kubepods.diagnosis.checks.host.CpuHog;
 import io.kubepods.diagnosis.checks.host.DiskHog;
-import io.kubepods.kubelet.PodMemoryLimit;
-import io.kubepods.node.Measurements;
-import io.kubepods.node.Reclaim;
+import io.kubepods.measure.node.Measurements;
+import io.kubepods.measure.node.Reclaim;
+import io.kubepods.model.kubelet.PodMemoryLimit;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -13,10 +13,10 @@ import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.cpu.PodThrottled;
 import io.kubepods.diagnosis.checks.cpu.Throttled;
 import io.kubepods.diagnosis.checks.cpu.ThrottledInBursts;
-import io.kubepods.node.Measurements;
-import io.kubepods.runtime.Heap;
-import io.kubepods.runtime.RuntimeFacts;
-import io.kubepods.runtime.ThreadUse;
+import io.kubepods.measure.node.Measurements;
+import io.kubepods.model.runtime.Heap;
+import io.kubepods.model.runtime.RuntimeFacts;
+import io.kubepods.model.runtime.ThreadUse;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -7,8 +7,8 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
-import io.kubepods.runtime.Heap;
-import io.kubepods.runtime.RuntimeFacts;
+import io.kubepods.model.runtime.Heap;
+import io.kubepods.model.runtime.RuntimeFacts;
 
 public final class HeapTooLarge implements Check {
     static final String UNPROVEN =

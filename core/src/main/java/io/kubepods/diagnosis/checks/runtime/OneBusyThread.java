@@ -6,8 +6,8 @@ import static io.kubepods.diagnosis.HumanUnits.percent;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.node.Measurements;
-import io.kubepods.runtime.ThreadUse;
+import io.kubepods.measure.node.Measurements;
+import io.kubepods.model.runtime.ThreadUse;
 
 public final class OneBusyThread implements Check {
     private static final double BUSY = 0.9;

@@ -3,17 +3,17 @@ package io.kubepods.diagnosis.checks.runtime;
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 
-import io.kubepods.cgroup.Value;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.node.Measurements;
-import io.kubepods.oom.OomCause;
-import io.kubepods.oom.OomIncident;
-import io.kubepods.oom.log.OomKill;
-import io.kubepods.runtime.Heap;
-import io.kubepods.runtime.Option;
-import io.kubepods.runtime.RuntimeFacts;
-import io.kubepods.runtime.ThreadUse;
-import io.kubepods.termination.Termination;
+import io.kubepods.ends.oom.OomCause;
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.oom.log.OomKill;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.node.Measurements;
+import io.kubepods.model.runtime.Heap;
+import io.kubepods.model.runtime.Option;
+import io.kubepods.model.runtime.RuntimeFacts;
+import io.kubepods.model.runtime.ThreadUse;
 import org.jspecify.annotations.Nullable;
 
 /** Adds what a runtime's settings say about an OOM kill or about throttling. */

@@ -1,10 +1,10 @@
 package io.kubepods.diagnosis.checks.storage;
 
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.storage.DiskSpace;
-import io.kubepods.storage.NodeDisk;
-import io.kubepods.storage.PodDisk;
-import io.kubepods.storage.Use;
+import io.kubepods.measure.storage.DiskSpace;
+import io.kubepods.measure.storage.NodeDisk;
+import io.kubepods.measure.storage.PodDisk;
+import io.kubepods.measure.storage.Use;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;

@@ -3,8 +3,8 @@ package io.kubepods.diagnosis.checks.storage;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.storage.DiskSpace;
-import io.kubepods.storage.PodDisk;
+import io.kubepods.measure.storage.DiskSpace;
+import io.kubepods.measure.storage.PodDisk;
 import java.util.Set;
 
 public final class FillsNodeDisk implements Check {

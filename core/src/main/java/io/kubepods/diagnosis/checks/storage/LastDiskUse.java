@@ -2,10 +2,10 @@ package io.kubepods.diagnosis.checks.storage;
 
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.kubelet.Lifecycle;
-import io.kubepods.storage.DiskSpace;
-import io.kubepods.storage.PodDisk;
-import io.kubepods.termination.Termination;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.measure.storage.DiskSpace;
+import io.kubepods.measure.storage.PodDisk;
+import io.kubepods.model.kubelet.Lifecycle;
 import java.time.Duration;
 import java.util.List;
 

@@ -3,9 +3,9 @@ package io.kubepods.diagnosis.checks.storage;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.storage.DiskSpace;
-import io.kubepods.storage.NodeDisk;
-import io.kubepods.storage.PodDisk;
+import io.kubepods.measure.storage.DiskSpace;
+import io.kubepods.measure.storage.NodeDisk;
+import io.kubepods.measure.storage.PodDisk;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 

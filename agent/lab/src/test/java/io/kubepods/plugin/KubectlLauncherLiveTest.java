@@ -1,0 +1,153 @@
+package io.kubepods.plugin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.Repository;
+import io.kubepods.plugin.SimulatedCluster.Result;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The launcher and its class archive, outside the checkout. -Dlauncher.jdk names another JDK. */
+class KubectlLauncherLiveTest {
+    private static final String ANSWER = "explain cart-0 -o json";
+
+    private final Path directory;
+    private final Path cache;
+    private final SimulatedCluster cluster;
+    private final Map<String, String> environment = new HashMap<>();
+
+    KubectlLauncherLiveTest(@TempDir Path directory) throws Exception {
+        this.directory = directory;
+        Path installed = Files.createDirectory(directory.resolve("plugins"));
+        Files.copy(
+                Repository.path("deploy/kubectl-kubepods"),
+                installed.resolve("kubectl-kubepods"),
+                StandardCopyOption.COPY_ATTRIBUTES);
+        Files.copy(Path.of(System.getProperty("kubepods.jar")), installed.resolve("kubepods-exporter.jar"));
+        Files.createSymbolicLink(directory.resolve("link"), Path.of("plugins/kubectl-kubepods"));
+        Path home = Files.createDirectory(directory.resolve("my home"));
+        cache = home.resolve(".cache/kubectl-kubepods");
+        cluster = new SimulatedCluster(directory);
+        cluster.addAgent("oak", Map.of());
+        cluster.addPod("cart", "cart-0", "oak", "");
+        environment.putAll(cluster.environment);
+        environment.put("HOME", home.toString());
+        environment.put("PATH", System.getenv("PATH"));
+        environment.put("JAVA_HOME", System.getProperty("launcher.jdk", System.getProperty("java.home")));
+        environment.put("KUBECTL_KUBEPODS_REQUEST_TIMEOUT", "10m");
+        environment.put("KUBECTL_KUBEPODS_JAVA_OPTIONS", "-Xlog:class+load:file=loaded::filecount=0");
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private Process start(String arguments) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", "./link " + arguments).directory(directory.toFile());
+        builder.environment().clear();
+        builder.environment().putAll(environment);
+        return builder.start();
+    }
+
+    private static Result result(Process process) throws Exception {
+        String out = new String(process.getInputStream().readAllBytes(), UTF_8);
+        String errors = new String(process.getErrorStream().readAllBytes(), UTF_8);
+        return new Result(process.waitFor(), out, errors);
+    }
+
+    private void assertAnswers(Process process) throws Exception {
+        Result expected = cluster.run(ANSWER);
+        assertEquals("cart-0", expected.json().at("/pods/0/pod").asString());
+        assertEquals(expected, result(process));
+    }
+
+    private boolean usedTheArchive() throws IOException {
+        return Files.readString(directory.resolve("loaded")).contains("HttpExchange source: shared objects file");
+    }
+
+    private List<Path> cached() throws IOException {
+        try (Stream<Path> files = Files.list(cache)) {
+            return files.toList();
+        }
+    }
+
+    @Test
+    void theFirstAnswerWritesAnArchiveAndADamagedOneIsDeleted() throws Exception {
+        result(start("explain --help")).exits(0);
+        assertEquals(List.of(), cached());
+        Process other = start(ANSWER);
+        assertAnswers(start(ANSWER));
+        assertAnswers(other);
+        assertEquals(1, cached().size(), cached()::toString);
+        assertAnswers(start(ANSWER));
+        assertTrue(usedTheArchive());
+
+        try (RandomAccessFile archive = new RandomAccessFile(cached().get(0).toFile(), "rw")) {
+            archive.setLength(archive.length() / 4);
+        }
+        assertAnswers(start(ANSWER)); // writes it again
+
+        try (RandomAccessFile archive = new RandomAccessFile(cached().get(0).toFile(), "rw")) {
+            archive.seek(archive.length() / 4);
+            archive.write(new byte[1 << 20]);
+        }
+        assertAnswers(start(ANSWER));
+        assertFalse(usedTheArchive());
+        assertEquals(List.of(), cached());
+    }
+
+    @Test
+    void anArchiveThatCannotBeWrittenIsTriedOnceForEachJar() throws Exception {
+        environment.put("KUBECTL_KUBEPODS_JAVA_OPTIONS", "-Xshare:off");
+        assertAnswers(start(ANSWER));
+        Path marker = cached().get(0);
+        assertEquals(0, Files.size(marker));
+        Path jar = directory.resolve("plugins/kubepods-exporter.jar");
+        Path next = Files.copy(jar, directory.resolve("next"), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.move(next, jar, StandardCopyOption.REPLACE_EXISTING);
+        assertAnswers(start(ANSWER));
+        assertEquals(1, cached().size());
+        assertFalse(Files.exists(marker));
+    }
+
+    @Test
+    void worksWithoutAHomeAndALocale() throws Exception {
+        environment.remove("HOME");
+        String name = "\"$(printf 'j\\303\\274rgen')\"";
+        Process copy = new ProcessBuilder("sh", "-c", "cp kubeconfig " + name)
+                .directory(directory.toFile())
+                .start();
+        assertEquals(0, copy.waitFor());
+        assertAnswers(start(ANSWER + " --kubeconfig " + name + "; code=$?; rm " + name + "; exit $code"));
+    }
+
+    /** Here because the JVM needs its own file of host names. */
+    @Test
+    void triesEachAddressOfTheServer() throws Exception {
+        environment.put("XDG_CACHE_HOME", directory + "/kubeconfig/not-a-folder");
+        int port = Integer.parseInt(
+                Files.readString(directory.resolve("kubeconfig")).replaceFirst("(?s).*127.0.0.1:(\\d+).*", "$1"));
+        try (Socket refusing = new Socket()) {
+            refusing.bind(new InetSocketAddress("127.0.0.2", port));
+            Files.writeString(directory.resolve("hosts"), "127.0.0.2 api.invalid\n127.0.0.1 api.invalid\n");
+            environment.put("KUBECTL_KUBEPODS_JAVA_OPTIONS", "-Djdk.net.hosts.file=hosts");
+            assertAnswers(start(ANSWER + " --tls-server-name localhost --server https://api.invalid:" + port));
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.kubepods.plugin.print;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.kubepods.plugin.answers.Explanation;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.time.Instant;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The plugin's answers as it prints them on a terminal, for the replay. */
+public final class PluginTexts {
+    private static final int COLUMNS = 120;
+
+    private PluginTexts() {}
+
+    public static String of(Explanation explanation, Instant now) {
+        return printed(terminal -> {
+            new ExplanationText(terminal, false, COLUMNS, "", now).print(explanation);
+            new ClusterText(terminal, false).coverage(explanation.coverage());
+        });
+    }
+
+    private static String printed(Consumer<Terminal> print) {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(text, true, UTF_8);
+        print.accept(new Terminal(out, out, false, Map.of()));
+        return text.toString(UTF_8);
+    }
+}

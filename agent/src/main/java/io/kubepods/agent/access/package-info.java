@@ -1,8 +1,0 @@
-/**
- * Authentication, authorization and TLS of the HTTP server. The entry point is {@link io.kubepods.agent.access.WebSecurity}. Messages of
- * exceptions are for the user, and name the line and the key of the file.
- */
-@NullMarked
-package io.kubepods.agent.access;
-
-import org.jspecify.annotations.NullMarked;

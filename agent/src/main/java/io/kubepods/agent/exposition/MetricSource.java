@@ -1,7 +1,0 @@
-package io.kubepods.agent.exposition;
-
-/** Reads the node and adds its metrics to a scrape. */
-@FunctionalInterface
-public interface MetricSource {
-    void collect(Scrape scrape);
-}

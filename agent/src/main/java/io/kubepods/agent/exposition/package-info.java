@@ -1,5 +1,0 @@
-/** Exposition formats: metric families, and how they are written. The entry point is {@link io.kubepods.agent.exposition.Format}. */
-@NullMarked
-package io.kubepods.agent.exposition;
-
-import org.jspecify.annotations.NullMarked;

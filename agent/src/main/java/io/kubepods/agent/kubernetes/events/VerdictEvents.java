@@ -1,0 +1,188 @@
+package io.kubepods.agent.kubernetes.events;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import io.kubepods.agent.kubernetes.pods.PodEvents.PodEvent;
+import io.kubepods.diagnosis.EndProblems;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.ends.Evicted;
+import io.kubepods.diagnosis.checks.ends.Exited;
+import io.kubepods.diagnosis.checks.ends.Failed;
+import io.kubepods.diagnosis.checks.ends.GracePeriodExceeded;
+import io.kubepods.diagnosis.checks.ends.Killed;
+import io.kubepods.diagnosis.checks.ends.NodeOomKilled;
+import io.kubepods.diagnosis.checks.ends.OomHandlerKilled;
+import io.kubepods.diagnosis.checks.ends.OomKilled;
+import io.kubepods.diagnosis.checks.ends.ProbeFailed;
+import io.kubepods.diagnosis.checks.ends.StoppedForCgroupDrivers;
+import io.kubepods.diagnosis.checks.memory.MemoryGrows;
+import io.kubepods.diagnosis.checks.runtime.HeapFull;
+import io.kubepods.diagnosis.checks.storage.LastDiskUse;
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.ends.termination.Terminations;
+import io.kubepods.measure.growth.Forecast;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.storage.DiskSpace;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.report.reporter.IncidentReporter;
+import io.kubepods.report.reporter.PodReporter;
+import io.kubepods.sampler.NodeSampler;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Offers an Event for each end of which the agent knows more than Kubernetes, and for a leak. The reasons differ from the kubelet's, so that
+ * tools do not count an end twice. Used by the tick thread.
+ */
+public final class VerdictEvents {
+    private static final long LEAK_SEARCH_NANOS = Duration.ofMinutes(1).toNanos();
+
+    /** The API server deletes an Event after an hour by default. */
+    private static final Duration LEAK_REPEAT = Duration.ofMinutes(55);
+
+    /** Leaves most of the rate limit to ends. */
+    private static final int LEAKS_AT_ONCE = 4;
+
+    private final NodeSampler sampler;
+    private final Supplier<DiskSpace> diskSpace;
+    private final Sink events;
+    private final Set<String> reportedLeaks = new HashSet<>();
+    private @Nullable Instant startedAt;
+    private long searchedAt;
+
+    public interface Sink {
+        /** Returns false if the rate limit does not allow the Event. */
+        boolean offer(PodEvent event);
+    }
+
+    public VerdictEvents(NodeSampler sampler, Supplier<DiskSpace> diskSpace, Sink events) {
+        this.sampler = sampler;
+        this.diskSpace = diskSpace;
+        this.events = events;
+    }
+
+    /** Call after each tick of the sampler, with its new ends. */
+    public void tick(List<Termination> ends, long now) {
+        if (startedAt == null) {
+            startedAt = sampler.terminations(Terminations::now);
+            searchedAt = now;
+        }
+        for (int i = 0; i < ends.size(); i++) {
+            report(ends.get(i));
+        }
+        if (now - searchedAt >= LEAK_SEARCH_NANOS) {
+            searchedAt = now;
+            sampler.recentSample(LEAK_SEARCH_NANOS, this::reportLeaks);
+        }
+    }
+
+    public void report(Termination end) {
+        OomIncident oom = end.cause() == TerminationCause.OOM ? end.oom() : null;
+        boolean isNewKill = oom != null && end.containers().stream().allMatch(each -> each.earlierOomKills() == null);
+        // Any other end from before the start is known only from the status, and the last agent may have reported it.
+        if (!isNewKill && (startedAt == null || end.time().isBefore(startedAt))) {
+            return;
+        }
+        Problem plain = EndProblems.problem(end);
+        Problem problem = LastDiskUse.addTo(plain, List.of(end), diskSpace.get());
+        String reason = isNewKill ? "OOMKill" : reason(end, problem, !problem.equals(plain));
+        if (reason == null) {
+            return;
+        }
+        String container = requireNonNullElse(problem.container(), "");
+        String subject = oom != null ? IncidentReporter.subject(oom) : subject(container);
+        events.offer(new PodEvent(
+                end.time(),
+                end.namespace(),
+                end.pod(),
+                end.podUid(),
+                container + "/" + (oom != null ? oom.cause().label() : reason),
+                reason,
+                EventText.ofEnd(subject, problem, end),
+                null));
+    }
+
+    /** Returns null if the pod's status and the kubelet's Events say as much. */
+    private static @Nullable String reason(Termination end, Problem problem, boolean hasDiskUse) {
+        return switch (problem.id()) {
+            case OomKilled.ID, NodeOomKilled.ID -> null;
+            case OomHandlerKilled.ID -> "OOMHandlerKill";
+            case StoppedForCgroupDrivers.ID -> "CgroupDriversDiffer";
+            case GracePeriodExceeded.ID -> "KilledAfterGracePeriod";
+            case Evicted.ID -> end.shortage() != null || hasDiskUse ? "EvictionCause" : null;
+            default -> knowsCause(end, problem) ? "ExitCause" : null;
+        };
+    }
+
+    private static boolean knowsCause(Termination end, Problem problem) {
+        boolean hadOomKillInStatus = end.containers().stream()
+                .flatMap(each -> Stream.ofNullable(each.exit()))
+                .anyMatch(exit -> exit.isOomKilled());
+        boolean hadFullHeap =
+                problem.before().stream().anyMatch(each -> each.id().equals(HeapFull.ID));
+        return switch (problem.id()) {
+            case ProbeFailed.ID -> ProbeFailed.slowness(problem.before()).isPresent() || hadOomKillInStatus;
+            case Failed.ID -> problem.suspicion() != null || hadFullHeap || hadOomKillInStatus;
+            case Killed.ID, Exited.ID -> hadFullHeap || hadOomKillInStatus;
+            default -> false;
+        };
+    }
+
+    private static String subject(String container) {
+        return container.isEmpty() ? "Pod" : "Container " + container;
+    }
+
+    private void reportLeaks(NodeModel model) {
+        Instant now = sampler.terminations(Terminations::now);
+        List<ContainerState> leaking = model.shownContainers().stream()
+                .filter(each -> each.container() != null)
+                .filter(each -> Stream.ofNullable(each.forecast()).anyMatch(Forecast::isWarning))
+                .sorted(Comparator.comparingLong(
+                        each -> requireNonNull(each.forecast()).secondsLeft()))
+                .toList();
+        reportedLeaks.retainAll(
+                leaking.stream().map(each -> identity(each, now)).toList());
+        leaking.stream()
+                .filter(each -> !reportedLeaks.contains(identity(each, now)))
+                .limit(LEAKS_AT_ONCE)
+                .forEach(each -> {
+                    if (reportLeak(model, each, now)) {
+                        reportedLeaks.add(identity(each, now));
+                    }
+                });
+    }
+
+    /** Returns false to try again. */
+    private boolean reportLeak(NodeModel model, ContainerState container, Instant now) {
+        return PodReporter.problems(model, container.pod(), now).stream()
+                .filter(each ->
+                        each.id().equals(MemoryGrows.ID) && container.name().equals(each.container()))
+                .allMatch(problem -> events.offer(new PodEvent(
+                        now,
+                        container.pod().namespace(),
+                        container.pod().name(),
+                        container.pod().uid(),
+                        container.name() + "/leak",
+                        "MemoryGrows",
+                        EventText.of(subject(container.name()), problem),
+                        identity(container, now))));
+    }
+
+    /** The next agent computes the same value. */
+    private static String identity(ContainerState container, Instant now) {
+        Pod.Container status = requireNonNull(container.container());
+        Duration age = Duration.between(requireNonNullElse(status.startedAt(), Instant.EPOCH), now);
+        return container.id() + "/" + age.dividedBy(LEAK_REPEAT);
+    }
+}

@@ -1,0 +1,154 @@
+package io.kubepods.agent.kubernetes.kube;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Merges kubeconfig files as kubectl does: the first file that has a name, or a current context, decides. */
+public final class KubeconfigFiles {
+    /**
+     * A context, cluster or user.
+     *
+     * @param file where its relative paths start; null if it is not from a file
+     */
+    record Entry(@Nullable Path file, ObjectNode settings) {
+        static Entry empty() {
+            return new Entry(null, JsonNodeFactory.instance.objectNode());
+        }
+
+        String text(String name) {
+            return KubernetesJson.text(settings, name);
+        }
+
+        boolean has(String name) {
+            return !text(name).isEmpty();
+        }
+
+        /** True if the setting names a file, or has its content with the suffix -data. */
+        boolean hasContent(String name) {
+            return has(name) || has(name + "-data");
+        }
+
+        /** Returns "" if there is no content. */
+        String content(String name) throws ApiException {
+            if (has(name + "-data")) {
+                return new String(Base64.getMimeDecoder().decode(text(name + "-data")), UTF_8);
+            }
+            return has(name) ? ApiServer.read(name, resolve(text(name))) : "";
+        }
+
+        /** As in Go, ".." removes the directory before it, even if that is a link. */
+        Path resolve(String name) {
+            Path path = Path.of(name);
+            return file == null || path.isAbsolute()
+                    ? path
+                    : file.toAbsolutePath().resolveSibling(path).normalize();
+        }
+
+        /** A flag that names a file also replaces the content in the kubeconfig. */
+        Entry with(ObjectNode flags) {
+            ObjectNode merged = settings.objectNode().setAll(settings);
+            flags.propertyNames().forEach(name -> merged.remove(name + "-data"));
+            return new Entry(file, merged.setAll(flags));
+        }
+
+        String source() {
+            return file == null ? "command line" : "kubeconfig file " + file;
+        }
+    }
+
+    private final List<Path> paths;
+    private final Map<Path, JsonNode> files = new LinkedHashMap<>();
+    private final String flag;
+
+    /** @param flag the flag that names the files, for messages; "" if there is none */
+    public KubeconfigFiles(List<Path> paths, String flag) throws IOException {
+        this.paths = paths;
+        this.flag = flag;
+        for (Path path : paths) {
+            try {
+                JsonNode yaml = Yaml.read(TextFile.read(path));
+                if (!yaml.isNull()) {
+                    files.put(path, yaml);
+                }
+            } catch (IOException e) {
+                throw invalid(List.of(path), ErrorMessages.of(e), e);
+            }
+        }
+    }
+
+    List<Path> paths() {
+        return paths;
+    }
+
+    boolean isEmpty() {
+        return files.isEmpty();
+    }
+
+    IOException invalid(String problem, @Nullable Throwable cause) {
+        return invalid(isEmpty() ? paths : files.keySet(), problem, cause);
+    }
+
+    private IOException invalid(Collection<Path> named, String problem, @Nullable Throwable cause) {
+        String names = named.stream().map(Path::toString).collect(Collectors.joining(" + "));
+        String source = named.isEmpty() ? "connection settings" : "kubeconfig file " + names;
+        return new IOException(
+                "Cannot use the " + source + (flag.isEmpty() ? "" : " of " + flag) + ": " + problem + ".", cause);
+    }
+
+    void refuseFileAndData(Entry entry, String name) throws IOException {
+        if (entry.has(name) && entry.has(name + "-data")) {
+            throw invalid("it has both " + name + " and " + name + "-data. Remove one of them", null);
+        }
+    }
+
+    public List<String> contexts() {
+        return files.values().stream()
+                .flatMap(file -> objects(file, "contexts"))
+                .map(each -> text(each, "name"))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns "" if no file names one. */
+    String currentContext() {
+        return files.values().stream()
+                .map(file -> text(file, "current-context"))
+                .filter(each -> !each.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** @param isStrict true to refuse a file that has this name twice, as kubectl does */
+    Optional<Entry> find(String kind, String name, boolean isStrict) throws IOException {
+        for (Map.Entry<Path, JsonNode> file : files.entrySet()) {
+            List<JsonNode> found = objects(file.getValue(), kind + "s")
+                    .filter(each -> text(each, "name").equals(name))
+                    .toList();
+            if (isStrict && found.size() > 1) {
+                throw invalid(List.of(file.getKey()), "it has the " + kind + " " + name + " twice", null);
+            }
+            if (!found.isEmpty()) {
+                ObjectNode settings = found.get(0).path(kind) instanceof ObjectNode object
+                        ? object
+                        : Entry.empty().settings();
+                return Optional.of(new Entry(file.getKey(), settings));
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,162 @@
+package io.kubepods.agent.kubernetes.kube;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.texts;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.kubepods.agent.kubernetes.kube.Credentials.Login;
+import io.kubepods.agent.kubernetes.kube.KubeconfigFiles.Entry;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import tools.jackson.databind.JsonNode;
+
+/** Reads the credentials of a kubeconfig's user, and whom it acts as. */
+final class KubeconfigUser {
+    private static final List<String> EXEC_VERSIONS =
+            List.of("client.authentication.k8s.io/v1", "client.authentication.k8s.io/v1beta1");
+    private static final int MAX_HINT = 300;
+
+    interface ClusterInfo {
+        JsonNode read() throws ApiException;
+    }
+
+    private final KubeconfigFiles files;
+    private final String name;
+    private final Entry user;
+    private final KubectlSettings flags;
+    private final boolean isForPerson;
+
+    KubeconfigUser(KubeconfigFiles files, String name, Entry user, KubectlSettings flags, boolean isForPerson) {
+        this.files = files;
+        this.name = name;
+        this.user = user;
+        this.flags = flags;
+        this.isForPerson = isForPerson;
+    }
+
+    private IOException invalid(String problem) {
+        return files.invalid(problem, null);
+    }
+
+    Credentials credentials(String contextName, ClusterInfo cluster, Kuberc kuberc) throws IOException {
+        boolean hasToken = user.has("token") || user.has("tokenFile");
+        if (isForPerson) {
+            if (hasToken && (user.has("username") || user.has("password"))) {
+                throw invalid("the user " + name + " has both a token and a password. Remove one of them");
+            }
+            files.refuseFileAndData(user, "client-certificate");
+            files.refuseFileAndData(user, "client-key");
+        }
+        JsonNode provider = user.settings().path("auth-provider");
+        if (isForPerson && !hasToken && provider.path("config").has("refresh-token")) {
+            return new OidcLogin(login(), files.paths(), contextName, name, flags);
+        }
+        if (provider.isObject() && !hasToken && storedToken(user).isEmpty()) {
+            throw invalid("the auth-provider of user " + name
+                    + " has no stored token; use exec, a token or a client certificate");
+        }
+        boolean needsProgram = user.settings().path("exec").isObject() && login().equals(Login.NONE);
+        return needsProgram ? plugin(cluster, kuberc) : this::login;
+    }
+
+    /** The token that kubectl has stored for an auth-provider, which client-go has replaced by exec. */
+    static String storedToken(Entry user) {
+        JsonNode stored = user.settings().path("auth-provider").path("config");
+        return stored.path("id-token").asString(text(stored, "access-token"));
+    }
+
+    /** Reads the files again. */
+    Login login() throws ApiException {
+        String token = token();
+        String password = user.text("username") + ":" + user.text("password");
+        String authorization = "";
+        if (!token.isEmpty()) {
+            authorization = "Bearer " + token;
+        } else if (password.length() > 1) {
+            authorization = Login.basic(password).authorization();
+        }
+        if (isForPerson && !user.hasContent("client-certificate")) {
+            return new Login(authorization, "", ""); // kubectl ignores a key without a certificate
+        }
+        return new Login(authorization, user.content("client-certificate"), user.content("client-key"));
+    }
+
+    private String token() throws ApiException {
+        if (user.has("tokenFile")) {
+            try {
+                return ApiServer.read("token file", user.resolve(user.text("tokenFile")));
+            } catch (ApiException e) {
+                if (!user.has("token")) {
+                    throw e;
+                }
+            }
+        }
+        return (user.has("token") ? user.text("token") : storedToken(user)).strip();
+    }
+
+    /** The headers that let this user act as another one, whose rights may be smaller. */
+    List<String> impersonation() throws IOException {
+        List<String> headers = new ArrayList<>();
+        BiConsumer<String, String> add = (header, value) -> {
+            if (!value.isEmpty()) {
+                headers.addAll(List.of("Impersonate-" + header, value));
+            }
+        };
+        add.accept("User", user.text("as"));
+        add.accept("Uid", user.text("as-uid"));
+        texts(user.settings(), "as-groups").forEach(group -> add.accept("Group", group));
+        JsonNode extra = user.settings().path("as-user-extra");
+        for (String key : extra.propertyNames()) {
+            String header = "Extra-" + URLEncoder.encode(key, UTF_8).replace("+", "%20");
+            texts(extra, key).forEach(value -> add.accept(header, value));
+        }
+        if (!headers.stream().allMatch(US_ASCII.newEncoder()::canEncode)) { // the JDK would send a question mark
+            throw invalid("Java cannot act as a user or group whose name is not ASCII");
+        }
+        if (!user.has("as") && !headers.isEmpty()) {
+            throw flags.user().isEmpty()
+                    ? invalid("as-uid, as-groups and as-user-extra of user " + name + " need as")
+                    : new IOException("--as-group, --as-uid and --as-user-extra need --as.");
+        }
+        return headers;
+    }
+
+    private ExecPlugin plugin(ClusterInfo cluster, Kuberc kuberc) throws IOException {
+        JsonNode exec = user.settings().path("exec");
+        String version = text(exec, "apiVersion");
+        if (!EXEC_VERSIONS.contains(version)) {
+            throw invalid("the apiVersion of exec is " + (version.isEmpty() ? "missing" : version) + ", not one of "
+                    + String.join(", ", EXEC_VERSIONS));
+        }
+        if (text(exec, "interactiveMode").equals("Always") && !(isForPerson && ExecPlugin.hasTerminal())) {
+            throw invalid("exec has interactiveMode Always, but there is no terminal");
+        }
+        Path program = program(exec);
+        kuberc.check(program, flags.environment());
+        boolean needsCluster = exec.path("provideClusterInfo").asBoolean(false);
+        return new ExecPlugin(exec, program.toString(), needsCluster ? cluster.read() : null, isForPerson);
+    }
+
+    private Path program(JsonNode exec) throws IOException {
+        String command = text(exec, "command");
+        if (command.isEmpty()) {
+            throw invalid("the exec of user " + name + " has no command");
+        }
+        boolean isPath = Programs.isPath(command);
+        Optional<Path> program =
+                Programs.find(isPath ? user.resolve(command).toString() : command, flags.environment());
+        if (program.isEmpty()) {
+            String hint = ErrorMessages.oneLine(text(exec, "installHint"), MAX_HINT);
+            throw invalid("the program " + command + ", which gets the credentials of user " + name
+                    + (isPath ? ", does not exist or is not executable" : ", is not in PATH")
+                    + (hint.isEmpty() ? "" : ". " + hint.replaceFirst("\\.$", "")));
+        }
+        return program.get();
+    }
+}

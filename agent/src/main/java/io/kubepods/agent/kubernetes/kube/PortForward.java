@@ -1,0 +1,101 @@
+package io.kubepods.agent.kubernetes.kube;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.fabric8.kubernetes.client.http.WebSocket;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One connection to a port of a pod, through the API server and the kubelet, for one thread. fabric8's own needs a local port or two more
+ * threads, and reports errors only when asked.
+ *
+ * <p>The first byte of a message is its channel: 0 for data, 1 for errors. The first message of each channel repeats the port
+ * (k8s.io/kubelet/pkg/cri/streaming/portforward/websocket.go, 1.34).
+ */
+public final class PortForward implements WebSocket.Listener, AutoCloseable {
+    static final String PROTOCOL = "v4.channel.k8s.io";
+    private static final byte DATA = 0;
+    private static final int NORMAL_CLOSURE = 1_000;
+
+    private interface Received {
+        ByteBuffer data() throws IOException;
+    }
+
+    private final CompletableFuture<WebSocket> socket = new CompletableFuture<>();
+    private final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
+    private int messages;
+
+    PortForward() {}
+
+    public void send(byte[] data, Duration timeout) throws IOException, InterruptedException {
+        WebSocket open = socket.join();
+        for (long millis = 0;
+                open.queueSize() > 0;
+                millis++) { // the JDK refuses a message while the previous one is pending
+            if (millis > timeout.toMillis()) {
+                throw new SocketTimeoutException();
+            }
+            Thread.sleep(1);
+        }
+        open.send(ByteBuffer.allocate(1 + data.length)
+                .put(DATA)
+                .put(data)
+                .flip()); // after a failure, receive() has the reason
+    }
+
+    public ByteBuffer receive(Duration timeout) throws IOException, InterruptedException {
+        Received next = received.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        if (next == null) {
+            throw new SocketTimeoutException();
+        }
+        socket.join().request();
+        return next.data();
+    }
+
+    @Override
+    public void onOpen(WebSocket opened) {
+        socket.complete(opened);
+    }
+
+    @Override
+    public void onMessage(WebSocket from, ByteBuffer message) {
+        if (!message.hasRemaining() || ++messages <= 2) {
+            from.request();
+        } else if (message.get() == DATA) {
+            received.add(() -> message);
+        } else {
+            String error = UTF_8.decode(message).toString();
+            fail(new IOException(error.contains("connection refused") ? "connection refused" : error));
+        }
+    }
+
+    @Override
+    public void onClose(WebSocket from, int code, String reason) {
+        fail(new EOFException());
+    }
+
+    @Override
+    public void onError(WebSocket from, Throwable error) {
+        fail(new IOException(error));
+    }
+
+    private void fail(IOException reason) {
+        received.add(() -> {
+            throw reason;
+        });
+    }
+
+    /** Also closes a connection that opens later. */
+    @Override
+    public void close() {
+        var unused = socket.thenAccept(open -> open.sendClose(NORMAL_CLOSURE, ""));
+    }
+}

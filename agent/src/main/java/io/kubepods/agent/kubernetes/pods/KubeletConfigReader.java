@@ -1,0 +1,87 @@
+package io.kubepods.agent.kubernetes.pods;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.texts;
+
+import io.kubepods.model.kubelet.Cpu;
+import io.kubepods.model.kubelet.EvictionThreshold;
+import io.kubepods.model.kubelet.KubeletConfig;
+import io.kubepods.model.kubelet.Quantities;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Reads the configuration of a kubelet (kubelet.config.k8s.io/v1beta1 KubeletConfiguration, 1.25 to 1.37), and keeps the settings
+ * that decide what is written to its pods' files. The kubelet fills in defaults and omits empty fields.
+ */
+final class KubeletConfigReader {
+    private static final Pattern DURATION = Pattern.compile("(\\d+(?:\\.\\d+)?)(us|µs|ms|s)");
+    private static final Pattern PERCENTAGE = Pattern.compile("(\\d+(?:\\.\\d+)?)%");
+    private static final int MEMORY_QOS_BY_DEFAULT = 37;
+
+    private KubeletConfigReader() {}
+
+    /** @param kubeletMinor 34 for Kubernetes 1.34; defaults differ between versions */
+    static KubeletConfig read(JsonNode config, int kubeletMinor) {
+        return new KubeletConfig(
+                config.path("cpuCFSQuota").asBoolean(true),
+                period(text(config, "cpuCFSQuotaPeriod")),
+                text(config, "cpuManagerPolicy").equals("static"),
+                memoryQos(config.path("featureGates"), kubeletMinor),
+                config.path("memoryThrottlingFactor").asDouble(Double.NaN),
+                text(config, "memoryReservationPolicy").equals("TieredReservation"),
+                text(config.path("memorySwap"), "swapBehavior").equals("LimitedSwap"),
+                config.path("singleProcessOOMKill").asBoolean(false),
+                texts(config, "enforceNodeAllocatable").contains("pods"),
+                reserved(config),
+                threshold(config.path("evictionHard").path("memory.available")),
+                threshold(config.path("evictionSoft").path("memory.available")),
+                hugepageAware(config.path("featureGates"), kubeletMinor));
+    }
+
+    /** In microseconds. The kubelet accepts 1 ms to 1 s. */
+    private static long period(String duration) {
+        Matcher matcher = DURATION.matcher(duration);
+        if (!matcher.matches()) {
+            return Cpu.DEFAULT_PERIOD;
+        }
+        double micros = switch (matcher.group(2)) {
+            case "s" -> 1e6;
+            case "ms" -> 1e3;
+            default -> 1;
+        };
+        return Math.round(Double.parseDouble(matcher.group(1)) * micros);
+    }
+
+    /** A feature gate: alpha and off until 1.36, beta and on from 1.37 on. */
+    private static boolean memoryQos(JsonNode gates, int kubeletMinor) {
+        boolean isBeta = kubeletMinor >= MEMORY_QOS_BY_DEFAULT;
+        return gates.path("MemoryQoS")
+                .asBoolean(gates.path(isBeta ? "AllBeta" : "AllAlpha").asBoolean(isBeta));
+    }
+
+    private static boolean hugepageAware(JsonNode gates, int kubeletMinor) {
+        return gates.path("HugepageAwareEviction")
+                .asBoolean(kubeletMinor >= KubeletConfig.HUGEPAGE_AWARE_SINCE
+                        && gates.path("AllBeta").asBoolean(true));
+    }
+
+    /** The kubelet ignores 100 % as it does 0 % (parseThresholdStatement of pkg/kubelet/eviction/helpers.go). */
+    static EvictionThreshold threshold(JsonNode available) {
+        Matcher percentage = PERCENTAGE.matcher(available.asString(""));
+        if (!percentage.matches()) {
+            return new EvictionThreshold(QuantityReader.bytes(available), 0);
+        }
+        float part = Float.parseFloat(percentage.group(1)) / 100; // a float32 in the kubelet too
+        return part == 1 ? EvictionThreshold.NONE : new EvictionThreshold(0, part);
+    }
+
+    private static Quantities reserved(JsonNode config) {
+        Quantities system = QuantityReader.quantities(config.path("systemReserved"));
+        Quantities kube = QuantityReader.quantities(config.path("kubeReserved"));
+        return new Quantities(
+                Math.max(0, system.cpuMillis()) + Math.max(0, kube.cpuMillis()),
+                Math.max(0, system.memoryBytes()) + Math.max(0, kube.memoryBytes()));
+    }
+}

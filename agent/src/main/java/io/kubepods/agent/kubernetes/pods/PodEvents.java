@@ -1,0 +1,228 @@
+package io.kubepods.agent.kubernetes.pods;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.EventBuilder;
+import io.fabric8.kubernetes.api.model.ObjectReference;
+import io.kubepods.agent.kubernetes.kube.ApiClient;
+import io.kubepods.agent.kubernetes.kube.ApiException;
+import io.kubepods.model.FairShare;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Creates Kubernetes Events on pods, for {@code kubectl describe pod}. Failed events are counted and dropped, because
+ * the metrics have the same information. The event of a static pod has the uid of its cgroup, like the kubelet's events,
+ * because kubectl searches for it.
+ *
+ * <p>{@link #offer} is called by one thread, and does not wait.
+ */
+public final class PodEvents implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(PodEvents.class);
+    public static final String COMPONENT = "kubepods-exporter";
+    private static final String RULE = "{apiGroups: [\"\"], resources: [events], verbs: [create]}";
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int MAX_WAITING = 100;
+    private static final int MAX_CLOSE_SECONDS = 3;
+
+    /** The API server accepts 253 characters. The rest is for a unique suffix. */
+    private static final int MAX_NAME = 230;
+
+    private static final int MAX_MESSAGE = 1_000;
+
+    private static final FairShare<Waiting> FAIR = FairShare.byNamespace(each -> each.event.namespace());
+
+    private final ApiClient client;
+    private final String nodeName;
+    private final LongSupplier nanos;
+    private final EventRateLimiter rateLimiter;
+    private final AtomicLong written = new AtomicLong();
+    private final AtomicLong failed = new AtomicLong();
+    /** The newest first. Guarded by itself. The writer has one task for each. */
+    private final List<Waiting> waiting = new ArrayList<>();
+
+    private final ExecutorService writer = new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            TimeUnit.MINUTES,
+            new LinkedBlockingQueue<>(),
+            new DefaultThreadFactory("events", true),
+            (task, stopped) -> failed.incrementAndGet());
+    private volatile boolean closed;
+    private boolean errorLogged;
+    private long lastSuffix;
+
+    /**
+     * An event on a pod.
+     *
+     * @param podUid as in the name of its cgroup
+     * @param kind identifies the container and the problem; the rate is limited for each pod and kind
+     * @param message a sentence
+     * @param identity if not null, the API server accepts only one event with it, also from several agents
+     */
+    public record PodEvent(
+            Instant time,
+            String namespace,
+            String pod,
+            String podUid,
+            String kind,
+            String reason,
+            String message,
+            @Nullable String identity) {}
+
+    private record Waiting(PodEvent event, String message) {}
+
+    public PodEvents(ApiClient client, String nodeName, LongSupplier nanos) {
+        this.client = client;
+        this.nodeName = nodeName;
+        this.nanos = nanos;
+        rateLimiter = new EventRateLimiter(nanos.getAsLong());
+    }
+
+    /** Events that the API server accepted. */
+    public long written() {
+        return written.get();
+    }
+
+    /** Events that the API server rejected or did not receive. */
+    public long failed() {
+        return failed.get();
+    }
+
+    /** Events that exceeded the rate limit of the node. */
+    public long dropped() {
+        return rateLimiter.dropped();
+    }
+
+    /** Queues an event. Returns false if there were too many. */
+    public boolean offer(PodEvent event) {
+        if (event.namespace().isEmpty()) {
+            return false; // the pod's name is not known yet
+        }
+        int rejected =
+                rateLimiter.tryAcquire(event.namespace(), event.podUid() + "/" + event.kind(), nanos.getAsLong());
+        if (rejected == EventRateLimiter.REJECTED) {
+            return false;
+        }
+        String times = rejected == 1 ? " more time" : " more times";
+        String more = rejected == 0 || event.identity() != null
+                ? ""
+                : " This happened " + rejected + times + " since the last event.";
+        synchronized (waiting) {
+            waiting.add(0, new Waiting(event, event.message() + more));
+            if (FAIR.trim(waiting, MAX_WAITING).isEmpty()) {
+                writer.execute(this::writeOldest);
+            } else {
+                failed.incrementAndGet();
+            }
+        }
+        return true;
+    }
+
+    private void writeOldest() {
+        Waiting oldest;
+        synchronized (waiting) {
+            oldest = waiting.remove(waiting.size() - 1);
+        }
+        // Unique even for two events at one moment, and after a restart of the agent.
+        lastSuffix = Math.max(lastSuffix + 1, System.currentTimeMillis() * 1_000);
+        write(kubernetesEvent(oldest.event, oldest.message, nodeName, lastSuffix));
+    }
+
+    private void write(Event event) {
+        ObjectReference pod = event.getInvolvedObject();
+        try {
+            client.call(
+                    RULE,
+                    TIMEOUT,
+                    api -> api.v1()
+                            .events()
+                            .inNamespace(pod.getNamespace())
+                            .resource(event)
+                            .create());
+            written.incrementAndGet();
+        } catch (ApiException e) {
+            if (e.status() == HttpURLConnection.HTTP_CONFLICT) {
+                return; // an earlier agent has written it
+            }
+            failed.incrementAndGet();
+            if (!errorLogged && !closed) {
+                errorLogged = true;
+                log.warn(
+                        "Cannot write an event on {}/{}: {}. Further errors are not logged;"
+                                + " kubepods_agent_events_failed_total counts them.",
+                        pod.getNamespace(),
+                        pod.getName(),
+                        e.getMessage());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // closed
+        }
+    }
+
+    /** @param unique ends its name, unless it has an identity */
+    public static Event kubernetesEvent(PodEvent event, String message, String nodeName, long unique) {
+        String time = event.time().truncatedTo(ChronoUnit.SECONDS).toString();
+        String identity = event.identity();
+        long suffix = identity == null
+                ? unique
+                : UUID.nameUUIDFromBytes(identity.getBytes(UTF_8)).getLeastSignificantBits();
+        String name = shorten(event.pod(), MAX_NAME).replaceFirst("[-.]+$", "") + "." + Long.toHexString(suffix);
+        return new EventBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .withNamespace(event.namespace())
+                .endMetadata()
+                .withNewInvolvedObject()
+                .withApiVersion("v1")
+                .withKind("Pod")
+                .withNamespace(event.namespace())
+                .withName(event.pod())
+                .withUid(event.podUid())
+                .endInvolvedObject()
+                .withType("Warning")
+                .withReason(event.reason())
+                .withMessage(shorten(message, MAX_MESSAGE))
+                .withFirstTimestamp(time)
+                .withLastTimestamp(time)
+                .withCount(1)
+                .withNewSource(COMPONENT, nodeName)
+                .withReportingComponent(COMPONENT)
+                .withReportingInstance(nodeName)
+                .build();
+    }
+
+    private static String shorten(String text, int maxLength) {
+        return text.substring(0, Math.min(maxLength, text.length()));
+    }
+
+    /** Waits for the last events, but not until the kubelet kills the agent. */
+    @Override
+    public void close() {
+        writer.shutdown();
+        try {
+            writer.awaitTermination(MAX_CLOSE_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        closed = true;
+        writer.shutdownNow();
+    }
+}

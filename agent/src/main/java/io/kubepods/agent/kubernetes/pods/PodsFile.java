@@ -1,0 +1,194 @@
+package io.kubepods.agent.kubernetes.pods;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.agent.kubernetes.kube.ErrorMessages;
+import io.kubepods.agent.kubernetes.kube.TextFile;
+import io.kubepods.model.kubelet.NodeStatus;
+import io.kubepods.model.kubelet.Pod;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Reads pods from a file, in the forms of {@link PodsFileParser}. The file is read again when it changes. If it cannot be
+ * read, the previous pods stay, and the error is counted.
+ *
+ * <p>If the file also contains nodes ({@code kubectl get nodes,pods -A -o json}), this node's capacity is read too.
+ *
+ * <p>The file may contain the pods of all nodes. Pods of other nodes are ignored if this node's name is known. Otherwise, static
+ * pods that have the same uid on several nodes get no name.
+ *
+ * <p>{@link #refresh} is called by one thread, the other methods by any.
+ */
+public final class PodsFile extends PodStore {
+    private static final Logger log = LoggerFactory.getLogger(PodsFile.class);
+
+    /** Each pod takes a few KiB, and the previous pods stay until the file is read. */
+    private static final long MAX_PODS = Runtime.getRuntime().maxMemory() >> 14;
+
+    private final Path path;
+    private final String nodeName;
+    private final Set<String> labels;
+    private final AtomicLong errors = new AtomicLong();
+    private String lastStamp;
+    private boolean openFailed;
+    private volatile boolean hasOtherNodes;
+
+    /**
+     * The best of the pods that claim a uid.
+     *
+     * @param nodeName "" if it has none
+     * @param isAmbiguous true if pods of several nodes claim it equally
+     */
+    private record Claim(Pod pod, String nodeName, boolean isAmbiguous) {
+        Claim or(Claim other) {
+            int owners = BY_OWNER.compare(pod, other.pod);
+            if (owners != 0) {
+                return owners < 0 ? this : other;
+            }
+            Claim older = BY_AGE.compare(pod, other.pod) <= 0 ? this : other;
+            return new Claim(
+                    older.pod, older.nodeName, isAmbiguous || other.isAmbiguous || !nodeName.equals(other.nodeName));
+        }
+    }
+
+    /**
+     * @param nodeName this node's name in the API; "" if it is not known
+     * @param labels the keys of the labels to keep
+     */
+    public PodsFile(Path path, String nodeName, Set<String> labels) throws IOException {
+        super(System::nanoTime);
+        this.path = path;
+        this.labels = labels;
+        this.nodeName = nodeName;
+        lastStamp = TextFile.stamp(path);
+        setPods(read());
+    }
+
+    @Override
+    public synchronized Collection<Pod> all() {
+        return List.copyOf(byUid.values());
+    }
+
+    @Override
+    public boolean hasOtherNodes() {
+        return hasOtherNodes;
+    }
+
+    /** Number of changes that could not be read. */
+    public long errors() {
+        return errors.get();
+    }
+
+    /** Reads the file again if it has changed, or could not be opened before. A large file takes seconds. */
+    public void refresh() {
+        String stamp = TextFile.stamp(path);
+        boolean hasChanged = !stamp.equals(lastStamp);
+        if (!hasChanged && !openFailed) {
+            return;
+        }
+        lastStamp = stamp;
+        openFailed = false;
+        try {
+            setPods(read());
+        } catch (IOException | RuntimeException e) {
+            openFailed =
+                    e.getCause() instanceof FileSystemException; // such as a missing permission, or no free descriptor
+            if (hasChanged || !openFailed) {
+                log.warn("{} Keeping the previous pods.", e.getMessage());
+                errors.incrementAndGet();
+            }
+        }
+    }
+
+    private Map<String, Pod> read() throws IOException {
+        if (Files.exists(path) && !Files.isRegularFile(path)) {
+            throw invalid("it is not a regular file, which could be read again", null);
+        }
+        Content content = new Content();
+        try (InputStream in = Files.newInputStream(path)) {
+            PodsFileParser.parse(in, PodFields.of(labels), content::add);
+        } catch (IOException e) {
+            throw invalid(ErrorMessages.of(e), e);
+        }
+        if (content.claims.isEmpty() && content.elsewhere > 0) {
+            log.warn(
+                    "{} has no pods of this node ({}), but {} of other nodes. Check --kube.node-name.",
+                    path,
+                    nodeName,
+                    content.elsewhere);
+        }
+        setNode(content.nodes == 1 ? content.status : NodeStatus.UNKNOWN);
+        hasOtherNodes = nodeName.isEmpty()
+                && content.claims.values().stream()
+                                .map(Claim::nodeName)
+                                .distinct()
+                                .count()
+                        > 1;
+        return resolve(content.claims);
+    }
+
+    /** What the agent keeps of a file. */
+    private final class Content {
+        final Map<String, Claim> claims = new HashMap<>();
+        int elsewhere;
+        int nodes;
+        NodeStatus status = NodeStatus.UNKNOWN;
+        private int pods;
+
+        void add(JsonNode object, String kind) {
+            boolean isNode = kind.equals("Node");
+            String node = isNode ? text(object.path("metadata"), "name") : text(object.path("spec"), "nodeName");
+            boolean isHere = nodeName.isEmpty() || node.isEmpty() || node.equals(nodeName);
+            if (isNode && isHere) {
+                nodes++; // the status is unknown if there are several, and this node's name is not known
+                status = NodeStatusReader.status(object.path("status"), null);
+            } else if (kind.equals("Pod") && !isHere) {
+                elsewhere++;
+            } else if (kind.equals("Pod")) {
+                PodReader.readFiltered(object, labels).ifPresent(pod -> add(pod, node));
+            }
+        }
+
+        private void add(Pod pod, String node) {
+            if (++pods > MAX_PODS) {
+                throw new UncheckedIOException(new IOException("the heap has no room for more than " + MAX_PODS
+                        + " pods. Set --kube.node-name, or increase -Xmx"));
+            }
+            claims.merge(pod.uid(), new Claim(pod, node, false), Claim::or);
+        }
+    }
+
+    private IOException invalid(String problem, @Nullable Throwable cause) {
+        return new IOException("Cannot use the pods file " + path + ": " + problem + ".", cause);
+    }
+
+    private Map<String, Pod> resolve(Map<String, Claim> claims) {
+        int count = claims.size();
+        claims.values().removeIf(Claim::isAmbiguous);
+        if (claims.size() < count) {
+            log.warn(
+                    "{} static pods in {} have no names, because several nodes have a pod with the same uid. Set"
+                            + " --kube.node-name.",
+                    count - claims.size(),
+                    path);
+        }
+        Map<String, Pod> pods = new HashMap<>();
+        claims.forEach((uid, claim) -> pods.put(uid, claim.pod()));
+        return pods;
+    }
+}

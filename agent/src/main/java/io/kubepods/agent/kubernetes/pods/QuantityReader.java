@@ -1,0 +1,89 @@
+package io.kubepods.agent.kubernetes.pods;
+
+import io.kubepods.model.kubelet.Quantities;
+import io.kubepods.model.kubelet.ResourceAmounts;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Reads amounts such as 250m, 1.5Gi and 1e3 (k8s.io/apimachinery resource.Quantity), and maps of resources that contain them. */
+public final class QuantityReader {
+    private static final Pattern QUANTITY =
+            Pattern.compile("([+-]?(?:\\d++(?:\\.\\d*+)?|\\.\\d++))(?:([eE][+-]?\\d++)|([numkMGTPE])|([KMGTPE])i)?");
+
+    /** Each has a thousand times the value of the previous one. The space stands for no suffix. */
+    private static final String DECIMAL = "num kMGTPE";
+
+    /** Each has 1,024 times the value of the previous one. */
+    private static final String BINARY = " KMGTPE";
+
+    /** Kubernetes rounds quantities up to nine decimal places. */
+    private static final BigDecimal MIN = BigDecimal.valueOf(1, 9);
+
+    /** More than any machine has. */
+    private static final BigDecimal MAX = BigDecimal.valueOf(1L << 56);
+
+    private QuantityReader() {}
+
+    /** The entries {@code cpu} and {@code memory} of a map of resources. */
+    public static ResourceAmounts amounts(JsonNode resources) {
+        return new ResourceAmounts(amount(resources.path("cpu")), amount(resources.path("memory")));
+    }
+
+    /** The entries {@code cpu} and {@code memory} of a map of resources, rounded up. */
+    public static Quantities quantities(JsonNode resources) {
+        return amounts(resources).rounded();
+    }
+
+    /** The sum of {@code hugepages-2Mi} and all other sizes. */
+    static long hugePages(JsonNode resources) {
+        return resources
+                .propertyStream()
+                .filter(each -> each.getKey().startsWith("hugepages-"))
+                .map(Map.Entry::getValue)
+                .mapToLong(QuantityReader::bytes)
+                .sum();
+    }
+
+    /** Rounded up; 0 if it is missing or invalid. */
+    static long bytes(JsonNode quantity) {
+        return Math.max(0, new ResourceAmounts(null, amount(quantity)).rounded().memoryBytes());
+    }
+
+    /** Null if it is missing, invalid, too long, or less than zero. */
+    static @Nullable BigDecimal amount(JsonNode quantity) {
+        String text = quantity.asString("");
+        if (text.isEmpty() || text.length() > PodLimits.WORD) {
+            return null; // BigDecimal takes quadratic time
+        }
+        Matcher matcher = QUANTITY.matcher(text);
+        if (!matcher.matches()) {
+            return null;
+        }
+        String exponent = matcher.group(2);
+        String decimal = matcher.group(3);
+        String binary = matcher.group(4);
+        BigDecimal amount;
+        try {
+            amount = new BigDecimal(matcher.group(1) + (exponent == null ? "" : exponent));
+        } catch (NumberFormatException e) {
+            return null; // the exponent is too large
+        }
+        if (decimal != null) {
+            amount = amount.scaleByPowerOfTen(3 * (DECIMAL.indexOf(decimal) - DECIMAL.indexOf(' ')));
+        } else if (binary != null) {
+            amount = amount.multiply(BigDecimal.valueOf(1L << (10 * BINARY.indexOf(binary))));
+        }
+        if (amount.signum() <= 0) {
+            return amount.signum() == 0 ? BigDecimal.ZERO : null;
+        }
+        // Compares before rounding, because setScale would write out an exponent of nine digits.
+        return amount.compareTo(MAX) >= 0
+                ? MAX
+                : amount.compareTo(MIN) <= 0 ? MIN : amount.setScale(MIN.scale(), RoundingMode.CEILING);
+    }
+}

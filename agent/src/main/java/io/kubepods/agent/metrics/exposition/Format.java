@@ -1,0 +1,56 @@
+package io.kubepods.agent.metrics.exposition;
+
+import io.kubepods.agent.server.http.Request;
+import io.kubepods.agent.server.http.Response;
+import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
+import io.prometheus.metrics.expositionformats.OpenMetricsTextFormatWriter;
+import io.prometheus.metrics.expositionformats.PrometheusProtobufWriter;
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+
+/** Exposition formats. The first is the default. */
+public enum Format {
+    TEXT(PrometheusTextFormatWriter.create()),
+    OPEN_METRICS(OpenMetricsTextFormatWriter.create()),
+    PROTOBUF(new PrometheusProtobufWriter());
+
+    private static final List<String> CONTENT_TYPES =
+            Arrays.stream(values()).map(Format::contentType).toList();
+
+    @SuppressWarnings("ImmutableEnumChecker") // stateless, but the library does not declare it
+    final ExpositionFormatWriter library;
+
+    Format(ExpositionFormatWriter library) {
+        this.library = library;
+    }
+
+    public String contentType() {
+        return library.getContentType();
+    }
+
+    /** Writes all families. */
+    public void write(MetricSource metrics, OutputStream out) throws IOException {
+        write(metrics, Set.of(), out);
+    }
+
+    private void write(MetricSource metrics, Set<String> names, OutputStream out) throws IOException {
+        Scrape scrape = new Scrape(this, names);
+        metrics.collect(scrape);
+        scrape.writeTo(out);
+    }
+
+    /**
+     * Returns the metrics in the format that the client prefers. As in the Prometheus Java client, {@code ?name[]=…&name[]=…} selects
+     * families by name.
+     */
+    public static Response answer(Request request, MetricSource metrics) {
+        String contentType = request.preferred(CONTENT_TYPES);
+        Format preferred = values()[CONTENT_TYPES.indexOf(contentType)];
+        Set<String> names = Set.copyOf(request.query().getOrDefault("name[]", List.of()));
+        return Response.of(contentType, out -> preferred.write(metrics, names, out));
+    }
+}

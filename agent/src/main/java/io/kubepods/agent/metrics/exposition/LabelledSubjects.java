@@ -1,0 +1,87 @@
+package io.kubepods.agent.metrics.exposition;
+
+import io.prometheus.metrics.model.snapshots.Labels;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The subjects of a {@link Table} in the order of their labels. After a change, only new subjects are sorted in and get labels. */
+final class LabelledSubjects<T> {
+    final List<T> source;
+    final List<T> byName = new ArrayList<>();
+
+    private final List<Object> keys = new ArrayList<>();
+    private final Function<T, Labels> labelsOf;
+
+    /** By the labels of an info family; all other families share one entry. An element is null until it is needed. */
+    private final Map<List<Family.Text<T>>, @Nullable EncodedLabels[]> encoded = new HashMap<>();
+
+    private record Added<T>(T subject, Object key, Labels labels) {}
+
+    LabelledSubjects(
+            List<T> source,
+            @Nullable LabelledSubjects<T> before,
+            Function<T, Labels> labelsOf,
+            Function<T, Object> keyOf) {
+        this.source = source;
+        this.labelsOf = labelsOf;
+        Map<Object, T> unplaced = new HashMap<>(2 * source.size());
+        source.forEach(subject -> unplaced.put(keyOf.apply(subject), subject));
+        List<Integer> oldRows = new ArrayList<>();
+        for (int row = 0; before != null && row < before.keys.size(); row++) {
+            T subject = unplaced.remove(before.keys.get(row));
+            if (subject != null) {
+                byName.add(subject);
+                keys.add(before.keys.get(row));
+                oldRows.add(row);
+            }
+        }
+        insert(unplaced, oldRows);
+        if (before != null) {
+            before.encoded.forEach((texts, labels) -> encoded.put(
+                    texts,
+                    oldRows.stream().map(row -> row < 0 ? null : labels[row]).toArray(EncodedLabels[]::new)));
+        }
+    }
+
+    private void insert(Map<Object, T> subjects, List<Integer> oldRows) {
+        List<Added<T>> added = new ArrayList<>();
+        subjects.forEach((key, subject) -> added.add(new Added<>(subject, key, labelsOf.apply(subject))));
+        added.sort(Comparator.comparing(Added::labels));
+        int row = 0;
+        for (Added<T> each : added) {
+            int found = Collections.binarySearch(
+                    byName.subList(row, byName.size()), each.subject, Comparator.comparing(labelsOf));
+            row += found < 0 ? -found - 1 : found;
+            byName.add(row, each.subject);
+            keys.add(row, each.key);
+            oldRows.add(row++, -1);
+        }
+    }
+
+    /** Returns the labels that each subject has in this family. */
+    EncodedLabels[] labels(Family<T> family) {
+        List<Family.Text<T>> texts = family.texts();
+        EncodedLabels[] labels = encoded.computeIfAbsent(texts, unused -> new EncodedLabels[byName.size()]);
+        for (int i = 0; i < labels.length; i++) {
+            if (labels[i] == null) {
+                labels[i] = EncodedLabels.of(withTexts(texts, byName.get(i)), i == 0 ? null : labels[i - 1]);
+            }
+        }
+        return labels;
+    }
+
+    private Labels withTexts(List<Family.Text<T>> texts, T subject) {
+        Labels all = labelsOf.apply(subject);
+        for (Family.Text<T> text : texts) {
+            String value = text.value().apply(subject);
+            all = value.isEmpty() ? all : all.add(text.label(), value);
+        }
+        return all;
+    }
+}

@@ -1,0 +1,32 @@
+package io.kubepods.agent.metrics.exposition;
+
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.model.kubelet.Quantities;
+
+/** Converts the kernel's units to Prometheus' base units. Absent values become NaN, which means no series. */
+public final class MetricUnits {
+    private static final double MILLIS_PER_CORE = 1e3;
+    private static final double MICROS_PER_SECOND = 1e6;
+
+    private MetricUnits() {}
+
+    /** A count or bytes. Negative means absent. */
+    public static double of(long value) {
+        return value < 0 ? Double.NaN : value;
+    }
+
+    /** Microseconds as seconds. */
+    public static double seconds(long micros) {
+        return micros < 0 ? Double.NaN : micros / MICROS_PER_SECOND;
+    }
+
+    /** Thousandths of a core as cores. */
+    public static double cores(Quantities amounts) {
+        return amounts.cpuMillis() < 0 ? Double.NaN : amounts.cpuMillis() / MILLIS_PER_CORE;
+    }
+
+    /** A limit. {@code max} means no limit, and gives no series. */
+    public static double limit(long value) {
+        return value == Value.MAX ? Double.NaN : of(value);
+    }
+}

@@ -1,0 +1,69 @@
+package io.kubepods.agent.metrics.exposition;
+
+import io.prometheus.metrics.expositionformats.TextFormatUtil;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+
+/** Receives the metrics of one scrape, and writes the families that the client wants. */
+public final class Scrape {
+    /** Endings of series' names that are not part of the family's name. */
+    private static final List<String> SUFFIXES =
+            List.of("", "_total", "_info", "_bucket", "_count", "_sum", "_created");
+
+    private static final String OPEN_METRICS_END = "# EOF\n";
+
+    final Format format;
+    private final Set<String> names;
+    private final List<FamilyValues> families = new ArrayList<>();
+    private final List<MetricSnapshot> snapshots = new ArrayList<>();
+
+    /** @param names of families or series; empty for all */
+    Scrape(Format format, Set<String> names) {
+        this.format = format;
+        this.names = names;
+    }
+
+    boolean wants(String family) {
+        return names.isEmpty() || SUFFIXES.stream().anyMatch(suffix -> names.contains(family + suffix));
+    }
+
+    void add(FamilyValues family) {
+        families.add(family);
+    }
+
+    /** Adds a family that the Prometheus library writes. It takes objects for each series, so large families need a {@link Table}. */
+    public void add(MetricSnapshot family) {
+        if (wants(family.getMetadata().getPrometheusName())) {
+            snapshots.add(family);
+        }
+    }
+
+    /** Writes the families, sorted by name. Can be called only once. */
+    void writeTo(OutputStream out) throws IOException {
+        OutputBuffer buffer = new OutputBuffer(out);
+        String end = format == Format.OPEN_METRICS ? OPEN_METRICS_END : "";
+        families.sort(Comparator.comparing(FamilyValues::name));
+        Queue<FamilyValues> rest = new ArrayDeque<>(families);
+        for (MetricSnapshot snapshot : TextFormatUtil.mergeDuplicates(new MetricSnapshots(snapshots))) {
+            String name = snapshot.getMetadata().getPrometheusName();
+            while (!rest.isEmpty() && rest.element().name().compareTo(name) < 0) {
+                rest.remove().write(buffer, format);
+            }
+            format.library.write(buffer, new MetricSnapshots(snapshot));
+            buffer.removeLast(end.length());
+        }
+        for (FamilyValues family : rest) {
+            family.write(buffer, format);
+        }
+        buffer.append(end);
+        buffer.end();
+    }
+}

@@ -1,0 +1,163 @@
+package io.kubepods.agent.metrics.exposition;
+
+import io.kubepods.measure.throttling.TickHistogram;
+import io.prometheus.metrics.model.snapshots.Exemplar;
+import io.prometheus.metrics.model.snapshots.Labels;
+import java.lang.ref.SoftReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ObjDoubleConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All families of one kind of subject. A subject's labels are built once and kept until its key changes.
+ *
+ * <p>Used only by the thread that holds the sampler's lock.
+ */
+public final class Table<T> {
+    /** All families take their values from this many subjects, and then from the next ones. So a subject stays in the CPU's cache. */
+    private static final int SUBJECTS_AT_ONCE = 16;
+
+    private final List<Family<T>> families;
+    private final List<FamilyValues.Template> templates;
+    private final Function<T, Labels> labelsOf;
+    private final Function<T, Object> keyOf;
+
+    /** A soft reference, because it holds containers that may be deleted before the next scrape, and there may be no next scrape. */
+    private SoftReference<LabelledSubjects<T>> latest = new SoftReference<>(null);
+
+    /** A family with a row for each subject. */
+    private record Grid<T>(Family<T> family, FamilyValues values) {}
+
+    /** For a few subjects, which all get new labels after a change. */
+    public Table(List<Family<T>> families, Function<T, Labels> labelsOf) {
+        this(families, labelsOf, subject -> new Object());
+    }
+
+    /** @param keyOf returns equal values only for subjects whose labels, also those of info families, are the same */
+    public Table(List<Family<T>> families, Function<T, Labels> labelsOf, Function<T, Object> keyOf) {
+        this.keyOf = keyOf;
+
+        this.families = families;
+        this.templates = families.stream().map(FamilyValues.Template::new).toList();
+        this.labelsOf = labelsOf;
+    }
+
+    /** Returns an example event for a counter, with labels and a time. */
+    public interface Exemplars<T> {
+        /** @param labelValue the value of the family's first label */
+        @Nullable
+        Exemplar of(T subject, String labelValue);
+    }
+
+    /** True if the scrape wants a family with such a name. If not, its files need not be read. */
+    public boolean has(Scrape scrape, Predicate<String> name) {
+        for (int i = 0; i < families.size(); i++) {
+            if (name.test(families.get(i).name()) && scrape.wants(templates.get(i).name)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** @param subjects must be a new list if any subject or name has changed */
+    public void collect(List<T> subjects, Scrape scrape) {
+        collect(subjects, null, scrape);
+    }
+
+    /** @param exemplars for counters with a label; null for none */
+    public void collect(List<T> subjects, @Nullable Exemplars<T> exemplars, Scrape scrape) {
+        if (families.isEmpty()) {
+            return;
+        }
+        LabelledSubjects<T> labelled = latest.get();
+        if (labelled == null || labelled.source != subjects) {
+            labelled = new LabelledSubjects<>(subjects, labelled, labelsOf, keyOf);
+            latest = new SoftReference<>(labelled);
+        }
+        List<Grid<T>> grids = new ArrayList<>();
+        for (int i = 0; i < families.size(); i++) {
+            Family<T> family = families.get(i);
+            FamilyValues.Template template = templates.get(i);
+            if (!scrape.wants(template.name)) {
+                continue;
+            }
+            if (family.sparse() != null) {
+                sparse(family.sparse(), template, labelled.byName, labelled.labels(family))
+                        .addTo(scrape);
+            } else {
+                grids.add(new Grid<>(family, new FamilyValues(template, labelled.labels(family), null)));
+            }
+        }
+        for (int from = 0; from < labelled.byName.size(); from += SUBJECTS_AT_ONCE) {
+            int to = Math.min(from + SUBJECTS_AT_ONCE, labelled.byName.size());
+            addRows(List.copyOf(labelled.byName.subList(from, to)), grids, exemplars, scrape.format);
+        }
+        grids.forEach(grid -> grid.values.addTo(scrape));
+    }
+
+    private void addRows(List<T> subjects, List<Grid<T>> grids, @Nullable Exemplars<T> exemplars, Format format) {
+        for (Grid<T> grid : grids) {
+            Family<T> family = grid.family;
+            if (family.histogram() != null) {
+                addHistograms(family.histogram(), subjects, format, grid.values);
+            } else {
+                boolean hasExemplars = exemplars != null
+                        && format != Format.TEXT
+                        && family.type() == Family.Type.COUNTER
+                        && !family.labels().isEmpty();
+                addPoints(family.points(), subjects, hasExemplars ? exemplars : null, grid.values);
+            }
+        }
+    }
+
+    private void addPoints(
+            List<Family.Point<T>> points, List<T> subjects, @Nullable Exemplars<T> exemplars, FamilyValues to) {
+        int rows = subjects.size();
+        int columns = points.size();
+        for (int row = 0; row < rows; row++) {
+            T subject = subjects.get(row);
+            for (int column = 0; column < columns; column++) {
+                Family.Point<T> point = points.get(column);
+                to.add(point.value().applyAsDouble(subject));
+                Exemplar exemplar = exemplars == null
+                        ? null
+                        : exemplars.of(subject, point.labelValues().get(0));
+                if (exemplar != null) {
+                    to.setExemplar(exemplar);
+                }
+            }
+        }
+    }
+
+    private void addHistograms(
+            Function<T, @Nullable TickHistogram> histograms, List<T> subjects, Format format, FamilyValues to) {
+        for (T subject : subjects) {
+            TickHistogram histogram = histograms.apply(subject);
+            Histograms.add(histogram, to);
+            if (histogram != null && format == Format.PROTOBUF) {
+                to.setHistogram(Histograms.protobuf(histogram));
+            }
+        }
+    }
+
+    private FamilyValues sparse(
+            Family.Sparse<T> family, FamilyValues.Template template, List<T> subjects, EncodedLabels[] labels) {
+        List<EncodedLabels> owners = new ArrayList<>(labels.length);
+        List<EncodedLabels> points = new ArrayList<>(labels.length);
+        ObjDoubleConsumer<EncodedLabels> addPoint = (point, value) -> points.add(point);
+        for (int i = 0; i < labels.length; i++) {
+            family.series(subjects.get(i), addPoint);
+            while (owners.size() < points.size()) {
+                owners.add(labels[i]);
+            }
+        }
+        FamilyValues values =
+                new FamilyValues(template, owners.toArray(EncodedLabels[]::new), points.toArray(EncodedLabels[]::new));
+        ObjDoubleConsumer<EncodedLabels> addValue = (point, value) -> values.add(value);
+        subjects.forEach(subject -> family.series(subject, addValue));
+        return values;
+    }
+}

@@ -1,5 +1,0 @@
-/** Fetches objects from the API server and reports from the agents, into a {@link Snapshot}. */
-@NullMarked
-package io.kubepods.agent.plugin.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Joins an agent's problems with Kubernetes' own evidence: a pod's status, its Events and its workload. Objects in, problems out, without I/O. */
-@NullMarked
-package io.kubepods.agent.plugin.evidence;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads the pods, workloads and Events that the plugin has fetched. */
-@NullMarked
-package io.kubepods.agent.plugin.objects;
-
-import org.jspecify.annotations.NullMarked;

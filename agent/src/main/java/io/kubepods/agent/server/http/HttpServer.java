@@ -1,0 +1,131 @@
+package io.kubepods.agent.server.http;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.UnresolvedAddressException;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Serves routes over HTTP/1.1, with or without TLS: exact paths, GET and HEAD, gzip if the client accepts it.
+ *
+ * <p>Its thread keeps the process alive until {@link #close}.
+ */
+public final class HttpServer implements AutoCloseable {
+    // The time for the loop to end after its connections.
+    private static final int LAST_SECONDS = 5;
+
+    /**
+     * What the kernel may keep of a response for a client that does not read it. By default this is up to 4 MiB for each connection
+     * (tcp_wmem), which counts against the agent's memory limit, and 500 slow clients would cause an OOM kill.
+     */
+    private static final int SEND_BUFFER_BYTES = 64 << 10;
+
+    private final EventLoopGroup loop =
+            new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("http-loop"), NioIoHandler.newFactory());
+    private final Router router;
+    private final RequestAuthorizer authorizer;
+    private final Connections connections;
+    private final Channel listening;
+    private final AtomicBoolean closed = new AtomicBoolean();
+
+    /** Opens the port and starts to serve the routes, which are by path, as in {@code /metrics}. */
+    public static HttpServer start(ListenAddress address, Map<String, Route> routes, ServerSecurity security)
+            throws IOException {
+        return new HttpServer(address, routes, security, new ServerLimits(), ByteBufAllocator.DEFAULT);
+    }
+
+    HttpServer(
+            ListenAddress address,
+            Map<String, Route> routes,
+            ServerSecurity security,
+            ServerLimits limits,
+            ByteBufAllocator alloc)
+            throws IOException {
+        router = new Router(routes, limits);
+        authorizer = new RequestAuthorizer(security, router, limits);
+        connections = new Connections(authorizer, security, limits, loop.next());
+        ChannelFuture bound = new ServerBootstrap()
+                .group(loop)
+                .channel(NioServerSocketChannel.class)
+                .option(ChannelOption.SO_BACKLOG, 1_024)
+                .childOption(ChannelOption.ALLOCATOR, alloc)
+                .childOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES)
+                .childOption(
+                        ChannelOption.WRITE_BUFFER_WATER_MARK,
+                        new WriteBufferWaterMark(BodyChunks.CHUNK_BYTES / 2, BodyChunks.CHUNK_BYTES))
+                .childHandler(connections)
+                .bind(address.resolve())
+                .awaitUninterruptibly();
+        listening = bound.channel();
+        if (!bound.isSuccess()) {
+            stopThreads();
+            throw new IOException("Cannot listen on " + address + ": " + reason(bound.cause()) + ".", bound.cause());
+        }
+    }
+
+    // The JDK distinguishes these errors only by the kernel's text.
+    private static String reason(Throwable cause) {
+        String text = String.valueOf(cause.getMessage());
+        if (cause instanceof UnresolvedAddressException) {
+            return "unknown host";
+        } else if (text.contains("in use")) {
+            return "the port is in use; stop the other process, or choose another address or port";
+        } else if (text.contains("assign requested address")) {
+            return "this host does not have the address; choose another one, or leave the host out";
+        } else if (text.contains("ermission denied")) {
+            return "permission denied; choose a port from 1024, or grant CAP_NET_BIND_SERVICE";
+        }
+        return text;
+    }
+
+    /** The paths of all routes. */
+    public Set<String> paths() {
+        return router.paths();
+    }
+
+    /** The server's address with the actual port. */
+    public InetSocketAddress address() {
+        return (InetSocketAddress) listening.localAddress();
+    }
+
+    /** False if no client can reach a route that is {@link Route#loopbackOnly}. */
+    public boolean listensOnLoopback() {
+        return address().getAddress().isAnyLocalAddress() || Client.isLoopback(address());
+    }
+
+    /**
+     * Stops accepting connections, waits up to ten seconds for running responses, and closes. Must not be called from a
+     * route.
+     */
+    @Override
+    public void close() {
+        if (closed.getAndSet(true)) {
+            return;
+        }
+        listening.close().awaitUninterruptibly();
+        loop.submit(connections::drain).awaitUninterruptibly();
+        connections.open.newCloseFuture().awaitUninterruptibly(connections.limits.grace.toMillis());
+        connections.open.close().awaitUninterruptibly();
+        stopThreads();
+    }
+
+    private void stopThreads() {
+        authorizer.close();
+        router.close();
+        loop.shutdownGracefully(0, LAST_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
+}

@@ -1,0 +1,37 @@
+package io.kubepods.agent.server.http;
+
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * The parts of a request that a route may use. Equal requests at the same time share one response.
+ *
+ * @param path the path, percent-decoded
+ * @param query the parameters in the order of the request, percent-decoded; a parameter may occur several times
+ * @param accept the header field Accept; "" without one
+ */
+public record Request(String path, Map<String, List<String>> query, String accept) {
+    /** Servers must accept URIs with scheme and host (RFC 9112 §3.2.2). */
+    private static final Pattern SCHEME_AND_HOST = Pattern.compile("(?i)^https?://[^/?#]*/?");
+
+    /** @throws IllegalArgumentException if the percent-encoding is broken */
+    static Request of(HttpRequest head) {
+        QueryStringDecoder uri =
+                new QueryStringDecoder(SCHEME_AND_HOST.matcher(head.uri()).replaceFirst("/"));
+        return new Request(
+                uri.path(), uri.parameters(), String.join(", ", head.headers().getAll(HttpHeaderNames.ACCEPT)));
+    }
+
+    /**
+     * Returns the media type that the client prefers.
+     *
+     * @param offered the first is the default, also for clients that accept none of them
+     */
+    public String preferred(List<String> offered) {
+        return Accept.choose(accept, offered);
+    }
+}

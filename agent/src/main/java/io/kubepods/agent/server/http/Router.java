@@ -1,0 +1,137 @@
+package io.kubepods.agent.server.http;
+
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds the route of a request and runs it on the worker. Clients that wait for the same response share it. */
+final class Router {
+    private static final Logger LOG = LoggerFactory.getLogger(Router.class);
+
+    // The time in which an interrupted route must end.
+    private static final int LAST_SECONDS = 5;
+
+    static final Response BUSY =
+            Response.text(503, "Too many requests are waiting. Try again.").with("Retry-After", "1");
+
+    private final Map<String, Route> routes;
+    private final ServerLimits limits;
+    private final Worker<Waiting> worker;
+
+    /** Everything that determines the content of a response. */
+    private record Variant(Request request, boolean acceptsGzip) {}
+
+    private record Waiting(
+            Client client, Route route, Variant variant, ByteBufAllocator alloc, Consumer<EncodedResponse> reply)
+            implements Worker.Task {
+        @Override
+        public void refuse() {
+            reply.accept(EncodedResponse.ofLine(BUSY, alloc));
+        }
+    }
+
+    // The failures already in the log, by path and exception. Used by the worker and the loop.
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+    Router(Map<String, Route> routes, ServerLimits limits) {
+        this.routes = Map.copyOf(routes);
+        this.limits = limits;
+        this.worker = new Worker<>("http-worker", limits, this::answerAll);
+    }
+
+    /** Answers a request, at once or later. {@code reply} takes the response over, exactly once, on any thread. */
+    void answer(HttpRequest head, Channel channel, Consumer<EncodedResponse> reply) {
+        ByteBufAllocator alloc = channel.alloc();
+        if (!head.method().equals(HttpMethod.GET)) {
+            Response refusal =
+                    Response.text(405, "Only GET and HEAD are supported.").with("Allow", "GET, HEAD");
+            reply.accept(EncodedResponse.ofLine(refusal, alloc));
+            return;
+        }
+        Request request;
+        try {
+            request = Request.of(head);
+        } catch (IllegalArgumentException e) {
+            reply.accept(EncodedResponse.ofLine(Response.text(400, "The URL has invalid percent-encoding."), alloc));
+            return;
+        }
+        Route route = routes.get(request.path());
+        if (route == null) {
+            reply.accept(EncodedResponse.ofLine(Response.text(404, "Not found."), alloc));
+            return;
+        }
+        String encodings = String.join(",", head.headers().getAll(HttpHeaderNames.ACCEPT_ENCODING));
+        Variant variant = new Variant(request, Accept.gzip(encodings));
+        if ((route instanceof Route.LoopbackOnly only ? only.route() : route) instanceof Route.Immediate) {
+            reply.accept(run(route, variant, alloc));
+        } else {
+            worker.add(new Waiting(client(channel, request.path()), route, variant, alloc, reply));
+        }
+    }
+
+    Client client(Channel channel, String path) {
+        return new Client(Client.addressOf(channel), routes.get(path) instanceof Route.Scrape);
+    }
+
+    Set<String> paths() {
+        return routes.keySet();
+    }
+
+    /** True if the path needs no authorization. */
+    boolean isPublic(String path) {
+        return routes.get(path) instanceof Route.Immediate immediate && immediate.isPublic();
+    }
+
+    /** True if the path is not served on this connection. */
+    boolean isHidden(String path, Channel channel) {
+        return routes.get(path) instanceof Route.LoopbackOnly
+                && !(Client.isLoopback(channel.remoteAddress()) && Client.isLoopback(channel.localAddress()));
+    }
+
+    private void answerAll(Waiting first) {
+        List<Waiting> all =
+                worker.take(each -> each.variant.equals(first.variant)); // later clients get a newer response
+        all.add(first);
+        EncodedResponse response = run(first.route, first.variant, first.alloc);
+        response.isScrape = first.client.isScrape();
+        all.forEach(each -> each.reply.accept(response.retain()));
+        response.release();
+    }
+
+    // Catches errors too: a StackOverflowError in one page must not end the worker, nor leave the client without a
+    // response.
+    private EncodedResponse run(Route route, Variant variant, ByteBufAllocator alloc) {
+        try {
+            Response response = route.answer(variant.request);
+            return EncodedResponse.of(response, variant.acceptsGzip, alloc, limits.responseBytes);
+        } catch (Throwable e) {
+            String path = variant.request.path();
+            if (logged.add(path + ' ' + e.getClass().getName())) {
+                LOG.warn("Cannot answer {}. Further errors of this kind are not logged.", path, e);
+            }
+            Response failure = Response.text(500, "The agent failed to create the response. See its log.");
+            return EncodedResponse.ofLine(failure, alloc);
+        }
+    }
+
+    /** Interrupts the running route, and waits a short time for it to end. */
+    void close() {
+        worker.close();
+        try {
+            if (!worker.awaitEnd(LAST_SECONDS)) {
+                LOG.warn("A response is still being created. Closing without waiting for it.");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package io.kubepods.agent.server.http;
+
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One thread with a bounded, fair queue. Scrapes and other tasks have their own room in the queue and take turns, and so do the addresses of
+ * clients. So a flood of pages delays a scrape by one page, and never displaces it.
+ *
+ * <p>While other tasks than scrapes pile up, they get half of the thread's time. In the other half, the tick finds the sampler's lock free.
+ */
+final class Worker<T extends Worker.Task> {
+    private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
+    private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    interface Task {
+        Client client();
+
+        /** Called instead of the work if the queue has no room. */
+        void refuse();
+    }
+
+    private final int capacity;
+    private final Consumer<T> work;
+    private final LongSupplier nanos;
+    /** Starts with the first task. It is a daemon, because a task that hangs in the kernel must not keep the process from ending. */
+    private final Thread thread;
+
+    /** The tasks of each client. The client that has waited longest for its turn is first. Guarded by this, as are the fields below. */
+    private final Map<Client, Deque<T>> queues = new LinkedHashMap<>();
+
+    private boolean wasScrape;
+    private long pausedUntil;
+    private boolean isClosed;
+
+    Worker(String name, ServerLimits limits, Consumer<T> work) {
+        this.work = work;
+        capacity = limits.queued;
+        nanos = limits.nanos;
+        pausedUntil = nanos.getAsLong();
+        thread = new DefaultThreadFactory(name, true).newThread(this::run);
+    }
+
+    void add(T task) {
+        T displaced = enqueue(task);
+        if (displaced != null) {
+            displaced.refuse();
+        }
+    }
+
+    /** If the queue is full, removes and returns the last task of the client that has most. */
+    private synchronized @Nullable T enqueue(T task) {
+        if (isClosed) {
+            return task;
+        }
+        if (thread.getState() == Thread.State.NEW) {
+            thread.start();
+        }
+        Deque<T> longest = queues.computeIfAbsent(task.client(), client -> new ArrayDeque<>());
+        longest.add(task);
+        int count = 0;
+        for (Map.Entry<Client, Deque<T>> each : queues.entrySet()) {
+            if (each.getKey().isScrape() == task.client().isScrape()) {
+                count += each.getValue().size();
+                longest = each.getValue().size() > longest.size() ? each.getValue() : longest;
+            }
+        }
+        T displaced = count > capacity ? longest.removeLast() : null;
+        queues.values().removeIf(Deque::isEmpty);
+        notifyAll();
+        return displaced;
+    }
+
+    /** Removes and returns the waiting tasks that match. */
+    synchronized List<T> take(Predicate<T> matches) {
+        List<T> taken = new ArrayList<>();
+        queues.values().forEach(tasks -> tasks.removeIf(task -> matches.test(task) && taken.add(task)));
+        queues.values().removeIf(Deque::isEmpty);
+        return taken;
+    }
+
+    private void run() {
+        try {
+            for (T task = next(); task != null; task = next()) {
+                long start = nanos.getAsLong();
+                try {
+                    work.accept(task);
+                } catch (Throwable e) { // without this thread, no scrape would be answered again
+                    LOG.warn("Cannot answer a request.", e);
+                }
+                if (!task.client().isScrape()) {
+                    pauseAfter(start);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // closed
+        }
+    }
+
+    private synchronized void pauseAfter(long start) {
+        if (first(false) != null) {
+            long now = nanos.getAsLong();
+            pausedUntil = now + Math.min(now - start, MAX_PAUSE_NANOS);
+        }
+    }
+
+    /** Waits for a task. Returns null after {@link #close}. */
+    private synchronized @Nullable T next() throws InterruptedException {
+        while (!isClosed) {
+            long pause = pausedUntil - nanos.getAsLong();
+            Client scrape = first(true);
+            Client other = pause > 0 ? null : first(false);
+            Client client = scrape == null || (wasScrape && other != null) ? other : scrape;
+            if (client != null) {
+                wasScrape = client.isScrape();
+                Deque<T> tasks = Objects.requireNonNull(queues.remove(client));
+                if (tasks.size() > 1) {
+                    queues.put(client, tasks);
+                }
+                return tasks.remove();
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, pause > 0 ? pause : Long.MAX_VALUE);
+        }
+        return null;
+    }
+
+    private @Nullable Client first(boolean isScrape) {
+        return queues.keySet().stream()
+                .filter(client -> client.isScrape() == isScrape)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Interrupts the running task, and drops the others. */
+    synchronized void close() {
+        isClosed = true;
+        queues.clear();
+        thread.interrupt();
+    }
+
+    /** Returns false if the running task has not ended in time. */
+    boolean awaitEnd(int seconds) throws InterruptedException {
+        TimeUnit.SECONDS.timedJoin(thread, seconds);
+        return !thread.isAlive();
+    }
+}

@@ -1,0 +1,90 @@
+package io.kubepods.agent.state;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads or writes a file on another thread, because a disk or a network mount can block forever. The caller waits only briefly. While a
+ * task still runs, later ones are skipped, so the caller must repeat them regularly.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class FileThread implements Executor {
+    private static final Logger log = LoggerFactory.getLogger(FileThread.class);
+    private static final long WAIT_MILLIS = 200;
+    private static final long LAST_WAIT_MILLIS = 1_000;
+    private static final int SKIPS_WHEN_HUNG = 10;
+
+    private final String file;
+    private final long waitMillis;
+    private final ExecutorService thread;
+    private Future<?> running = CompletableFuture.completedFuture(null);
+    private long skips;
+
+    /** @param file for the log, as in "state file" */
+    public FileThread(String file) {
+        this(file, WAIT_MILLIS);
+    }
+
+    public FileThread(String file, long waitMillis) {
+        this.file = file;
+        this.waitMillis = waitMillis;
+        // The thread ends when it is idle, so there is nothing to close.
+        thread = new ThreadPoolExecutor(
+                0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), new DefaultThreadFactory(file, true));
+    }
+
+    /** For simulated time, in which the caller waits for the file however long it takes. */
+    public static FileThread withoutTimeout(String file) {
+        return new FileThread(file, Long.MAX_VALUE);
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        if (running.isDone()) {
+            skips = 0;
+            running = thread.submit(task);
+            await(waitMillis);
+        } else if (++skips == SKIPS_WHEN_HUNG) {
+            log.warn("Access to the {} hangs or is very slow. Metrics continue. Check its disk or mount.", file);
+        }
+    }
+
+    /** Runs a task after the current one, and waits longer for it. Call when the agent stops. */
+    void executeLast(Runnable task) {
+        running = thread.submit(task);
+        await(Math.max(waitMillis, LAST_WAIT_MILLIS));
+    }
+
+    boolean isBusy() {
+        return !running.isDone();
+    }
+
+    boolean isHung() {
+        return isBusy() && skips >= SKIPS_WHEN_HUNG;
+    }
+
+    private void await(long millis) {
+        try {
+            running.get(millis, MILLISECONDS);
+        } catch (TimeoutException e) {
+            log.debug("Access to the {} continues in the background.", file);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("Access to the " + file + " failed", e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.kubepods.agent.state;
+
+import io.kubepods.measure.growth.FloorHistories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+
+/**
+ * Keeps the containers' histories of memory across restarts. They take 500 bytes each, so they are not in the state file, which is rewritten
+ * whenever a pod comes or goes. It needs no boot id, because no container outlives a boot.
+ */
+final class GrowthFile {
+    private static final Logger log = LoggerFactory.getLogger(GrowthFile.class);
+
+    private final Path file;
+
+    GrowthFile(Path stateFile) {
+        file = stateFile.resolveSibling(stateFile.getFileName() + ".growth");
+    }
+
+    Optional<FloorHistories.State> read() {
+        try {
+            return Optional.ofNullable(StateJson.MAPPER.readValue(StateJson.read(file), FloorHistories.State.class));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException | JacksonException e) {
+            log.warn("Ignoring {}: it is damaged, or cannot be read. The memory histories start empty.", file);
+            return Optional.empty();
+        }
+    }
+
+    void write(FloorHistories.State state) throws IOException {
+        Path written = file.resolveSibling(file.getFileName() + ".new");
+        Files.write(written, StateJson.MAPPER.writeValueAsBytes(state));
+        Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+}

@@ -1,0 +1,195 @@
+package io.kubepods.agent.state;
+
+import io.kubepods.ends.oom.OomState;
+import io.kubepods.ends.termination.TerminationLog;
+import io.kubepods.linux.kernel.OncePerHour;
+import io.kubepods.measure.growth.FloorHistories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.DateTimeException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Keeps the OOM counts and the terminations across restarts in one JSON file, which is read once and replaced as a whole. It is not synced
+ * to disk: after a crash of the machine all cgroups are new, so the counts are useless anyway.
+ *
+ * <p>Written by one thread at a time.
+ */
+public final class StateFile {
+    private static final Logger log = LoggerFactory.getLogger(StateFile.class);
+    private static final int VERSION = 1;
+
+    private final Path file;
+    private final GrowthFile growth;
+    private final String bootId;
+    private final AtomicLong errors = new AtomicLong();
+    private final OncePerHour warning = new OncePerHour();
+    private LaterState later = new LaterState();
+
+    /** Older agents neither write nor read the terminations. */
+    public record State(OomState ooms, TerminationLog.State terminations) {}
+
+    private StateFile(Path file, String bootId) {
+        this.file = file;
+        this.bootId = bootId;
+        growth = new GrowthFile(file);
+    }
+
+    public static StateFile open(Path file, Path procfs) throws IOException {
+        Path directory = file.toAbsolutePath().getParent();
+        if (directory == null || !Files.isDirectory(directory)) {
+            throw new IOException(
+                    "--state.file=" + file + ": directory " + directory + " does not exist. Create or mount it.");
+        }
+        if (Files.isDirectory(file)) {
+            throw new IOException("--state.file=" + file + " is a directory. Set it to a file.");
+        }
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new IOException("--state.file=" + file + " is a pipe, socket or device. Set it to a regular file.");
+        }
+        if (!Files.isWritable(directory)) {
+            throw new IOException("--state.file=" + file + ": permission denied to create files in " + directory + ".");
+        }
+        Path bootId = procfs.resolve("sys/kernel/random/boot_id");
+        try {
+            return new StateFile(file, Files.readString(bootId).strip());
+        } catch (IOException e) {
+            throw new IOException(
+                    "--state.file needs " + bootId + ", which identifies the current boot, but it cannot be read."
+                            + " Check --path.procfs.",
+                    e);
+        }
+    }
+
+    public String bootId() {
+        return bootId;
+    }
+
+    void countError() {
+        errors.incrementAndGet();
+    }
+
+    public long errors() {
+        return errors.get();
+    }
+
+    /**
+     * Returns the state that the previous agent saved. Empty if there is none, or it is from an earlier boot. An
+     * invalid file is renamed.
+     */
+    public Optional<State> read() {
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        String problem;
+        try {
+            // Checks the version first, because other versions may have different fields.
+            JsonNode written = StateJson.MAPPER.readTree(StateJson.read(file));
+            int version = written.path("version").asInt(VERSION);
+            if (version == VERSION) {
+
+                return read(written);
+            }
+            problem = "it has version " + version + ", this agent needs version " + VERSION;
+        } catch (JacksonException | IllegalArgumentException | DateTimeException | NullPointerException e) {
+            problem = "it is damaged, or not a state file of this agent";
+        } catch (IOException e) {
+            problem = "it cannot be read (" + e.getMessage() + ")";
+        }
+        ignore(problem);
+        return Optional.empty();
+    }
+
+    private Optional<State> read(JsonNode written) {
+        LaterState unknown = new LaterState();
+        JsonNode readable = unknown.readable(written);
+        OomState ooms = StateJson.MAPPER.treeToValue(readable.required("ooms"), OomState.class);
+        if (!ooms.bootId().equals(bootId)) {
+            log.info("State file {} is from an earlier boot. OOM counts start from zero.", file);
+            return Optional.empty();
+        }
+        State state = new State(ooms, terminations(readable));
+        if (state.terminations.equals(TerminationLog.State.EMPTY)) {
+            written.asObject().remove("terminations"); // damage is not written back
+        }
+        unknown.keepDifferences(written, StateJson.MAPPER.readTree(json(state)));
+        if (unknown.unreadRecords() > 0) {
+            log.warn(
+                    "State file {} has {} records that are damaged, or from a newer agent. They stay in the file, but are not shown.",
+                    file,
+                    unknown.unreadRecords());
+        }
+        later = unknown;
+        return Optional.of(state);
+    }
+
+    private static byte[] json(State state) {
+        return StateJson.MAPPER.writeValueAsBytes(
+                Map.of("version", VERSION, "ooms", state.ooms, "terminations", state.terminations));
+    }
+
+    private TerminationLog.State terminations(JsonNode written) {
+        try {
+            return written.hasNonNull("terminations")
+                    ? StateJson.MAPPER.treeToValue(written.get("terminations"), TerminationLog.State.class)
+                    : TerminationLog.State.EMPTY;
+        } catch (JacksonException | DateTimeException e) {
+            log.warn("Ignoring the terminations in state file {}: they are damaged. OOM counts continue.", file);
+            return TerminationLog.State.EMPTY;
+        }
+    }
+
+    private void ignore(String problem) {
+        Path aside = file.resolveSibling(file.getFileName() + ".aside");
+        try {
+            Files.move(file, aside, StandardCopyOption.REPLACE_EXISTING);
+            log.warn("Ignoring state file {}: {}. Renamed to {}. OOM counts start from zero.", file, problem, aside);
+        } catch (IOException e) {
+            log.warn("Ignoring state file {}: {}. OOM counts start from zero.", file, problem);
+        }
+    }
+
+    public Optional<FloorHistories.State> readFloors() {
+        return growth.read();
+    }
+
+    public void write(FloorHistories.State floors, long now) {
+        try {
+            growth.write(floors);
+        } catch (IOException e) {
+            countError();
+            if (warning.isDue(now)) {
+                log.warn("Cannot write the histories of memory beside state file {}: {}", file, e.toString());
+            }
+        }
+    }
+
+    /** @return false if the file could not be written; the caller tries again in the next tick */
+    public boolean write(State state, long now) {
+        Path written = file.resolveSibling(file.getFileName() + ".new");
+        try {
+            Files.write(written, later.addTo(json(state)));
+            Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            return true;
+        } catch (IOException e) {
+            countError();
+            if (warning.isDue(now)) {
+                log.warn(
+                        "Cannot write state file {} ({}: {}). After a restart, OOM counts continue from the last"
+                                + " saved state.",
+                        file,
+                        e.getClass().getSimpleName(),
+                        e.getMessage());
+            }
+            return false;
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.kubepods.agent.state;
+
+import io.kubepods.ends.oom.OomState;
+import io.kubepods.sampler.NodeSampler;
+import java.util.concurrent.TimeUnit;
+
+/** Decides when the state file is written. Used by the tick thread, and after its end by the thread that stops the agent. */
+public final class StateSaver {
+    /**
+     * A state without new counts is saved this often, and when the agent stops. After a crash, the next agent treats the time since the last
+     * save as downtime, in which it finds no counted kill.
+     */
+    private static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    /** The histories of memory are large, and bear a gap. */
+    private static final long FLOORS_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    private final StateFile file;
+    private final NodeSampler sampler;
+    private final FileThread thread;
+    private boolean hasSaved;
+    private long savedAt;
+    private long floorsSavedAt;
+
+    public StateSaver(StateFile file, NodeSampler sampler, FileThread thread) {
+        this.file = file;
+        this.sampler = sampler;
+        this.thread = thread;
+    }
+
+    /** Call after each tick. */
+    public void saveChanges(long now) {
+        if (!hasSaved) {
+            floorsSavedAt = now;
+        }
+        boolean withFloors = now - floorsSavedAt >= FLOORS_NANOS;
+        if (withFloors || sampler.isStateUnsaved() || now - savedAt >= MAX_AGE_NANOS || thread.isBusy()) {
+            hasSaved = true;
+            savedAt = now;
+            floorsSavedAt = withFloors ? now : floorsSavedAt;
+            thread.execute(() -> save(now, withFloors));
+        }
+        if (thread.isHung()) {
+            file.countError();
+        }
+    }
+
+    /** Does nothing for a command without ticks, which must not replace the file of a running agent. */
+    public void saveLast(long now) {
+        if (hasSaved) {
+            thread.executeLast(() -> save(now, true));
+        }
+    }
+
+    private void save(long now, boolean withFloors) {
+        sampler.markStateUnsaved();
+        OomState state = sampler.takeState(file.bootId());
+        if (state != null
+                && !file.write(
+                        new StateFile.State(
+                                state, sampler.terminations(all -> all.log().save())),
+                        now)) {
+            sampler.markStateUnsaved();
+        }
+        if (withFloors) {
+            file.write(sampler.floors(), now);
+        }
+    }
+}

@@ -1,0 +1,207 @@
+package io.kubepods.plugin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.kubepods.agent.cli.Version;
+import io.kubepods.agent.logging.Logging;
+import io.kubepods.agent.view.NearestNames;
+import io.kubepods.plugin.print.Terminal;
+import java.io.Console;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.UnmatchedArgumentException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Starts {@code kubectl kubepods}, and parses its command line. */
+public final class Plugin {
+    private static final Pattern DURATION_PART = Pattern.compile("(\\d+(?:\\.\\d*)?|\\.\\d+)([num]s|[smhdw])");
+    private static final Map<String, Double> SECONDS = Map.of(
+            "ns", 1e-9, "us", 1e-6, "ms", 1e-3, "s", 1.0, "m", 60.0, "h", 3_600.0, "d", 86_400.0, "w", 604_800.0);
+
+    private Plugin() {}
+
+    @SuppressWarnings("SystemConsoleNull") // because of jdk.console
+    public static void main(String[] arguments) {
+        System.setProperty("jdk.console", "java.base"); // otherwise JDK 22 to 24 have a console without a terminal
+        CompletableFuture<Void> warmUp =
+                CompletableFuture.runAsync(Plugin::warmUp, task -> new Thread(task, "warm-up").start());
+        deleteUnusableArchive();
+        Logging.configure(Level.ERROR, Logging.Format.LOGFMT);
+        Console console = System.console();
+        Charset charset = console != null && File.separatorChar == '\\' ? console.charset() : UTF_8;
+        System.exit(run(
+                List.of(arguments),
+                System.getenv(),
+                new PrintStream(System.out, true, charset),
+                new PrintStream(System.err, true, charset),
+                console != null,
+                warmUp));
+    }
+
+    /** Initializes JSON and TLS on another core while the parser is built. Each takes about as long as the parser. */
+    private static void warmUp() {
+        JsonMapper.shared().readTree("{\"a\": [1]}");
+        try {
+            SSLContext tls = SSLContext.getInstance("TLS");
+            tls.init(new KeyManager[0], new TrustManager[0], null);
+            SSLEngine engine = tls.createSSLEngine();
+            engine.setUseClientMode(true);
+            engine.beginHandshake();
+        } catch (GeneralSecurityException | SSLException e) {
+            // the real connection reports it
+        }
+    }
+
+    /** The launcher then writes a new class archive. It cannot see by itself that the JVM has refused one. */
+    private static void deleteUnusableArchive() {
+        String archive = System.getProperty("kubepods.class.archive");
+        if (archive != null && !System.getProperty("java.vm.info", "").contains("sharing")) {
+            var unused = new File(archive).delete();
+        }
+    }
+
+    public static int run(
+            List<String> arguments,
+            Map<String, String> environment,
+            PrintStream out,
+            PrintStream errors,
+            boolean isTerminal) {
+        return run(arguments, environment, out, errors, isTerminal, CompletableFuture.allOf());
+    }
+
+    private static int run(
+            List<String> arguments,
+            Map<String, String> environment,
+            PrintStream out,
+            PrintStream errors,
+            boolean isTerminal,
+            CompletableFuture<Void> warmUp) {
+        Terminal terminal = new Terminal(out, errors, isTerminal, environment);
+        PluginCommands commands = new PluginCommands(environment, terminal);
+        CommandLine parser = parser(commands, environment, arguments.isEmpty() ? "" : arguments.get(0));
+        warmUp.join(); // two threads that initialize a library's classes can deadlock
+        if (arguments.indexOf("__complete") == 0) {
+            Completion.of(parser, commands.kubectl, arguments.subList(1, arguments.size()))
+                    .forEach(terminal::line);
+            return 0;
+        }
+        parser.setOut(new PrintWriter(out, true, UTF_8));
+        parser.setParameterExceptionHandler((e, given) -> {
+            List<String> similar = e instanceof UnmatchedArgumentException unknown ? similar(unknown) : List.of();
+            return fail(
+                    terminal,
+                    e.getMessage() + "." + (similar.isEmpty() ? "" : " Did you mean " + similar.get(0) + "?") + " See "
+                            + e.getCommandLine().getCommandSpec().qualifiedName() + " --help.");
+        });
+        parser.setExecutionExceptionHandler((e, command, result) -> {
+            if (e instanceof IOException || e instanceof IllegalArgumentException) {
+                return fail(terminal, e.getMessage());
+            } else if (e instanceof InterruptedException) {
+                return 0;
+            }
+            throw e;
+        });
+        return parser.execute(arguments.isEmpty() ? new String[] {"--help"} : arguments.toArray(String[]::new));
+    }
+
+    private static CommandLine parser(PluginCommands commands, Map<String, String> environment, String firstWord) {
+        CommandLine parser = new CommandLine(commands);
+        CommandSpec root = parser.getCommandSpec();
+        if (root.subcommands().containsKey(firstWord)) { // copying the flags to the other commands would slow the start
+            List.copyOf(root.subcommands().keySet()).stream()
+                    .filter(name -> !name.equals(firstWord))
+                    .forEach(root::removeSubcommand);
+        }
+        for (OptionSpec flag : List.copyOf(root.options())) {
+            if (!flag.usageHelp() && !flag.versionHelp()) {
+                root.remove(flag);
+                root.addOption(flag.toBuilder().scopeType(ScopeType.INHERIT).build());
+            }
+        }
+        Stream.concat(Stream.of(parser), parser.getSubcommands().values().stream())
+                .forEach(each -> each.getCommandSpec()
+                        .version("kubectl-kubepods " + Version.NUMBER)
+                        .usageMessage()
+                        .abbreviateSynopsis(true)
+                        .sortOptions(false)
+                        .longOptionsMaxWidth(32));
+        // As in kubectl, the last of two equal flags wins, so that an alias can set one.
+        return parser.setOverwrittenOptionsAllowed(true)
+                .setExpandAtFiles(false)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setUsageHelpWidth(100)
+                .registerConverter(Duration.class, Plugin::duration)
+                .setDefaultValueProvider(
+                        argument -> argument instanceof OptionSpec flag ? fromEnvironment(flag, environment) : null);
+    }
+
+    /** Not with the agent's prefix, because the agent refuses variables that it does not know. */
+    private static @Nullable String fromEnvironment(OptionSpec flag, Map<String, String> environment) {
+        String name = flag.longestName();
+        String value = environment.getOrDefault(
+                "KUBECTL_KUBEPODS_" + name.substring(2).toUpperCase(Locale.ROOT).replace('-', '_'), "");
+        return value.isEmpty() || !name.matches("--(agent|prometheus|request).*") ? null : value;
+    }
+
+    private static List<String> similar(UnmatchedArgumentException unknown) {
+        CommandSpec command = unknown.getCommandLine().getCommandSpec();
+        return NearestNames.of(
+                unknown.getUnmatched().get(0).replaceFirst("=.*", ""),
+                Stream.concat(
+                                command.subcommands().keySet().stream(),
+                                command.options().stream().map(OptionSpec::longestName))
+                        .toList());
+    }
+
+    private static Duration duration(String text) {
+        double seconds = seconds(text);
+        if (seconds < 1 || seconds > Duration.ofDays(3_650).toSeconds()) {
+            throw noDuration(text);
+        }
+        return Duration.ofSeconds(Math.round(seconds));
+    }
+
+    static double seconds(String duration) {
+        if (duration.isEmpty()
+                || !DURATION_PART.matcher(duration).replaceAll("").isEmpty()) {
+            throw noDuration(duration);
+        }
+        return DURATION_PART
+                .matcher(duration)
+                .results()
+                .mapToDouble(part -> Double.parseDouble(part.group(1)) * SECONDS.getOrDefault(part.group(2), 0.0))
+                .sum();
+    }
+
+    private static TypeConversionException noDuration(String text) {
+        return new TypeConversionException("'" + text + "' is not a duration such as 30s, 1h30m or 7d");
+    }
+
+    private static int fail(Terminal terminal, @Nullable String message) {
+        terminal.error("error: " + message);
+        return 1;
+    }
+}

@@ -1,0 +1,408 @@
+package io.kubepods.plugin;
+
+import io.kubepods.agent.client.AgentLogin;
+import io.kubepods.agent.view.ReportJson;
+import io.kubepods.plugin.advise.Prometheus;
+import io.kubepods.plugin.advise.WorkloadAdvice;
+import io.kubepods.plugin.advise.WorkloadAdvisor;
+import io.kubepods.plugin.answers.Explanation;
+import io.kubepods.plugin.answers.Incidents;
+import io.kubepods.plugin.answers.TopReport;
+import io.kubepods.plugin.fetch.AgentFinder;
+import io.kubepods.plugin.fetch.Agents;
+import io.kubepods.plugin.fetch.Cluster;
+import io.kubepods.plugin.fetch.Collector;
+import io.kubepods.plugin.fetch.Coverage;
+import io.kubepods.plugin.fetch.Selection;
+import io.kubepods.plugin.fetch.Snapshot;
+import io.kubepods.plugin.fetch.Target;
+import io.kubepods.plugin.print.ClusterText;
+import io.kubepods.plugin.print.ExplanationText;
+import io.kubepods.plugin.print.KustomizeText;
+import io.kubepods.plugin.print.Terminal;
+import io.kubepods.plugin.print.WorkloadText;
+import io.kubepods.report.ContainerOrder;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands of the plugin. None changes a workload. */
+@Command(
+        mixinStandardHelpOptions = true,
+        name = "kubectl kubepods",
+        header = "Says why containers ended or are slow, and what they should request.",
+        commandListHeading = "%nCommands:%n",
+        footer = {
+            "",
+            "Examples:",
+            "  kubectl kubepods explain cart-0 -n shop",
+            "  kubectl kubepods top -A",
+            "  kubectl kubepods incidents -A --since 30m",
+            "  kubectl kubepods advise deploy/cart -o patch",
+            "",
+            "kubectl's other global flags work too, such as --server, --token and --kuberc.",
+            "Exit codes: 0 for a complete answer, 1 for an error, 2 if nodes or records are missing."
+        })
+final class PluginCommands {
+    private static final int INCOMPLETE = 2;
+    private static final String EXAMPLES = "%nExamples:%n";
+    /** For each 100 nodes, because all reports pass through the API server. */
+    private static final Duration REFRESH = Duration.ofSeconds(10);
+
+    private static final InstantSource CLOCK = InstantSource.system();
+
+    enum Format {
+        TEXT,
+        WIDE,
+        JSON,
+        YAML,
+        PATCH,
+        KUSTOMIZE
+    }
+
+    static final class Scope {
+        @Option(
+                names = {"-A", "--all-namespaces"},
+                description = "All namespaces.")
+        boolean isAll;
+
+        @Option(
+                names = {"-l", "--selector"},
+                paramLabel = "LABELS",
+                description = "Only pods with these labels, such as app=cart.")
+        String labels = "";
+
+        @Option(
+                names = "--node",
+                paramLabel = "NAME",
+                description = "Only pods on this node, of all namespaces unless -n is set.")
+        String node = "";
+    }
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FORMAT",
+            description = "wide, json or yaml; for advise also patch or kustomize.")
+    private Format format = Format.TEXT;
+
+    @Mixin
+    final KubectlOptions kubectl;
+
+    @Mixin
+    private AgentFinder finder = new AgentFinder();
+
+    @Mixin
+    private AgentLogin login = new AgentLogin();
+
+    private final Terminal terminal;
+
+    PluginCommands(Map<String, String> environment, Terminal terminal) {
+        kubectl = new KubectlOptions(environment, terminal::error);
+        this.terminal = terminal;
+    }
+
+    @Command(
+            mixinStandardHelpOptions = true,
+            description = "Say why a pod or a workload ended, is slow or does not start, and what to do.",
+            footerHeading = EXAMPLES,
+            footer = {
+                "  kubectl kubepods explain cart-0 -n shop",
+                "  kubectl kubepods explain deploy/cart -c app",
+                "  kubectl kubepods explain job/backup -o json"
+            })
+    int explain(
+            @Parameters(
+                            paramLabel = "NAME",
+                            arity = "1..2",
+                            hideParamSyntax = true,
+                            description = "A pod, also a deleted one, or a workload such as deploy/cart.")
+                    List<String> words,
+            @Option(
+                            names = {"-c", "--container"},
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Only the problems of this container and of the whole pod.")
+                    String container)
+            throws IOException, InterruptedException {
+        try (Cluster cluster = connect()) {
+            Target target = target(words);
+            Snapshot snapshot = collector(cluster).collect(target);
+            Explanation report = Explanation.of(snapshot, target, container);
+            int columns = terminal.size().columns();
+            int code = print(report, report.coverage(), () -> printText(report, columns, container, snapshot.time()));
+            if (report.error() != null) {
+                throw new IOException(report.error());
+            }
+            return code;
+        }
+    }
+
+    private void printText(Explanation report, int columns, String container, Instant now) {
+        new ExplanationText(terminal, format == Format.WIDE, columns, container, now).print(report);
+        text().coverage(report.coverage());
+    }
+
+    @Command(
+            mixinStandardHelpOptions = true,
+            description = {
+                "Show the containers with the worst problems.",
+                "THROT is the share of throttled periods in the last minute, WORST that in its worst second."
+            },
+            footerHeading = EXAMPLES,
+            footer = {
+                "  kubectl kubepods top -A",
+                "  kubectl kubepods top -l app=cart --once",
+                "  kubectl kubepods top --node node-3 --sort-by eviction"
+            })
+    int top(
+            @Mixin Scope scope,
+            @Option(names = "--once", description = "Print once, also on a terminal.") boolean once,
+            @Option(
+                            names = "--limit",
+                            paramLabel = "N",
+                            defaultValue = "30",
+                            description = "Show this many containers; 0 for all. Default: 30")
+                    int limit,
+            @Option(
+                            names = "--sort-by",
+                            paramLabel = "ORDER",
+                            defaultValue = "trouble",
+                            description =
+                                    "trouble, cpu, throttled, memory (share of the limit), usage, ooms, eviction (the kubelet's order) or name.")
+                    ContainerOrder order)
+            throws IOException, InterruptedException {
+        boolean isLive = terminal.isTerminal && !once && (format == Format.TEXT || format == Format.WIDE);
+        Selection selection = selection(scope);
+        try (Cluster cluster = connect()) {
+            Collector collector = collector(cluster);
+            int rows = limit > 0 ? limit : Integer.MAX_VALUE;
+            while (true) {
+                TopReport report = TopReport.of(collector.collect(selection, order, rows), order, rows);
+                checkIfEmpty(report.containers(), cluster, selection);
+                Terminal.Size size = terminal.size();
+                if (!isLive) {
+                    return print(
+                            report,
+                            report.coverage(),
+                            () -> text().top(
+                                            report,
+                                            words(selection),
+                                            new Terminal.Size(Integer.MAX_VALUE, size.columns())));
+                }
+                terminal.clear();
+                text().top(report, words(selection), size);
+                Thread.sleep(REFRESH.toMillis() * Math.max(1, report.coverage().nodes() / 100));
+            }
+        }
+    }
+
+    @Command(
+            mixinStandardHelpOptions = true,
+            description = "List OOM kills, evictions and other abnormal ends.",
+            footerHeading = EXAMPLES,
+            footer = {"  kubectl kubepods incidents -n shop", "  kubectl kubepods incidents -A --since 30m -o json"})
+    int incidents(
+            @Mixin Scope scope,
+            @Option(
+                            names = "--since",
+                            paramLabel = "DURATION",
+                            defaultValue = "1h",
+                            description = "How far to look back. Default: 1h")
+                    Duration since)
+            throws IOException, InterruptedException {
+        Selection selection = selection(scope);
+        try (Cluster cluster = connect()) {
+            Instant start = CLOCK.instant().minus(since).truncatedTo(ChronoUnit.SECONDS);
+            Snapshot snapshot = collector(cluster).collect(selection, start);
+            Incidents report = Incidents.of(snapshot, start);
+            checkIfEmpty(report.incidents(), cluster, selection);
+            int columns = terminal.size().columns();
+            return print(
+                    report,
+                    report.coverage(),
+                    () -> text().incidents(report, words(selection), columns, snapshot.time()));
+        }
+    }
+
+    @Command(
+            mixinStandardHelpOptions = true,
+            description = "Recommend requests and limits by workload.",
+            footerHeading = EXAMPLES,
+            footer = {
+                "  kubectl kubepods advise -n shop",
+                "  kubectl kubepods advise deploy/cart -o patch",
+                "  kubectl kubepods advise -n shop -o kustomize >new.yaml && mv new.yaml sizes/kustomization.yaml"
+            })
+    int advise(
+            @Parameters(
+                            paramLabel = "[KIND/NAME]",
+                            arity = "0..2",
+                            hideParamSyntax = true,
+                            description = "Only this workload, such as deploy/cart, or that of this pod.")
+                    @Nullable
+                    List<String> words,
+            @Mixin Scope scope,
+            @Option(
+                            names = "--history",
+                            paramLabel = "DURATION",
+                            defaultValue = "7d",
+                            description = "How much history to read. Lower values need 1d. Default: 7d")
+                    Duration history,
+            @Mixin Prometheus prometheus)
+            throws IOException, InterruptedException {
+        Target target = words == null ? null : target(words);
+        if (target == null && format == Format.PATCH) {
+            throw new IllegalArgumentException(
+                    "A patch is for one workload. Name it, as in: advise deploy/cart -o patch.");
+        }
+        if (target != null && (scope.isAll || !scope.labels.isEmpty() || !scope.node.isEmpty())) {
+            throw new IllegalArgumentException(
+                    "A name cannot be combined with -A, -l or --node. Use -n for its namespace.");
+        }
+        Selection selection = selection(scope);
+        if (format == Format.KUSTOMIZE && selection.namespace().isEmpty()) {
+            throw new IllegalArgumentException("-o kustomize is for one namespace. Name it with -n, and leave out -A.");
+        }
+        try (Cluster cluster = kubectl.connect()) {
+            WorkloadAdvice.Report report = new WorkloadAdvisor(cluster, selection, target, CLOCK.instant())
+                    .advise(agents(cluster), prometheus, history, kubectl::variable, format == Format.KUSTOMIZE);
+            checkIfEmpty(report.workloads(), cluster, selection);
+            if (format == Format.PATCH) {
+                return patch(report);
+            }
+            if (format == Format.KUSTOMIZE) {
+                new KustomizeText(terminal).print(report, text().gaps(report.coverage()));
+                return exitCode(report.coverage());
+            }
+            return print(report, report.coverage(), () -> {
+                new WorkloadText(terminal, target != null || format == Format.WIDE)
+                        .print(report, target == null ? words(selection) : "");
+                text().coverage(report.coverage());
+            });
+        }
+    }
+
+    private int patch(WorkloadAdvice.Report report) throws IOException {
+        WorkloadAdvice workload = report.workloads().get(0);
+        if (report.workloads().size() > 1) {
+            throw new IOException(
+                    "Several workloads have this name. Add the kind, as in " + WorkloadText.name(workload) + ".");
+        }
+        if (workload.patch() == null) {
+            throw new IOException(
+                    "There is no patch for " + WorkloadText.name(workload)
+                            + ", only for Deployments, StatefulSets, DaemonSets and CronJobs. Leave out -o patch to see the values.");
+        }
+        terminal.line(workload.patch().toString());
+        WorkloadText.remarks(workload).forEach(terminal::error);
+        report.coverage().notes().forEach(terminal::error);
+        text().gaps(report.coverage()).forEach(terminal::error);
+        return exitCode(report.coverage());
+    }
+
+    @Command(
+            mixinStandardHelpOptions = true,
+            description = "Serve a pod's page on a local port, until Ctrl-C.",
+            footerHeading = EXAMPLES,
+            footer = "  kubectl kubepods open cart-0 --port 8080")
+    int open(
+            @Parameters(
+                            paramLabel = "POD",
+                            arity = "1..2",
+                            hideParamSyntax = true,
+                            description = "A pod, also a deleted one. For a workload, one of its pods is chosen.")
+                    List<String> words,
+            @Option(names = "--port", paramLabel = "PORT", description = "The local port. Default: a free one.")
+                    int port)
+            throws IOException, InterruptedException {
+        if (port < 0 || port > 65_535) {
+            throw new IllegalArgumentException("--port must be from 0 to 65535, but is " + port + ".");
+        }
+        try (Cluster cluster = connect()) {
+            Collector collector = collector(cluster);
+            Target target = target(words);
+            Snapshot snapshot = collector.collect(target);
+            Explanation found = Explanation.of(snapshot, target, "");
+            Explanation.Replica pod = found.pods().stream()
+                    .filter(each -> each.report() != null)
+                    .findFirst()
+                    .orElse(null);
+            if (pod == null) {
+                printText(found, terminal.size().columns(), "", snapshot.time());
+                throw new IOException("No agent has a page for " + String.join("/", words) + ".");
+            }
+            try (PageProxy proxy = new PageProxy(collector.agents().connect(pod.node()), port)) {
+                terminal.line("Open " + proxy.url() + "/pod?name=" + pod.podPath() + " in a browser. Ctrl-C ends it.");
+                Thread.currentThread().join();
+            }
+            return 0;
+        }
+    }
+
+    /** As for kubectl, "deploy cart" is deploy/cart. */
+    private Target target(List<String> words) throws IOException {
+        return Target.parse(String.join("/", words), kubectl.namespace());
+    }
+
+    /** A mistyped name must not look like "no trouble". */
+    private static void checkIfEmpty(List<?> result, Cluster cluster, Selection selection)
+            throws IOException, InterruptedException {
+        if (result.isEmpty()) {
+            cluster.require("namespace", selection.namespace());
+            cluster.require("node", selection.node());
+        }
+    }
+
+    private Cluster connect() throws IOException {
+        if (format == Format.PATCH || format == Format.KUSTOMIZE) {
+            throw new IllegalArgumentException("Only advise has -o patch and -o kustomize. Use wide, json or yaml.");
+        }
+        return kubectl.connect();
+    }
+
+    private Collector collector(Cluster cluster) {
+        return new Collector(cluster, agents(cluster), CLOCK);
+    }
+
+    private Agents agents(Cluster cluster) {
+        return new Agents(cluster, finder, login, kubectl.agentTimeout(), terminal::progress);
+    }
+
+    private Selection selection(Scope scope) throws IOException {
+        boolean isAll = scope.isAll || (!scope.node.isEmpty() && !kubectl.hasNamespace());
+        String node = scope.node.replaceFirst(":.*", ""); // the label instance of an alert may have a port
+        return new Selection(isAll ? "" : kubectl.namespace(), scope.labels, node);
+    }
+
+    private static String words(Selection selection) {
+        return (selection.labels().isEmpty() ? "" : " with " + selection.labels())
+                + (selection.namespace().isEmpty() ? "" : " in the namespace " + selection.namespace());
+    }
+
+    private ClusterText text() {
+        return new ClusterText(terminal, format == Format.WIDE);
+    }
+
+    private int print(Record report, Coverage coverage, Runnable asText) {
+        if (format == Format.JSON || format == Format.YAML) {
+            terminal.out.println(format == Format.JSON ? ReportJson.indented(report) : ReportJson.yaml(report));
+            text().gaps(coverage).forEach(terminal::error);
+        } else {
+            asText.run();
+        }
+        return exitCode(coverage);
+    }
+
+    private static int exitCode(Coverage coverage) {
+        return coverage.unanswered().isEmpty() ? 0 : INCOMPLETE;
+    }
+}

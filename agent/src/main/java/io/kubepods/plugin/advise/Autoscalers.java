@@ -1,0 +1,148 @@
+package io.kubepods.plugin.advise;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.measure.needs.Resource;
+import io.kubepods.plugin.fetch.Cluster;
+import io.kubepods.plugin.fetch.ClusterPod;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** The autoscalers that depend on the requests of workloads, or replace them. */
+final class Autoscalers {
+    private enum Kind {
+        HORIZONTAL("HorizontalPodAutoscaler", "autoscaling/v2/horizontalpodautoscalers", "scaleTargetRef"),
+        /** KEDA deletes the HorizontalPodAutoscaler of a ScaledObject that is paused. */
+        KEDA("ScaledObject", "keda.sh/v1alpha1/scaledobjects", "scaleTargetRef"),
+        VERTICAL("VerticalPodAutoscaler", "autoscaling.k8s.io/v1/verticalpodautoscalers", "targetRef");
+
+        final String apiName;
+        final String resource;
+        final String targetField;
+
+        Kind(String apiName, String resource, String targetField) {
+            this.apiName = apiName;
+            this.resource = resource;
+            this.targetField = targetField;
+        }
+    }
+
+    /** By NAMESPACE/KIND/NAME of the target. */
+    private final Map<Kind, Map<String, List<JsonNode>>> byTarget = new EnumMap<>(Kind.class);
+
+    /** The kinds that the cluster has, but that could not be listed. */
+    private final Set<Kind> unread = EnumSet.noneOf(Kind.class);
+
+    Autoscalers(Cluster cluster, String namespace, List<String> notes) throws IOException, InterruptedException {
+        cluster.list(Kind.HORIZONTAL.resource, namespace, "", "", collector(Kind.HORIZONTAL));
+        for (Kind kind : List.of(Kind.KEDA, Kind.VERTICAL)) {
+            try {
+                if (cluster.mayHave(kind.resource)) {
+                    cluster.list(kind.resource, namespace, "", "", collector(kind));
+                }
+            } catch (IOException e) {
+                unread.add(kind);
+                notes.add("Values stay if a " + kind.apiName + " may depend on them. " + e.getMessage());
+            }
+        }
+    }
+
+    private Consumer<JsonNode> collector(Kind kind) {
+        return autoscaler -> {
+            JsonNode target = autoscaler.path("spec").path(kind.targetField);
+            String targetKind = text(target, "kind").isEmpty() ? "Deployment" : text(target, "kind"); // KEDA's default
+            String path =
+                    text(autoscaler.path("metadata"), "namespace") + "/" + targetKind + "/" + text(target, "name");
+            byTarget.computeIfAbsent(kind, key -> new HashMap<>())
+                    .computeIfAbsent(path, key -> new ArrayList<>())
+                    .add(autoscaler);
+        };
+    }
+
+    /** An operator's object may be scaled instead of the workload that it owns. */
+    private Stream<JsonNode> of(Kind kind, WorkloadNeeds needs) {
+        Map<String, List<JsonNode>> all = byTarget.getOrDefault(kind, Map.of());
+        String owner = needs.manifest == null ? "" : needs.manifest.owner();
+        return Stream.of(needs.workload.kind() + "/" + needs.workload.name(), owner)
+                .flatMap(target -> all.getOrDefault(needs.namespace + "/" + target, List.of()).stream());
+    }
+
+    /** Says why a request must stay: a target is a percentage of it. A target with an absolute value does not depend on it. */
+    Optional<Why> scalingBy(WorkloadNeeds needs, String container, Resource resource) {
+        String key = Manifest.key(resource);
+        Stream<String> horizontal = of(Kind.HORIZONTAL, needs)
+                .filter(each ->
+                        objects(each.path("spec"), "metrics").anyMatch(metric -> isUtilization(metric, container, key)))
+                .map(each -> name(Kind.HORIZONTAL, each));
+        Stream<String> keda = of(Kind.KEDA, needs)
+                .filter(each -> objects(each.path("spec"), "triggers")
+                        .anyMatch(trigger -> isUtilizationTrigger(trigger, container, key)))
+                .map(each -> name(Kind.KEDA, each));
+        return Stream.concat(horizontal, keda)
+                .findFirst()
+                .map(name -> new Why("autoscaler", "the " + name + " scales by " + resource.requestName))
+                .or(() -> mayBePaused(needs) ? Optional.of(unknown(Kind.KEDA)) : Optional.empty());
+    }
+
+    private static boolean isUtilization(JsonNode metric, String container, String resource) {
+        JsonNode source = metric.has("resource") ? metric.path("resource") : metric.path("containerResource");
+        return text(source, "name").equals(resource)
+                && source.path("target").has("averageUtilization")
+                && source.path("container").asString(container).equals(container);
+    }
+
+    /** Older ScaledObjects have the type in their metadata (pkg/scalers/cpu_memory_scaler.go). */
+    private static boolean isUtilizationTrigger(JsonNode trigger, String container, String resource) {
+        JsonNode metadata = trigger.path("metadata");
+        return text(trigger, "type").equals(resource)
+                && !List.of(text(trigger, "metricType"), text(metadata, "type")).contains("AverageValue")
+                && List.of("", container).contains(text(metadata, "containerName"));
+    }
+
+    private boolean mayBePaused(WorkloadNeeds needs) {
+        boolean hasReplicas =
+                !needs.workload.runsToCompletion() && !needs.workload.kind().equals("DaemonSet");
+        return unread.contains(Kind.KEDA)
+                && hasReplicas
+                && of(Kind.HORIZONTAL, needs).findAny().isEmpty();
+    }
+
+    /** Returns the one that sets this resource in the pods. If they cannot be listed, a pod's annotation may name it. */
+    Optional<VerticalAutoscaler> vertical(WorkloadNeeds needs, String container, Resource resource) {
+        if (unread.contains(Kind.VERTICAL)) {
+            return needs.activePods().stream()
+                    .map(ClusterPod::verticalAutoscaler)
+                    .filter(name -> !name.isEmpty())
+                    .findFirst()
+                    .map(VerticalAutoscaler::withDefaults);
+        }
+        return of(Kind.VERTICAL, needs)
+                .flatMap(each -> VerticalAutoscaler.of(each, container, resource).stream())
+                .findFirst();
+    }
+
+    /** Says why the ratio of a limit to its request must not fall. */
+    Optional<Why> unknownVertical() {
+        return unread.contains(Kind.VERTICAL) ? Optional.of(unknown(Kind.VERTICAL)) : Optional.empty();
+    }
+
+    private static Why unknown(Kind kind) {
+        return new Why(
+                "autoscaler_unknown", "a " + kind.apiName + " that could not be read may depend on the current value");
+    }
+
+    private static String name(Kind kind, JsonNode autoscaler) {
+        return kind.apiName + " " + text(autoscaler.path("metadata"), "name");
+    }
+}

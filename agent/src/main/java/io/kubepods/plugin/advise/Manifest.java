@@ -1,0 +1,186 @@
+package io.kubepods.plugin.advise;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.agent.kubernetes.kube.KubernetesJson;
+import io.kubepods.agent.kubernetes.pods.PodSpecReader;
+import io.kubepods.measure.needs.Resource;
+import io.kubepods.model.kubelet.ContainerSpec;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.Quantities;
+import io.kubepods.model.kubelet.ResourceAmounts;
+import io.kubepods.model.kubelet.Resources;
+import io.kubepods.model.kubelet.Workload;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The pod template of a workload.
+ *
+ * @param path of the pod's spec in the object, as a JSON pointer
+ * @param owner the object that controls it, or ""
+ * @param inComponent the containers that an earlier Kustomize component has patched
+ */
+record Manifest(String path, PodSpec template, String owner, List<String> inComponent) {
+    /** A component replaces the earlier one. It must repeat its values, or the containers would return to those of the base. */
+    private static final String IN_COMPONENT = "kubepods-exporter/sized";
+
+    /** Stands for the pod's own resources in that annotation. No container can have this name. */
+    private static final String POD_LEVEL = "spec.resources";
+
+    /** The kinds whose template can be patched. That of a Job cannot. */
+    static final Map<String, String> RESOURCES = Map.of(
+            "Deployment",
+            "apps/v1/deployments",
+            "StatefulSet",
+            "apps/v1/statefulsets",
+            "DaemonSet",
+            "apps/v1/daemonsets",
+            "CronJob",
+            "batch/v1/cronjobs");
+
+    static Manifest of(String kind, JsonNode object) {
+        String template = kind.equals("CronJob") ? "/spec/jobTemplate/spec/template" : "/spec/template";
+        JsonNode owner = KubernetesJson.find(object.path("metadata"), "ownerReferences", "controller", "true");
+        return new Manifest(
+                template + "/spec",
+                PodSpecReader.read(object.at(template), false),
+                owner.isMissingNode() ? "" : text(owner, "kind") + "/" + text(owner, "name"),
+                List.of(text(object.at("/metadata/annotations"), IN_COMPONENT).split(",", -1)));
+    }
+
+    static String key(Resource resource) {
+        return resource.name().toLowerCase(Locale.ROOT);
+    }
+
+    boolean has(String container) {
+        return container.equals(WorkloadNeeds.POD)
+                ? template.resources() != null
+                : template.allContainers().anyMatch(each -> each.name().equals(container));
+    }
+
+    /** The spec of the next pod: with defaults, and with the values and containers that a webhook added to the newest pod. */
+    PodSpec nextPod(PodSpec existing, LimitRanges ranges) {
+        Function<Function<PodSpec, List<ContainerSpec>>, List<ContainerSpec>> merged = list -> Stream.concat(
+                        list.apply(template).stream()
+                                .map(each -> new ContainerSpec(
+                                        each.name(),
+                                        filled(
+                                                ranges.withDefaults(each.resources()),
+                                                existing.container(each.name()).resources()),
+                                        each.sidecar())),
+                        list.apply(existing).stream().filter(each -> !has(each.name())))
+                .toList();
+        return spec(
+                merged.apply(PodSpec::initContainers),
+                merged.apply(PodSpec::containers),
+                template.resources(),
+                existing.overhead());
+    }
+
+    private static Resources filled(Resources own, Resources added) {
+        return new Resources(
+                added.requests().replacedBy(own.requests()), added.limits().replacedBy(own.limits()));
+    }
+
+    static PodSpec spec(
+            List<ContainerSpec> init,
+            List<ContainerSpec> containers,
+            @Nullable Resources pod,
+            ResourceAmounts overhead) {
+        return PodSpec.builder()
+                .containers(init, containers)
+                .resources(pod)
+                .overhead(overhead)
+                .build();
+    }
+
+    /**
+     * A strategic merge patch. It has the unchanged values of a changed container too, because a missing request would follow its limit. An
+     * unchanged limit that the template lacks is left out.
+     */
+    JsonNode patch(List<WorkloadAdvice.Container> containers) {
+        ObjectNode patch = JsonMapper.shared().createObjectNode();
+        containers.stream().filter(WorkloadAdvice.Container::isChanged).forEach(each -> write(each, patch));
+        return patch;
+    }
+
+    /** The same patch as a whole object, with the values of the earlier component. Empty if there are no values. */
+    JsonNode componentPatch(Workload workload, List<WorkloadAdvice.Container> containers) {
+        List<WorkloadAdvice.Container> sized = containers.stream()
+                .filter(each ->
+                        each.isChanged() || (has(each.container()) && inComponent.contains(nameInAnnotation(each))))
+                .toList();
+        ObjectNode patch = JsonMapper.shared().createObjectNode();
+        if (!sized.isEmpty()) {
+            String resource = Objects.requireNonNull(RESOURCES.get(workload.kind()));
+            patch.put("apiVersion", resource.substring(0, resource.lastIndexOf('/')))
+                    .put("kind", workload.kind())
+                    .putObject("metadata")
+                    .put("name", workload.name())
+                    .putObject("annotations")
+                    .put(
+                            IN_COMPONENT,
+                            sized.stream().map(Manifest::nameInAnnotation).collect(Collectors.joining(",")));
+            sized.forEach(each -> write(each, patch));
+            keepOrder(patch.withObject(path), "initContainers", template.initContainers());
+            keepOrder(patch.withObject(path), "containers", template.containers());
+        }
+        return patch;
+    }
+
+    /** Kustomize puts the entries of a patch first, and init containers run in their order. So the patch names all of them. */
+    private static void keepOrder(ObjectNode spec, String list, List<ContainerSpec> all) {
+        if (spec.has(list)) {
+            JsonNode patched = spec.deepCopy();
+            ArrayNode ordered = spec.putArray(list);
+            for (ContainerSpec each : all) {
+                JsonNode entry = KubernetesJson.find(patched, list, "name", each.name());
+                ordered.add(entry.isObject() ? entry : spec.objectNode().put("name", each.name()));
+            }
+        }
+    }
+
+    private static String nameInAnnotation(WorkloadAdvice.Container container) {
+        return container.container().equals(WorkloadNeeds.POD) ? POD_LEVEL : container.container();
+    }
+
+    private void write(WorkloadAdvice.Container container, ObjectNode patch) {
+        ObjectNode resources =
+                entry(patch.withObject(path), container.container()).putObject("resources");
+        for (WorkloadAdvice.Setting setting : container.settings()) {
+            String[] name = setting.setting().split("\\.", -1);
+            if (setting.recommended() != null
+                    && (setting.isChanged() || !lacksLimit(container.container(), setting.setting()))) {
+                resources.withObjectProperty(name[0]).put(name[1], setting.recommended());
+            }
+        }
+    }
+
+    private boolean lacksLimit(String container, String setting) {
+        return Stream.of(Resource.values())
+                .anyMatch(each -> each.limitName.equals(setting)
+                        && each.limit(WorkloadNeeds.resources(template, container)) == Quantities.ABSENT);
+    }
+
+    private ObjectNode entry(ObjectNode spec, String name) {
+        if (name.equals(WorkloadNeeds.POD)) {
+            return spec;
+        }
+        boolean isInit =
+                template.initContainers().stream().anyMatch(each -> each.name().equals(name));
+        return spec.withArrayProperty(isInit ? "initContainers" : "containers")
+                .addObject()
+                .put("name", name);
+    }
+}

@@ -1,0 +1,159 @@
+package io.kubepods.plugin.advise;
+
+import static io.kubepods.model.kubelet.Quantities.ABSENT;
+
+import io.kubepods.measure.needs.Resource;
+import io.kubepods.model.kubelet.QuantityText;
+import io.kubepods.model.kubelet.Resources;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** One request or limit of a workload while its value is decided. */
+final class Proposal {
+    private static final Why HIGHEST_NEED = new Why("highest_need", "the highest need of all replicas");
+
+    final Resource resource;
+    final boolean isLimit;
+    final long now;
+    /** The highest of all replicas and days; absent if it is unknown. */
+    final long need;
+    /** True if a replica lacks the resource now. */
+    final boolean isShort;
+    /** The lowest value in the active pods. A webhook or an autoscaler may have replaced the template's. */
+    long inPods;
+
+    long value;
+    private boolean isLowElsewhere;
+    private long wanted;
+    private Why reason = Why.NOT_SET;
+
+    /** @param againstLowering a reason that the history does not know */
+    Proposal(
+            Resource resource,
+            boolean isLimit,
+            Resources spec,
+            WorkloadNeeds.Container needs,
+            @Nullable Why againstLowering) {
+        this.resource = resource;
+        this.isLimit = isLimit;
+        now = isLimit ? resource.limit(spec) : resource.request(spec);
+        WorkloadNeeds.Need recent =
+                needs.recent.getOrDefault(name(), new WorkloadNeeds.Need(ABSENT, false, Why.NOT_SET));
+        long history = needs.history.getOrDefault(name(), ABSENT);
+        need = Math.max(history, recent.amount());
+        boolean hasADay = needs.observedForADay.contains(resource);
+        Why doubt = needs.recentDoubts.getOrDefault(name(), againstLowering);
+        Why shortage = needs.shortages.get(name());
+        isShort = shortage != null;
+        inPods = now;
+        Why withheld = needs.withheld.get(name());
+        if (now == ABSENT && (isLimit || (!recent.isRaise() && history == ABSENT))) {
+            keep(Why.NOT_SET);
+        } else if (now == ABSENT) {
+            set(need, new Why("no_request", "without a request, nothing is reserved for it"));
+        } else if (need > now) {
+            set(need, recent.isRaise() && recent.amount() == need ? recent.reason() : HIGHEST_NEED);
+        } else if (shortage != null) {
+            keep(shortage);
+        } else if (history != ABSENT && hasADay) {
+            set(doubt == null ? need : now, Objects.requireNonNullElse(doubt, HIGHEST_NEED));
+        } else if (withheld != null) {
+            keep(withheld);
+        } else {
+            keep(withoutHistory(hasADay));
+        }
+        if (isLoweredMemoryLimit()) {
+            lowerByHalfAtMost(needs.memoryLimitOfDay);
+        }
+    }
+
+    boolean isLoweredMemoryLimit() {
+        return isLimit && resource == Resource.MEMORY && value < now;
+    }
+
+    /** An unknown program may size itself by its limit, and then fail without a kill. Each step gets a day to show that. */
+    private void lowerByHalfAtMost(long highestOfDay) {
+        long half = resource.roundUp(Math.max(now, highestOfDay) / 2);
+        String text = half >= now
+                ? "a memory limit falls by at most half in a day"
+                : "half, as a step towards " + quantity(value) + "; look again after a day";
+        atLeast(Math.min(now, half), new Why("at_most_half", text));
+    }
+
+    private Why withoutHistory(boolean hasADay) {
+        if (hasADay) {
+            return new Why(
+                    "recently_raised",
+                    "not lowered yet, because a value was raised in the last day, or another one is withheld");
+        }
+        if (need == ABSENT) {
+            return new Why("not_observed", "no advice yet");
+        }
+        return need < now && !isLimit
+                ? new Why("needs_history", "may be too high; a lower value needs a day of history")
+                : new Why("enough", "enough");
+    }
+
+    private String name() {
+        return isLimit ? resource.limitName : resource.requestName;
+    }
+
+    void keep(Why why) {
+        set(now, why);
+    }
+
+    boolean isLowInPods() {
+        return inPods != ABSENT && need > inPods;
+    }
+
+    /** Keeps the template's value, because it does not reach the pods. */
+    void setElsewhere(boolean isTooLow, Why why) {
+        keep(why);
+        wanted = isTooLow ? need : now;
+        isLowElsewhere = isTooLow;
+    }
+
+    private void set(long amount, Why why) {
+        value = amount;
+        wanted = amount;
+        reason = why;
+    }
+
+    /** Overrides the need. */
+    void force(long amount, Why why) {
+        if (amount != value) {
+            value = amount;
+            reason = why;
+        }
+    }
+
+    void atLeast(long least, Why why) {
+        force(value == ABSENT ? ABSENT : Math.max(value, least), why);
+    }
+
+    void atMost(long most, Why why) {
+        force(Math.min(value, most), why);
+    }
+
+    double risk() {
+        return resource.risk(isLimit, isLowElsewhere ? inPods : now, wanted);
+    }
+
+    WorkloadAdvice.Setting result() {
+        boolean isBlocked = wanted != now && wanted != value && (value == now || value < wanted);
+        return new WorkloadAdvice.Setting(
+                name(),
+                quantity(now),
+                quantity(value),
+                isBlocked ? quantity(wanted) : null,
+                reason.text(),
+                reason.code());
+    }
+
+    @Nullable
+    String quantity(long amount) {
+        return amount == ABSENT
+                ? null
+                : resource == Resource.CPU ? QuantityText.milliCpu(amount) : QuantityText.bytes(amount);
+    }
+}

@@ -1,0 +1,108 @@
+package io.kubepods.plugin.advise;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+import static io.kubepods.plugin.advise.WorkloadNeeds.POD;
+
+import io.kubepods.measure.needs.Resource;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What a store has recorded about one workload, and which of its needs may go into a manifest: a raise at once, a lower value only if it is
+ * safe. The dashboard decides the same in PromQL ({@code Needs}); {@code PrometheusWeekLiveTest} compares both.
+ */
+final class RecordedNeeds {
+    /** Allows for the kernel's limit, which is rounded down to whole pages. */
+    private static final double MARGIN = 1.001;
+
+    private final WorkloadNeeds workload;
+
+    /** Cores, bytes and seconds, by container and by the name in queries.txt. */
+    private final Map<String, Map<String, Double>> facts = new HashMap<>();
+
+    RecordedNeeds(WorkloadNeeds workload) {
+        this.workload = workload;
+    }
+
+    /** A store may have one series for each of its replicas. The value that speaks against a lower value counts. */
+    void add(String query, JsonNode labels, double value) {
+        String container = query.equals("pods") ? POD : text(labels, "container");
+        String name = query;
+        if (query.equals("withheld")) {
+            name += ":" + text(labels, "setting");
+            workload.container(container).withheld.put(text(labels, "setting"), Why.withheld(text(labels, "reason")));
+        }
+        facts.computeIfAbsent(container, key -> new HashMap<>())
+                .merge(name, value, query.startsWith("before:") ? Math::min : Math::max);
+    }
+
+    /** Call after all queries. */
+    void decide() {
+        workload.podsInHistory = Math.round(fact(POD, "pods"));
+        for (String name : facts.keySet()) {
+            WorkloadNeeds.Container container = workload.container(name);
+            container.observedInHistory = Duration.ofSeconds(Math.round(fact(name, "observed")));
+            double limitOfDay = fact(name, "highest-of-day:limits.memory");
+            container.memoryLimitOfDay = Double.isFinite(limitOfDay) ? Math.round(limitOfDay) : 0;
+            for (Resource resource : Resource.values()) {
+                decide(name, resource);
+            }
+        }
+    }
+
+    private void decide(String name, Resource resource) {
+        WorkloadNeeds.Container container = workload.container(name);
+        String requests = "requests." + Manifest.key(resource);
+        String limits = "limits." + Manifest.key(resource);
+        double limit = fact(name, "last:" + limits);
+        double limitNeed = fact(name, "need:" + limits);
+        double requestNeed = fact(name, "need:" + requests);
+        put(container.lastRecorded, limits, limit);
+        put(container.lastRecorded, requests, fact(name, "last:" + requests));
+
+        boolean hasADay = has(name, "day:" + Manifest.key(resource));
+        if (hasADay) {
+            container.observedForADay.add(resource);
+        }
+        boolean mayLowerRequest = hasADay && !wasRaised(requests, limits) && !has(name, "withheld:" + requests);
+        // A withheld request stays as it is, so its limit is not lowered either.
+        boolean mayLowerLimit = mayLowerRequest && !has(name, "withheld:" + limits);
+        if (!Double.isInfinite(limit) && (mayLowerLimit || limitNeed > MARGIN * limit)) {
+            put(container.history, limits, limitNeed);
+        }
+
+        // A container's request has no series. A need above its limit, or above the request of its whole pod, is a
+        // raise.
+        boolean isRaise = requestNeed > MARGIN * limit || requestNeed > fact(POD, "last:" + requests);
+        boolean fitsLimit = requestNeed <= MARGIN * limit || requestNeed <= limitNeed;
+        // If the current limit is unknown, a request is valid only together with a new limit.
+        boolean isAllowed = has(name, "last:" + limits) ? mayLowerRequest || isRaise : mayLowerLimit;
+        if (isAllowed && fitsLimit) {
+            put(container.history, requests, requestNeed);
+        }
+    }
+
+    /** The days before a raise say nothing about the release that needed it. */
+    private boolean wasRaised(String requests, String limits) {
+        return fact(POD, "last:" + requests) > MARGIN * fact(POD, "before:" + requests)
+                || facts.keySet().stream()
+                        .anyMatch(name -> fact(name, "last:" + limits) > fact(name, "before:" + limits));
+    }
+
+    private boolean has(String container, String name) {
+        return !Double.isNaN(fact(container, name));
+    }
+
+    /** NaN if the store has no value. Every comparison with it is false, as in PromQL, and it rounds to 0. */
+    private double fact(String container, String name) {
+        return facts.getOrDefault(container, Map.of()).getOrDefault(name, Double.NaN);
+    }
+
+    private static void put(Map<String, Long> amounts, String setting, double value) {
+        if (value > 0 && Double.isFinite(value)) {
+            amounts.put(setting, Math.round(setting.endsWith("cpu") ? 1e3 * value : value));
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.kubepods.plugin.advise;
+
+import io.kubepods.measure.needs.Basis;
+import io.kubepods.model.Code;
+import io.kubepods.report.AdviceReport;
+import io.kubepods.report.reporter.AdviceSentences;
+import java.util.Objects;
+
+/** The reason for a value: a stable code for programs, and words for people. */
+record Why(String code, String text) {
+    /** For a value that the spec does not have, and does not get. */
+    static final Why NOT_SET = new Why("not_set", "");
+
+    static Why of(AdviceReport.Setting setting) {
+        return new Why(Objects.toString(setting.reasonCode(), "older_agent"), setting.reason());
+    }
+
+    /** @param label of the metric for withheld values */
+    static Why withheld(String label) {
+        return new Why(
+                label,
+                new Code<Basis.Kind>(label)
+                        .in(Basis.Kind.class)
+                        .map(kind -> AdviceSentences.of(new Basis(kind)))
+                        .orElse("no advice: " + label));
+    }
+
+    Why and(String more) {
+        return new Why(code, text + ", and " + more);
+    }
+}

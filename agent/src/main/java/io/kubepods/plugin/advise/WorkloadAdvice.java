@@ -1,0 +1,54 @@
+package io.kubepods.plugin.advise;
+
+import io.kubepods.measure.needs.Recommendation;
+import io.kubepods.plugin.fetch.Coverage;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The requests and limits of one workload.
+ *
+ * @param risk above 2 if a memory limit is too low, above 1 if a CPU limit is, above 0 if a request is
+ * @param freedCores by all pods together; negative if they request more. The same for {@code freedBytes}.
+ * @param patch null if the workload has no template that can be patched
+ */
+public record WorkloadAdvice(
+        String namespace,
+        String kind,
+        String name,
+        int pods,
+        double risk,
+        double freedCores,
+        long freedBytes,
+        List<Container> containers,
+        List<String> notes,
+        @Nullable JsonNode patch) {
+    /** @param container "" for the pod's own resources */
+    public record Container(String container, long observedMinutes, List<Setting> settings, List<String> notes) {
+        boolean isChanged() {
+            return settings.stream().anyMatch(Setting::isChanged);
+        }
+    }
+
+    /** @param blocked the value that it should have, if something prevents that */
+    public record Setting(
+            String setting,
+            @Nullable String now,
+            @Nullable String recommended,
+            @Nullable String blocked,
+            String reason,
+            String reasonCode) {
+        public boolean isChanged() {
+            return !Objects.equals(now, recommended);
+        }
+    }
+
+    /** @param hasHistory false if values can only rise */
+    public record Report(Coverage coverage, boolean hasHistory, List<WorkloadAdvice> workloads) {}
+
+    double savings() {
+        return freedCores + (double) freedBytes / Recommendation.BYTES_PER_CORE;
+    }
+}

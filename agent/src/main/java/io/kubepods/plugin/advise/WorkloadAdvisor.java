@@ -1,0 +1,209 @@
+package io.kubepods.plugin.advise;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.agent.client.AgentAnswer;
+import io.kubepods.model.kubelet.Workload;
+import io.kubepods.plugin.fetch.Agents;
+import io.kubepods.plugin.fetch.Cluster;
+import io.kubepods.plugin.fetch.ClusterPod;
+import io.kubepods.plugin.fetch.Coverage;
+import io.kubepods.plugin.fetch.ObjectSource;
+import io.kubepods.plugin.fetch.Selection;
+import io.kubepods.plugin.fetch.Target;
+import io.kubepods.report.AdviceReport;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Gathers workloads, their needs and their constraints, and ranks the advice by risk and savings. */
+public final class WorkloadAdvisor {
+    private record Key(String namespace, Workload workload) {}
+
+    private final Cluster cluster;
+    private final Instant now;
+    private final String namespace;
+    private final List<ClusterPod> pods;
+    private final Map<Key, WorkloadNeeds> workloads = new LinkedHashMap<>();
+    private final List<String> notes = new ArrayList<>();
+
+    /** @param target null for all workloads with selected pods */
+    public WorkloadAdvisor(Cluster cluster, Selection selection, @Nullable Target target, Instant now)
+            throws IOException, InterruptedException {
+        this.cluster = cluster;
+        this.now = now;
+        namespace = target == null ? selection.namespace() : target.namespace();
+        pods = cluster.pods(namespace, "", "");
+        boolean isFiltered = !selection.labels().isEmpty() || !selection.node().isEmpty();
+        for (ClusterPod pod : isFiltered ? selection.pods(cluster) : pods) {
+            if (target == null || target.includes(pod)) {
+                add(new Key(pod.namespace(), pod.workload()));
+            }
+        }
+        for (ClusterPod pod : pods) { // all replicas count, also those that were not selected
+            find(new Key(pod.namespace(), pod.workload())).ifPresent(needs -> needs.pods.add(pod));
+        }
+        readManifests(workload -> !isFiltered && (target == null || target.is(workload)));
+        if (target != null && workloads.isEmpty()) {
+            throw new IOException(target.notFound(pods));
+        }
+    }
+
+    private void add(Key key) {
+        workloads.computeIfAbsent(key, missing -> new WorkloadNeeds(key.namespace, key.workload, now));
+    }
+
+    private Optional<WorkloadNeeds> find(Key key) {
+        return Optional.ofNullable(workloads.get(key));
+    }
+
+    /** @param isWanted selects workloads that have no pods now, such as CronJobs */
+    private void readManifests(Predicate<Workload> isWanted) throws IOException, InterruptedException {
+        for (Map.Entry<String, String> kind : new TreeMap<>(Manifest.RESOURCES).entrySet()) {
+            cluster.list(kind.getValue(), namespace, "", "", object -> {
+                Key key = new Key(
+                        namespaceOf(object), new Workload(kind.getKey(), text(object.path("metadata"), "name")));
+                if (isWanted.test(key.workload)) {
+                    add(key);
+                }
+                find(key).ifPresent(needs -> needs.manifest = Manifest.of(kind.getKey(), object));
+            });
+        }
+    }
+
+    private static String namespaceOf(JsonNode object) {
+        return text(object.path("metadata"), "namespace");
+    }
+
+    /** @param isForComponent true for the patches of a Kustomize component */
+    public WorkloadAdvice.Report advise(
+            Agents agents,
+            Prometheus prometheus,
+            Duration range,
+            UnaryOperator<String> environment,
+            boolean isForComponent)
+            throws IOException, InterruptedException {
+        List<Agents.Member> members = members(agents);
+        Optional<Prometheus.Source> source = prometheus.connect(cluster, members, environment, notes);
+        boolean hasHistory = source.isPresent()
+                && (workloads.isEmpty() || readHistory(source.get(), prometheus.clusterLabel, range, members));
+
+        Map<String, LimitRanges> ranges = new HashMap<>();
+        cluster.list(
+                "limitranges",
+                namespace,
+                "",
+                "",
+                object -> ranges.computeIfAbsent(namespaceOf(object), key -> new LimitRanges())
+                        .add(object));
+        Autoscalers autoscalers = new Autoscalers(cluster, namespace, notes);
+        Map<String, ObjectSource.Node> nodes = nodes();
+        Coverage coverage = askAgents(agents);
+        return new WorkloadAdvice.Report(
+                new Coverage(coverage.nodes(), coverage.unanswered(), notes),
+                hasHistory,
+                workloads.values().stream()
+                        .map(needs -> new WorkloadSizer(
+                                        needs,
+                                        ranges.getOrDefault(needs.namespace, new LimitRanges()),
+                                        autoscalers,
+                                        needs.nodeSize(nodes),
+                                        coverage.unanswered().keySet())
+                                .result(isForComponent))
+                        .sorted(Comparator.comparingDouble(WorkloadAdvice::risk)
+                                .thenComparingDouble(WorkloadAdvice::savings)
+                                .reversed())
+                        .toList());
+    }
+
+    /** Workloads without pods need no agent. For the others, {@link #askAgents} reports the error. */
+    private static List<Agents.Member> members(Agents agents) throws InterruptedException {
+        try {
+            return agents.members();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    /** Returns false if the store may belong to another cluster, or has only a part of the history. */
+    private boolean readHistory(
+            Prometheus.Source source, @Nullable String chosenLabel, Duration range, List<Agents.Member> agents)
+            throws IOException, InterruptedException {
+        Prometheus.Store store = source.store();
+        String label = chosenLabel == null ? NeedHistory.clusterOf(runningPodUids(agents), store) : chosenLabel;
+        if (label == null) {
+            notes.add(
+                    "Prometheus does not know the running pods, so its history is not used. It must scrape the profile lean or full."
+                            + " If you are sure that it belongs to this cluster, add --prometheus-cluster=''.");
+            source.problem().ifPresent(notes::add);
+            return false;
+        }
+
+        Optional<String> inAnswers;
+        try {
+            inAnswers = NeedHistory.read(store, label, range, List.copyOf(workloads.values()), agents, now);
+        } catch (IOException e) {
+            throw new IOException(
+                    e.getMessage() + " Try one namespace, another --prometheus URL, or --prometheus none.", e);
+        }
+        Optional<String> problem = source.problem().or(() -> inAnswers);
+        if (problem.isPresent()) {
+            workloads.values().forEach(each -> each.isStorePartial = true);
+            notes.add("Nothing is lowered, because the history may be incomplete. " + problem.get()
+                    + " Use --prometheus with one store that has all nodes.");
+            return false;
+        }
+        if (workloads.values().stream().noneMatch(WorkloadNeeds::hasHistory)) {
+            notes.add(
+                    "Prometheus has no history of these workloads yet. It needs about twelve minutes, the recording rules (prometheusRule.enabled), and the profile lean or full.");
+        }
+        return true;
+    }
+
+    private List<String> runningPodUids(List<Agents.Member> agents) {
+        List<String> own = pods.stream()
+                .filter(pod -> pod.status().equals("Running"))
+                .map(ClusterPod::uid)
+                .toList();
+        return own.isEmpty() ? agents.stream().map(Agents.Member::uid).toList() : own;
+    }
+
+    private Coverage askAgents(Agents agents) throws IOException, InterruptedException {
+        Map<String, WorkloadNeeds> byPod = new HashMap<>();
+        Set<String> nodes = new TreeSet<>();
+        for (WorkloadNeeds needs : workloads.values()) {
+            needs.pods.forEach(pod -> byPod.put(pod.podPath(), needs));
+            nodes.addAll(ClusterPod.nodes(needs.pods));
+        }
+        return agents.ask(nodes, (node, agent) -> {
+            AgentAnswer<AdviceReport> answer = agent.ask("/api/v1/advice", AdviceReport.class);
+            for (AdviceReport.Container replica : answer.required().containers()) {
+                Optional.ofNullable(byPod.get(replica.podPath()))
+                        .ifPresent(needs -> needs.add(replica, answer.agent()));
+            }
+        });
+    }
+
+    private Map<String, ObjectSource.Node> nodes() throws IOException, InterruptedException {
+        try {
+            return cluster.nodes();
+        } catch (Cluster.ForbiddenException e) {
+            notes.add("Cannot check that the pods fit a node. " + e.getMessage());
+            return Map.of();
+        }
+    }
+}

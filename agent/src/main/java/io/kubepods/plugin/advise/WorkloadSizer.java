@@ -1,0 +1,389 @@
+package io.kubepods.plugin.advise;
+
+import static io.kubepods.model.kubelet.Quantities.ABSENT;
+import static io.kubepods.plugin.advise.WorkloadNeeds.POD;
+import static io.kubepods.plugin.advise.WorkloadNeeds.resources;
+
+import io.kubepods.measure.needs.Resource;
+import io.kubepods.model.kubelet.ContainerSpec;
+import io.kubepods.model.kubelet.PodResources;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.QosClass;
+import io.kubepods.model.kubelet.Quantities;
+import io.kubepods.model.kubelet.ResourceAmounts;
+import io.kubepods.model.kubelet.Resources;
+import io.kubepods.plugin.fetch.ClusterPod;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Fits the highest needs of a workload to what an agent does not know: the template, autoscalers and LimitRanges. The needs are round already.
+ * The next pod is valid, fits a node and has the same QoS class.
+ */
+final class WorkloadSizer {
+    private static final Why KEEPS_CLASS = new Why("keeps_qos_class", "the pod keeps its QoS class");
+
+    private record Pair(String container, Resource resource, Proposal request, Proposal limit) {
+        void undo(Why why) {
+            request.force(request.now, why);
+            limit.force(limit.now, why);
+        }
+    }
+
+    private final WorkloadNeeds needs;
+    private final LimitRanges ranges;
+    private final Autoscalers autoscalers;
+    private final Quantities nodeSize;
+    private final PodSpec spec;
+    private final QosClass qos;
+    private final boolean hasSilentNode;
+    private final List<Pair> pairs = new ArrayList<>();
+    private final List<String> autoscalerFixes = new ArrayList<>();
+
+    /** @param nodeSize absent if it is unknown */
+    WorkloadSizer(
+            WorkloadNeeds needs,
+            LimitRanges ranges,
+            Autoscalers autoscalers,
+            Quantities nodeSize,
+            Set<String> silentNodes) {
+        hasSilentNode = needs.activePods().stream().anyMatch(pod -> silentNodes.contains(pod.node()));
+        this.needs = needs;
+        this.ranges = ranges;
+        this.autoscalers = autoscalers;
+        this.nodeSize = nodeSize;
+        PodSpec existing = needs.newestPod().map(ClusterPod::spec).orElse(PodSpec.NONE);
+        spec = withoutEmptyPodLevel(needs.manifest == null ? existing : needs.manifest.nextPod(existing, ranges));
+        qos = QosClass.computed(spec);
+        for (Resource resource : Resource.values()) {
+            names().forEach(name -> pairs.add(size(name, resource)));
+        }
+        for (Resource resource : Resource.values()) {
+            undoIfInvalid(resource);
+        }
+        keepClass();
+    }
+
+    /**
+     * Kubernetes 1.37 ignores {@code resources: {}} (PodLevelResourcesFixKubeletQOSClass). In 1.34 to 1.36 it makes the pod BestEffort whatever
+     * its containers have, so their values cannot change the class there.
+     */
+    private static PodSpec withoutEmptyPodLevel(PodSpec pod) {
+        return Stream.of(Resource.values()).anyMatch(each -> each.isSetIn(pod.podLevel()))
+                ? pod
+                : Manifest.spec(pod.initContainers(), pod.containers(), null, pod.overhead());
+    }
+
+    private Stream<String> names() {
+        return Stream.concat(
+                spec.allContainers().map(ContainerSpec::name), Stream.of(POD).filter(pod -> spec.resources() != null));
+    }
+
+    private static boolean hasMore(PodSpec pod, PodSpec other, String name, Resource resource) {
+        Resources own = resources(pod, name);
+        return resource.request(own) > resource.request(resources(other, name))
+                || resource.limit(own) > resource.limit(resources(other, name));
+    }
+
+    private Pair size(String name, Resource resource) {
+        Resources now = resources(spec, name);
+        Why doubt = againstLowering(name, resource);
+        Proposal request = new Proposal(resource, false, now, needs.container(name), doubt);
+        Proposal limit = new Proposal(resource, true, now, needs.container(name), doubt);
+        request.inPods = needs.lowestInPods(name, resource::request).orElse(request.now);
+        limit.inPods = needs.lowestInPods(name, resource::limit).orElse(limit.now);
+        Pair pair = new Pair(name, resource, request, limit);
+        Optional<VerticalAutoscaler> vertical = vertical(name, resource);
+        vertical.flatMap(each -> each.takeOver(name, request, limit)).ifPresent(autoscalerFixes::add);
+        if (vertical.filter(VerticalAutoscaler::setsLimit).isPresent()) {
+            return pair;
+        }
+        if (request.now == ABSENT && resource.isSetIn(spec.podLevel())) {
+            request.keep(Why.NOT_SET);
+        }
+        if (needs.manifest != null && !needs.manifest.has(name)) {
+            pair.undo(new Why(
+                    "injected_container", "the template does not have this container; change it where it is injected"));
+        } else if (qos == QosClass.BESTEFFORT) {
+            pair.undo(new Why("best_effort", "the pod would become Burstable; add it by hand if you want that"));
+        } else if (resource.in(now.limits().rounded()) == 0) {
+            pair.undo(new Why(
+                    "zero_limit", resource.limitName + " is 0, which allows no request; remove that limit first"));
+        } else {
+            constrain(pair);
+            respectLimitOfPods(pair);
+        }
+        // The limit is a webhook's, or was just removed from the template. A request above it would be rejected.
+        if (isOnlyInPods(pair) && request.value <= limit.now) {
+            limit.force(
+                    limit.now,
+                    new Why("injected_limit", "the template does not have this limit; change it where it is added"));
+        }
+        return pair;
+    }
+
+    /** By default it changes neither init containers nor the pod's own resources. */
+    private Optional<VerticalAutoscaler> vertical(String name, Resource resource) {
+        boolean isRegular =
+                spec.containers().stream().anyMatch(each -> each.name().equals(name));
+        return isRegular ? autoscalers.vertical(needs, name, resource) : Optional.empty();
+    }
+
+    /** If a webhook lowers the limit of each new pod, the API server rejects pods with a request above that. */
+    private void respectLimitOfPods(Pair pair) {
+        long newest = needs.activePods().stream()
+                .max(Comparator.comparing(ClusterPod::created))
+                .map(pod -> pair.resource.limit(resources(pod.spec(), pair.container)))
+                .orElse(ABSENT);
+        if (newest == ABSENT || newest >= pair.limit.now) {
+            return;
+        }
+        Why why = new Why(
+                "lower_in_pods",
+                "the pods have a limit of " + pair.limit.quantity(newest)
+                        + "; unless a rollout is under way, change it where it is set, such as in a webhook");
+        if (pair.request.value > Math.max(newest, pair.request.now)) {
+            pair.request.force(pair.request.now, why);
+        }
+        if (pair.limit.isShort && pair.limit.isLowInPods()) {
+            pair.limit.setElsewhere(true, why);
+        }
+    }
+
+    /** Returns a reason that the history does not know. */
+    private @Nullable Why againstLowering(String name, Resource resource) {
+        if (needs.latestPods().stream().anyMatch(pod -> hasMore(spec, pod.spec(), name, resource))) {
+            return new Why("not_rolled_out", "not lowered, because a raise is not rolled out yet");
+        }
+        long podRequest = resource.in(PodResources.of(spec).requests());
+        if (needs.isAboveRecorded(name, resource.limitName, resource.limit(resources(spec, name)))
+                || needs.isAboveRecorded(POD, resource.requestName, podRequest)) {
+            return new Why("history_before_raise", "not lowered, because the history is from before a raise");
+        }
+        if (hasSilentNode) {
+            return new Why("agent_silent", "not lowered, because the agent of a replica did not answer");
+        }
+        return needs.isHistoryPartial()
+                ? new Why("partial_history", "not lowered, because the history may lack replicas")
+                : null;
+    }
+
+    private boolean isOnlyInPods(Pair pair) {
+        return needs.manifest != null
+                && pair.resource.limit(ranges.withDefaults(resources(needs.manifest.template(), pair.container)))
+                        == ABSENT;
+    }
+
+    private void constrain(Pair pair) {
+        Proposal request = pair.request;
+        Proposal limit = pair.limit;
+        Resource resource = pair.resource;
+        boolean isEqual = limit.now != ABSENT && request.now == limit.now;
+        boolean mustBeEqual = isEqual && qos == QosClass.GUARANTEED;
+        Optional<Why> fixedRatio = autoscalers.unknownVertical().filter(why -> limit.now != ABSENT && !isEqual);
+        fixedRatio.ifPresent(why -> limit.atLeast(limit.now, why));
+        Optional<Why> scaled =
+                autoscalers.scalingBy(needs, pair.container, resource).or(() -> fixedRatio);
+        if (scaled.isPresent()) {
+            request.force(request.now, scaled.get());
+            limit.force(mustBeEqual ? limit.now : limit.value, scaled.get().and("a Guaranteed pod's limit equals it"));
+        } else if (mustBeEqual || (isEqual && resource == Resource.MEMORY)) {
+            request.atLeast(limit.value, new Why("equals_limit", "it stays equal to the limit"));
+        }
+        limit.atLeast(request.value, new Why("covers_request", "a limit must cover its request"));
+        LimitRanges.Bounds bounds = ranges.bounds(pair.container.equals(POD) ? "Pod" : "Container", resource);
+        for (Proposal each : scaled.isPresent() ? List.of(limit) : List.of(request, limit)) {
+            each.atLeast(bounds.min(), new Why("limit_range_min", "a LimitRange allows no less"));
+            each.atMost(Math.max(bounds.max(), each.now), new Why("limit_range_max", "a LimitRange allows no more"));
+        }
+        if (request.value > 0 && limit.value > bounds.ratio() * request.value) {
+            Why why = new Why("limit_range_ratio", "a LimitRange caps the ratio of limit to request");
+            if (scaled.isPresent()) {
+                limit.atMost(
+                        Math.max(limit.now, resource.roundDown((long) (bounds.ratio() * request.value))),
+                        why.and(scaled.get().text()));
+            } else {
+                request.atLeast(
+                        Math.min(limit.value, resource.roundUp((long) Math.ceil(limit.value / bounds.ratio()))), why);
+            }
+        }
+    }
+
+    private void undoIfInvalid(Resource resource) {
+        Why problem = problem(resource);
+        if (problem != null) {
+            pairs.stream().filter(pair -> pair.resource == resource).forEach(pair -> pair.undo(problem));
+        }
+    }
+
+    private @Nullable Why problem(Resource resource) {
+        PodSpec next = next();
+        PodResources whole = PodResources.of(next);
+        long request = resource.in(whole.requests());
+        if (resource.in(nodeSize) > 0
+                && request
+                        > Math.max(
+                                resource.in(nodeSize),
+                                resource.in(PodResources.of(spec).requests()))) {
+            return new Why("node_size", "the pod would not fit its nodes");
+        }
+        long ownRequest = resource.request(next.podLevel());
+        long ownLimit = resource.limit(next.podLevel());
+        long requests = sum(next, resource, Resources::requests);
+        long most = ownRequest == ABSENT ? ownLimit : ownRequest;
+        if ((most != ABSENT && requests > most)
+                || (ownLimit != ABSENT
+                        && next.allContainers().anyMatch(each -> resource.limit(each.resources()) > ownLimit))) {
+            return new Why("pod_resources", "it would exceed the pod's own spec.resources; raise those first");
+        }
+        boolean isAllowed = ranges.bounds("Pod", resource)
+                .allow(
+                        Math.max(ownRequest, requests),
+                        ownLimit == ABSENT ? sum(next, resource, Resources::limits) : ownLimit);
+        return isAllowed
+                ? null
+                : new Why("limit_range_pod", "a LimitRange for pods would reject the sum of all containers");
+    }
+
+    /** The most that containers have at the same time. A missing value counts as 0. */
+    private static long sum(PodSpec pod, Resource resource, Function<Resources, ResourceAmounts> part) {
+        Function<ContainerSpec, Resources> asRequests =
+                each -> new Resources(part.apply(each.resources()), ResourceAmounts.NONE);
+        return resource.in(
+                PodResources.of(PodSpec.of(with(pod.initContainers(), asRequests), with(pod.containers(), asRequests)))
+                        .requests());
+    }
+
+    /** Bounds can make all requests equal to their limits. */
+    private void keepClass() {
+        for (Resource resource : Resource.values()) {
+            List<Pair> own =
+                    pairs.stream().filter(pair -> pair.resource == resource).toList();
+            if (QosClass.computed(next()) != qos && own.stream().anyMatch(pair -> pair.request.now != pair.limit.now)) {
+                own.stream().filter(pair -> pair.request.now != pair.limit.now).forEach(this::separate);
+                undoIfInvalid(resource);
+            }
+        }
+        if (QosClass.computed(next()) != qos) {
+            pairs.forEach(pair -> pair.undo(KEEPS_CLASS));
+        }
+    }
+
+    private void separate(Pair pair) {
+        long below = Math.max(pair.request.now, pair.resource.roundDown(pair.limit.value - 1));
+        if (below < pair.limit.value
+                && ranges.bounds("Container", pair.resource).allow(below, pair.limit.value)) {
+            pair.request.atMost(below, KEEPS_CLASS);
+        } else {
+            pair.undo(KEEPS_CLASS);
+        }
+    }
+
+    private PodSpec next() {
+        Function<ContainerSpec, Resources> proposed = each -> proposed(each.name());
+        return Manifest.spec(
+                with(spec.initContainers(), proposed),
+                with(spec.containers(), proposed),
+                spec.resources() == null ? null : proposed(POD),
+                spec.overhead());
+    }
+
+    private static List<ContainerSpec> with(
+            List<ContainerSpec> containers, Function<ContainerSpec, Resources> resources) {
+        return containers.stream()
+                .map(each -> new ContainerSpec(each.name(), resources.apply(each), each.sidecar()))
+                .toList();
+    }
+
+    private Resources proposed(String name) {
+        Function<Function<Pair, Proposal>, ResourceAmounts> amounts = part -> pairsOf(name)
+                .map(part)
+                .map(each -> each.resource.amounts(each.value))
+                .reduce(ResourceAmounts.NONE, ResourceAmounts::replacedBy);
+        return new Resources(amounts.apply(Pair::request), amounts.apply(Pair::limit));
+    }
+
+    private Stream<Pair> pairsOf(String name) {
+        return pairs.stream().filter(pair -> pair.container.equals(name));
+    }
+
+    WorkloadAdvice result(boolean isForComponent) {
+        List<WorkloadAdvice.Container> containers = names().map(this::container).toList();
+        int pods = needs.activePods().size();
+        ToLongFunction<Resource> freed = resource -> pods
+                * (Math.max(0, resource.in(PodResources.of(spec).requests()))
+                        - Math.max(0, resource.in(PodResources.of(next()).requests())));
+        Manifest manifest = needs.manifest;
+        JsonNode patch = null;
+        if (manifest != null) {
+            patch = isForComponent ? manifest.componentPatch(needs.workload, containers) : manifest.patch(containers);
+        }
+        return new WorkloadAdvice(
+                needs.namespace,
+                needs.workload.kind(),
+                needs.workload.name(),
+                pods,
+                pairs.stream()
+                        .mapToDouble(pair -> Math.max(pair.request.risk(), pair.limit.risk()))
+                        .max()
+                        .orElse(0),
+                freed.applyAsLong(Resource.CPU) / 1e3,
+                freed.applyAsLong(Resource.MEMORY),
+                containers,
+                notes(),
+                patch);
+    }
+
+    private List<String> notes() {
+        List<String> notes = new ArrayList<>(autoscalerFixes);
+        if (needs.manifest != null && !needs.manifest.owner().isEmpty()) {
+            notes.add(needs.manifest.owner() + " controls it and may undo a patch. Change the values there.");
+        }
+        pairs.stream()
+                .filter(pair -> isOnlyInPods(pair) && pair.limit.value != pair.limit.now)
+                .forEach(pair -> notes.add("Only the pods have " + pair.resource.limitName + " for " + pair.container
+                        + ". The patch adds it to the template. Leave it out if you have just removed it."));
+        needs.activePods().stream()
+                .filter(pod -> spec.allContainers()
+                        .anyMatch(each -> Stream.of(Resource.values())
+                                .filter(resource ->
+                                        vertical(each.name(), resource).isEmpty())
+                                .anyMatch(resource -> hasMore(pod.spec(), spec, each.name(), resource))))
+                .findFirst()
+                .ifPresent(pod -> notes.add("Pod " + pod.pod()
+                        + " has more than the template, for example after a resize. It loses that in a rollout."));
+        pairs.stream()
+                .filter(pair -> pair.limit.isLoweredMemoryLimit())
+                .forEach(
+                        pair -> notes.add(
+                                "After the change, watch the errors, response times and OOM kills of "
+                                        + pair.container
+                                        + " for a day. A program that sizes itself by its memory limit may refuse work without being killed."));
+        if (names().anyMatch(name -> needs.container(name).hasOlderAgent)) {
+            notes.add("A replica has an older agent. Only its raises are used, and they may be too small.");
+        }
+        return notes;
+    }
+
+    private WorkloadAdvice.Container container(String name) {
+        WorkloadNeeds.Container known = needs.container(name);
+        List<WorkloadAdvice.Setting> settings = Stream.concat(
+                        pairsOf(name).map(Pair::request), pairsOf(name).map(Pair::limit))
+                .map(Proposal::result)
+                .filter(each -> each.recommended() != null || each.blocked() != null)
+                .toList();
+        return new WorkloadAdvice.Container(
+                name,
+                Math.max(known.observedByAgents.toMinutes(), known.observedInHistory.toMinutes()),
+                settings,
+                List.copyOf(known.notes));
+    }
+}

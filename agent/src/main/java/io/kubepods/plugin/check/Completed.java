@@ -1,0 +1,66 @@
+package io.kubepods.plugin.check;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+import static io.kubepods.diagnosis.HumanUnits.ago;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Check.Kind;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.checks.ends.Ended;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Event;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Reports a pod that has ended, unless a termination says why. */
+final class Completed implements PodCheck {
+    static final Kind COMPLETED =
+            new Kind("completed", Check.Scope.POD, "A note: the pod or Job has done its work.", "Nothing.");
+
+    @Override
+    public List<Kind> kinds() {
+        return List.of(COMPLETED);
+    }
+
+    @Override
+    public Stream<Problem> run(KnownPod pod) {
+        ApiPod api = pod.api();
+        List<Problem> problems =
+                pod.known().stream().filter(each -> !each.isNote()).toList();
+        boolean wasStopped = api.parsed().lifecycle().disruption() != null
+                || problems.stream().anyMatch(each -> PluginCatalogue.has(each, Trait.KILLED_BY_KUBELET));
+        return switch (api.isDeleted() ? "" : text(api.status(), "phase")) {
+            case "Succeeded" -> wasStopped ? Stream.empty() : Stream.of(completed(api));
+            case "Failed" -> problems.isEmpty() ? Stream.of(failed(api)) : Stream.empty();
+            default -> Stream.empty();
+        };
+    }
+
+    private static Problem completed(ApiPod pod) {
+        return COMPLETED
+                .note("completed"
+                        + pod.parsed()
+                                .lastExit()
+                                .map(time -> " " + ago(time, pod.now()))
+                                .orElse(""))
+                .evidence("Its phase is Succeeded: its work ended with exit code 0.")
+                .build();
+    }
+
+    /** For a pod whose status has no end that would explain it. */
+    private static Problem failed(ApiPod pod) {
+        Problem.Builder problem = Problem.titled("failed, but the pod's status does not say how")
+                .id(Ended.ID)
+                .severity(30)
+                .evidence(Api.says(text(pod.status(), "message")));
+        pod.statuses().stream()
+                .map(each -> each.at("/state/terminated/message").asString(""))
+                .distinct()
+                .forEach(message -> problem.evidence(Api.says(message)));
+        return problem.evidence(pod.events().where(Event::isWarning).sentence(pod.now()))
+                .fix("Look at the Events of its node.")
+                .build();
+    }
+}

@@ -1,0 +1,66 @@
+package io.kubepods.plugin.check;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.texts;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Check.Kind;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Reports a pod that is being deleted. */
+final class Deletion implements PodCheck {
+    static final Kind STUCK_TERMINATING = new Kind(
+            "stuck_terminating",
+            Check.Scope.POD,
+            "The pod was deleted, and still exists 30 s after its grace period.",
+            "Look at the controller of its finalizer, or at the kubelet.");
+    static final Kind TERMINATING =
+            new Kind("terminating", Check.Scope.POD, "A note: the pod is being deleted, and is not late.", "Wait.");
+
+    /** For the kubelet to clean up after the grace period. */
+    private static final Duration CLEANUP = Duration.ofSeconds(30);
+
+    @Override
+    public List<Kind> kinds() {
+        return List.of(STUCK_TERMINATING, TERMINATING);
+    }
+
+    @Override
+    public Stream<Problem> run(KnownPod pod) {
+        return pod.api().isDeleted() ? Stream.of(deletion(pod.api())) : Stream.empty();
+    }
+
+    private static Problem deletion(ApiPod pod) {
+        JsonNode metadata = pod.json().path("metadata");
+        Instant deadline = Api.time(metadata, "deletionTimestamp", pod.now());
+        long grace = metadata.path("deletionGracePeriodSeconds").asInt(0);
+        String title = "terminating for " + pod.since(pod.deletedAt());
+        if (!pod.isOlder(deadline, CLEANUP)) {
+            return TERMINATING
+                    .note(title)
+                    .evidence(grace == 0 ? "" : "Its grace period is " + grace + " s.")
+                    .build();
+        }
+        List<String> finalizers = texts(metadata, "finalizers");
+        boolean isRunning =
+                pod.statuses().stream().anyMatch(each -> each.path("state").has("running"));
+        Problem.Builder problem = STUCK_TERMINATING
+                .problem(50, "stuck " + title)
+                .evidence(Api.quote("It has these finalizers", String.join(", ", finalizers)))
+                .evidence(isRunning ? "Its grace period is over, but its status still has running containers." : "")
+                .evidence(pod.events().withReason("FailedKillPod").sentence(pod.now()));
+        if (isRunning || finalizers.isEmpty()) {
+            return problem.fix("Read the log of the kubelet on " + pod.node() + ".")
+                    .fixedBy(Problem.OPERATOR)
+                    .build();
+        }
+        return problem.fix("Look at the controller that should remove the finalizer.")
+                .build();
+    }
+}

@@ -1,0 +1,275 @@
+package io.kubepods.plugin.check;
+
+import static io.kubepods.diagnosis.HumanUnits.duration;
+import static io.kubepods.plugin.check.PodDiagnosis.UNRECORDED;
+
+import io.kubepods.diagnosis.EndProblems;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.ends.termination.Causes;
+import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.model.kubelet.ContainerExit;
+import io.kubepods.model.kubelet.Lifecycle;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Event;
+import io.kubepods.plugin.objects.Events;
+import io.kubepods.report.PodReport;
+import io.kubepods.report.TerminationReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An abnormal end, before Events are considered.
+ *
+ * @param facts what the pod's status says or said about it
+ * @param isRecorded true if an agent has examined it
+ */
+record End(Problem problem, Termination facts, boolean isRecorded) {
+    /** Returns the instance whose own end this is; null if the whole pod was stopped. */
+    @Nullable
+    EndedContainer instance() {
+        return facts.disruption() == null && !facts.containers().isEmpty()
+                ? facts.containers().get(0)
+                : null;
+    }
+
+    /** Returns the problem that remains if no probe has failed. */
+    Problem withoutProbe() {
+        Problem plain = EndProblems.problem(facts);
+        // The agent's evidence stays, because the report of an end lacks the OOM kills that the container had survived.
+        Problem.Builder refuted = withoutEvidence(plain);
+        problem.evidence().forEach(refuted::evidence);
+        return refuted.severity(Math.min(plain.severity(), problem.severity()))
+                .count(problem.count())
+                .before(problem.before())
+                .build();
+    }
+
+    /** Is empty if the report has no record of it. */
+    static Optional<End> ofAgent(Problem problem, PodReport report) {
+        return report.terminations().stream()
+                .filter(entry -> entry.problems().stream().anyMatch(problem::isSameEnd))
+                .findFirst()
+                .map(entry -> ofAgent(problem, entry));
+    }
+
+    static End ofAgent(Problem problem, TerminationReport.Entry entry) {
+        return new End(problem, facts(entry), true);
+    }
+
+    static Termination facts(TerminationReport.Entry entry) {
+        List<EndedContainer> containers =
+                entry.containers().stream().map(EndedContainer::withoutProbes).toList();
+        Optional<TerminationCause> cause = entry.cause().in(TerminationCause.class);
+        return Termination.builder(entry.time(), cause.orElse(TerminationCause.UNKNOWN))
+                .pod("", "", Objects.toString(entry.podUid(), ""))
+                .containers(containers)
+                .disruption(entry.disruption())
+                .laterCause(cause.isPresent() ? null : entry.cause().text())
+                .build();
+    }
+
+    /** Returns the ends in the pod's status that the agent has not recorded. */
+    static List<End> ofStatus(ApiPod pod, @Nullable PodReport report) {
+        Pod parsed = pod.parsed();
+        List<TerminationReport.Entry> recorded = report == null ? List.of() : report.terminations();
+        List<Termination> found = new ArrayList<>();
+        Lifecycle.Disruption disruption = parsed.lifecycle().disruption();
+        if (disruption != null
+                && recorded.stream()
+                        .noneMatch(each ->
+                                each.disruption() != null && parsed.uid().equals(each.podUid()))) {
+            Instant time = Objects.requireNonNullElse(
+                    disruption.time(), parsed.endedAt().orElse(pod.created()));
+            found.add(termination(time, parsed.uid(), Causes.of(disruption), List.of(), disruption));
+        }
+        Set<String> known = recorded.stream()
+                .flatMap(each -> each.containers().stream())
+                .map(EndedContainer::containerId)
+                .collect(Collectors.toSet());
+        boolean isWatched = report != null && report.time() != null;
+        parsed.containers().forEach((id, instance) -> {
+            Termination end = known.contains(id) ? null : ofInstance(pod, id, instance);
+            if (end != null
+                    && (!isWatched
+                            || !pod.isOlder(end.time(), UNRECORDED)
+                            || since(end, pod) == EndProblems.Since.DOWN)) {
+                found.add(end);
+            }
+        });
+        return found.stream()
+                .map(end -> new End(unrecorded(end, pod), end, false))
+                .toList();
+    }
+
+    /** Returns the last exits that look like the end of the work. A program may also answer the kubelet's SIGTERM with 0. */
+    static List<End> ofCompletions(ApiPod pod) {
+        List<End> ends = new ArrayList<>();
+        if (pod.isDeleted() || pod.parsed().lifecycle().disruption() != null) {
+            return ends;
+        }
+        pod.parsed().containers().forEach((id, instance) -> {
+            ContainerExit exit = instance.exit();
+            if (instance.current()
+                    && exit != null
+                    && exit.finishedAt() != null
+                    && ofInstance(pod, id, instance) == null) {
+                EndedContainer container = EndedContainer.ofStatus(id, instance, null);
+                Termination end = termination(
+                        exit.finishedAt(), pod.parsed().uid(), TerminationCause.EXITED, List.of(container), null);
+                ends.add(new End(unrecorded(end, pod), end, false));
+            }
+        });
+        return ends;
+    }
+
+    /** The checks would say that no agent was running, which the plugin does not know. */
+    private static Problem unrecorded(Termination end, ApiPod pod) {
+        Problem plain = aged(end, pod, pod.now());
+        if (end.containers().isEmpty()) {
+            return plain;
+        }
+        EndedContainer instance = end.containers().get(0);
+        Problem.Builder problem = withoutEvidence(plain);
+        if (instance.startedAt() != null) {
+            problem.evidence("It had run for " + duration(Duration.between(instance.startedAt(), end.time())) + ".");
+        }
+        if (instance.exit() != null
+                && instance.exit().code() == ContainerExit.SIGKILL
+                && end.cause() == TerminationCause.KILLED
+                && !pod.isOlder(end.time(), UNRECORDED.multipliedBy(2))) {
+            // An agent first waits for the kernel's counters, which may show an OOM kill.
+            problem.suspicion(
+                    "No agent has examined this end yet, so it may be an OOM kill. Ask again in a few seconds.");
+        } else if (end.cause() == TerminationCause.OOM) {
+            String limit = pod.specOf(instance.container())
+                    .at("/resources/limits/memory")
+                    .asString("not set");
+            problem.evidence("Its limits.memory is " + limit + ". No agent has a record of whose limit was hit.");
+        } else if (instance.exit() != null && instance.exit().isOomKilled()) {
+            problem.evidence("Its status says OOMKilled, so the kernel may have killed another of its processes.");
+        }
+        return problem.build();
+    }
+
+    static Problem.Builder withoutEvidence(Problem problem) {
+        return Problem.titled(problem.title())
+                .id(problem.id())
+                .severity(problem.severity())
+                .container(problem.container(), problem.containerId())
+                .suspicion(problem.suspicion())
+                .fix(problem.fix())
+                .fixedBy(problem.fixedBy())
+                .lacks(problem.resource())
+                .chart(problem.chart())
+                .time(problem.time());
+    }
+
+    private static @Nullable Termination ofInstance(ApiPod pod, String id, Pod.Container instance) {
+        ContainerExit exit = instance.exit();
+        if (exit == null) {
+            return null;
+        }
+        Instant time = Objects.requireNonNullElse(exit.finishedAt(), pod.created());
+        boolean isOom = Causes.isOom(exit, null);
+        boolean isStopped = pod.parsed().lifecycle().disruption() != null && instance.current();
+        if (!isOom && (isStopped || wasDeleted(pod, instance, exit, time))) {
+            return null;
+        }
+        TerminationCause cause = isOom ? TerminationCause.OOM : cause(pod, instance, exit, time);
+        String stoppedFor = cause == TerminationCause.STOPPED ? EndedContainer.SANDBOX : null;
+        EndedContainer container = EndedContainer.ofStatus(id, instance, stoppedFor);
+        return cause == null ? null : termination(time, pod.parsed().uid(), cause, List.of(container), null);
+    }
+
+    private static @Nullable TerminationCause cause(
+            ApiPod pod, Pod.Container instance, ContainerExit exit, Instant time) {
+        TerminationCause cause = Causes.of(pod.parsed(), instance.name(), exit, time);
+        return cause != null && Causes.hasEndedWithSandbox(pod.parsed(), instance, time)
+                ? TerminationCause.STOPPED
+                : cause;
+    }
+
+    private static boolean wasDeleted(ApiPod pod, Pod.Container instance, ContainerExit exit, Instant time) {
+        if (!pod.isDeleted()) {
+            return false;
+        }
+        // When its containers have ended, the kubelet deletes the pod again without a grace period. That overwrites the
+        // time of the deletion.
+        boolean isTimeLost = instance.current()
+                && pod.json().at("/metadata/deletionGracePeriodSeconds").asInt(0) == 0;
+        boolean wasAskedToEnd = exit.mayBeRequested()
+                || !pod.events()
+                        .ofContainer(instance.name())
+                        .withReason("Killing")
+                        .where(event -> event.message().startsWith("Stopping"))
+                        .isEmpty();
+        return !time.isBefore(pod.deletedAt()) || (isTimeLost && wasAskedToEnd);
+    }
+
+    /** For a pod that only Events remember. */
+    static List<End> ofEvents(Events events, Instant now) {
+        return events.withReason("Preempted", "Preempting", "Evicted").newest().stream()
+                .map(event -> {
+                    Lifecycle.Disruption disruption = new Lifecycle.Disruption(
+                            event.reason(),
+                            Api.bounded(event.message()),
+                            !event.node().isEmpty(),
+                            event.last(),
+                            null,
+                            null,
+                            null);
+                    Termination facts = termination(event.last(), event.uid(), cause(event), List.of(), disruption);
+                    return new End(aged(facts, null, now), facts, false);
+                })
+                .toList();
+    }
+
+    /** Autoscalers that use the eviction API give their Events the kubelet's reason. */
+    private static TerminationCause cause(Event event) {
+        if (!event.reason().equals("Evicted")) {
+            return TerminationCause.PREEMPTED;
+        }
+        return event.node().isEmpty() ? TerminationCause.DRAINED : TerminationCause.EVICTED;
+    }
+
+    private static Termination termination(
+            Instant time,
+            String uid,
+            TerminationCause cause,
+            List<EndedContainer> containers,
+            Lifecycle.@Nullable Disruption disruption) {
+        return Termination.builder(time, cause)
+                .pod("", "", uid)
+                .containers(containers)
+                .disruption(disruption)
+                .build();
+    }
+
+    static Problem aged(Termination end, @Nullable ApiPod pod, Instant now) {
+        return EndProblems.summarize(List.of(end), now, each -> since(each, pod), bug -> {})
+                .get(0);
+    }
+
+    private static EndProblems.Since since(Termination end, @Nullable ApiPod pod) {
+        if (pod == null) {
+            return EndProblems.Since.DOWN;
+        }
+        if (!end.podUid().equals(pod.parsed().uid())) {
+            return EndProblems.Since.RUNS_AGAIN;
+        }
+        boolean runs = end.containers().stream()
+                .anyMatch(each -> pod.statusOf(each.container()).path("state").has("running"));
+        return EndProblems.since(end, pod.parsed(), runs);
+    }
+}

@@ -1,0 +1,301 @@
+package io.kubepods.plugin.check;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+import static io.kubepods.diagnosis.HumanUnits.duration;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Check.Kind;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.checks.Restarted;
+import io.kubepods.diagnosis.checks.ends.Ended;
+import io.kubepods.diagnosis.checks.ends.Stopped;
+import io.kubepods.diagnosis.checks.limits.SharedMemoryFull;
+import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.model.kubelet.ContainerExit;
+import io.kubepods.model.kubelet.Lifecycle;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Event;
+import io.kubepods.plugin.objects.Events;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/** Proves or refutes what is suspected about an end, and adds the messages that only the plugin may show. */
+final class EndProofs {
+    static final Kind HOOK_FAILED = new Kind(
+                    "hook_failed",
+                    Check.Scope.POD,
+                    "The kubelet killed the container, because its `postStart` hook failed.",
+                    "Fix the hook. The kubelet's log has its output.")
+            .with(Trait.KILLED_BY_KUBELET);
+
+    /** Ends for which SIGTERM from the kubelet is a possible cause. */
+    private static final Set<TerminationCause> EXITS =
+            Set.of(TerminationCause.KILLED, TerminationCause.ERROR, TerminationCause.EXITED, TerminationCause.UNKNOWN);
+
+    private static final String HOOK_TITLE = "killed because its postStart hook failed";
+    private static final Pattern PLANNED = Pattern.compile("definition changed|resize requires restart");
+
+    /** If the status never shows an end, the kubelet has noticed it late. Its Events can be this late too. */
+    private static final Duration LATE_NOTICE = Duration.ofSeconds(30);
+
+    private static final Pattern NO_SPACE = Pattern.compile("No space left on device|[Bb]us error");
+    private static final Pattern SHARED_MEMORY = Pattern.compile("/dev/shm|shared memory");
+
+    private final @Nullable ApiPod pod;
+    private final Events all;
+    private final Instant now;
+    private final Set<String> notChecked;
+
+    /**
+     * @param pod null if it no longer exists
+     * @param all of all pods with its name
+     * @param notChecked gets what Events cannot decide
+     */
+    EndProofs(@Nullable ApiPod pod, Events all, Instant now, Set<String> notChecked) {
+        this.pod = pod;
+        this.all = all;
+        this.now = now;
+        this.notChecked = notChecked;
+    }
+
+    Problem join(End end) {
+        String uid = end.facts().podUid();
+        ApiPod same = pod != null && pod.parsed().uid().equals(uid) ? pod : null;
+        Events events = same == null ? all.about(uid) : same.events();
+        EndedContainer instance = end.instance();
+        Problem.Builder problem;
+        if (instance == null) {
+            problem = ofPod(end, events);
+        } else if (instance.killer() != null && instance.killer().isProven()) {
+            problem = end.problem().toBuilder();
+        } else if (instance.stoppedFor() != null) {
+            problem = ofStopped(end, instance, events);
+        } else if (EXITS.contains(end.facts().cause()) && instance.gracePeriodSeconds() == null) {
+            problem = ofExit(
+                    end,
+                    instance,
+                    same == null ? MissingNode.getInstance() : same.specOf(instance.container()),
+                    events);
+        } else {
+            problem = end.problem().toBuilder();
+        }
+        if (same != null) {
+            end.facts().containers().forEach(each -> addStatus(problem, same, each));
+            if (instance != null
+                    && instance.killer() == null
+                    && EXITS.contains(end.facts().cause())) {
+                addSharedMemory(problem, same, instance);
+                problem.fix((problem.build().fix() + logCommand(same, instance)).strip());
+            }
+        }
+        if (pod != null && same == null && !uid.isEmpty()) {
+            problem.title(problem.build().title() + ", in an earlier pod of this name");
+        }
+        return problem.build();
+    }
+
+    private Problem.Builder ofPod(End end, Events events) {
+        Problem.Builder problem = end.problem().toBuilder();
+        Lifecycle.Disruption disruption = end.facts().disruption();
+        if (end.facts().cause() == TerminationCause.PREEMPTED) {
+            Event event = events.withReason("Preempted", "Preempting").newest().orElse(null);
+            if (event == null) {
+                notChecked.add("which pod preempted it ("
+                        + (events.isReadable() ? "no Event names it" : "Events cannot be listed") + ")");
+                return problem;
+            }
+            return problem.evidence(event.sentence(now))
+                    .title(
+                            event.related().isEmpty()
+                                    ? end.problem().title()
+                                    : "preempted by the pod " + event.related() + ", which has a higher priority");
+        }
+        if (end.facts().cause() == TerminationCause.EVICTED
+                && disruption != null
+                && disruption.message().isEmpty()) {
+            return problem.evidence(events.withReason("Evicted").sentence(now));
+        }
+        if (disruption != null && disruption.reason().equals("DeadlineExceeded")) {
+            String seconds = pod == null ? "" : text(pod.spec(), "activeDeadlineSeconds");
+            return problem.id(WorkloadProblems.DEADLINE_EXCEEDED.id())
+                    .evidence(seconds.isEmpty() ? "" : "Its activeDeadlineSeconds is " + seconds + ".");
+        }
+        return problem;
+    }
+
+    private Problem.Builder ofStopped(End end, EndedContainer instance, Events events) {
+        Problem.Builder problem = end.problem().toBuilder();
+        if (EndedContainer.POST_START_HOOK.equals(instance.stoppedFor())) {
+            Events hooks = events.ofContainer(instance.container()).withReason("FailedPostStartHook");
+            return problem.id(HOOK_FAILED.id()).title(HOOK_TITLE).evidence(hooks.sentence(now));
+        }
+        return problem.evidence(events.withReason("SandboxChanged").sentence(now));
+    }
+
+    private Problem.Builder ofExit(End end, EndedContainer instance, JsonNode spec, Events events) {
+        Problem problem = end.problem();
+        Instant endedAt = end.facts().time();
+        Instant startedAt = instance.startedAt();
+        if (startedAt == null || (instance.exit() != null && instance.exit().isStartError())) {
+            return problem.toBuilder();
+        }
+        Events own = events.ofContainer(instance.container());
+        ProbeKill probe = new ProbeKill(instance.container(), spec, events, startedAt, endedAt);
+        Event kill = probe.proof().orElse(null);
+        if (kill != null) {
+            return replace(end, instance, probe.problem(kill, "killed", problem.before(), now))
+                    .count(kill.last().isAfter(endedAt) ? problem.count() : Math.max(problem.count(), kill.count()));
+        }
+        Events hooks = own.withReason("FailedPostStartHook")
+                .where(event -> event.occurred(startedAt, endedAt)
+                        || (events.mayBeRateLimited() && wasBrief(spec, startedAt, endedAt)));
+        if (!hooks.isEmpty()) {
+            return replace(
+                    end,
+                    instance,
+                    HOOK_FAILED
+                            .problem(0, HOOK_TITLE)
+                            .evidence(hooks.sentence(now))
+                            .fix("Fix the hook. Kubernetes keeps its output out of Events; the kubelet's log has it."));
+        }
+        boolean isLost = instance.exit() == null || instance.exit().isLost();
+        Instant noticedBy = endedAt.plus(isLost ? LATE_NOTICE : Duration.ofSeconds(1));
+        Events during = events.where(event -> event.occurred(startedAt.plusSeconds(1), noticedBy));
+        Events planned = during.ofContainer(instance.container())
+                .withReason("Killing")
+                .where(event -> PLANNED.matcher(event.message()).find());
+        if (!planned.isEmpty()) {
+            return Problem.titled("restarted because its spec changed")
+                    .id(Restarted.ID)
+                    .container(problem.container(), problem.containerId())
+                    .evidence(planned.sentence(now));
+        }
+        if (instance.killer() != null) {
+            return problem.toBuilder()
+                    .evidence(during.withReason("SandboxChanged").sentence(now));
+        }
+        Events sandbox = during.withReason("SandboxChanged");
+        // Without the second Event, the container may have ended by itself just before its sandbox.
+        if (!sandbox.isEmpty()
+                && !during.ofContainer(instance.container())
+                        .withReason("Killing")
+                        .isEmpty()) {
+            return replace(end, instance, Stopped.sandboxLost().id(Stopped.ID)).evidence(sandbox.sentence(now));
+        }
+        Event precedent = probe.precedent().orElse(null);
+        if (precedent != null) {
+            return replace(end, instance, probe.problem(precedent, "probably killed", problem.before(), now))
+                    .suspicion(
+                            "The kubelet has killed it for this probe at other times. No Event shows the time of this end, because Kubernetes merges repeated Events.");
+        }
+        return (isTooEarly(end, instance) ? provisional(end) : unproven(end, probe)).evidence(sandbox.sentence(now));
+    }
+
+    /** A container whose hook fails at once ends within its grace period. */
+    private boolean wasBrief(JsonNode spec, Instant startedAt, Instant endedAt) {
+        long grace = pod == null
+                ? 0
+                : pod.spec().path("terminationGracePeriodSeconds").asInt(Lifecycle.DEFAULT_GRACE_SECONDS);
+        return spec.path("lifecycle").has("postStart")
+                && Duration.between(startedAt, endedAt).toSeconds() <= grace + 5;
+    }
+
+    /** True if the kubelet may have stopped this instance, and neither an agent nor an Event has had the time to say why. */
+    private boolean isTooEarly(End end, EndedContainer instance) {
+        ContainerExit exit = instance.exit();
+        return !end.isRecorded()
+                && exit != null
+                && (exit.code() == 0 || exit.code() == ContainerExit.SIGTERM)
+                && end.facts().time().plus(ProbeKill.LATE_EVENTS).isAfter(now);
+    }
+
+    private static Problem.Builder provisional(End end) {
+        Problem problem = end.problem();
+        return Problem.titled("ended, and the cause is not known yet")
+                .id(Ended.ID)
+                .container(problem.container(), problem.containerId())
+                .time(problem.time())
+                .evidence("The kubelet may have stopped it. Ask again in a few seconds.");
+    }
+
+    private Problem.Builder unproven(End end, ProbeKill probe) {
+        boolean isSuspected = end.problem().id().equals(ProbeKill.ID);
+        String doubt = probe.doubt(now);
+        if (doubt == null && isSuspected) {
+            return end.withoutProbe().toBuilder().evidence("No Event says that the kubelet killed it for a probe.");
+        }
+        if (doubt != null && (isSuspected || probe.isPossible())) {
+            notChecked.add("whether a probe ended container " + probe.container() + " (" + doubt + ")");
+        }
+        return end.problem().toBuilder();
+    }
+
+    /** Keeps the facts of the end for a problem with another cause. */
+    private static Problem.Builder replace(End end, EndedContainer instance, Problem.Builder cause) {
+        Problem old = end.problem();
+        ContainerExit exit = instance.exit();
+        Instant startedAt = Objects.requireNonNull(instance.startedAt());
+        String code = exit == null || exit.isLost() ? "" : " with exit code " + exit.code();
+        return cause.severity(old.isNote() ? 0 : Math.max(old.severity(), ProbeKill.SEVERITY / 2))
+                .container(old.container(), old.containerId())
+                .evidence("It ended" + code + " after "
+                        + duration(Duration.between(startedAt, end.facts().time())) + ".")
+                .time(old.time())
+                .count(old.count())
+                .before(old.before());
+    }
+
+    /** The runtimes give /dev/shm 64 MiB, whatever the memory limit is. Programs report it like a full disk. */
+    private static void addSharedMemory(Problem.Builder problem, ApiPod pod, EndedContainer instance) {
+        String message = text(pod.terminated(instance.containerId()), "message");
+        boolean isMounted = objects(pod.specOf(instance.container()), "volumeMounts")
+                .anyMatch(mount -> text(mount, "mountPath").startsWith("/dev/shm"));
+        if (!isMounted
+                && NO_SPACE.matcher(message).find()
+                && SHARED_MEMORY.matcher(message).find()) {
+            problem.suspicion("/dev/shm is full. It has only 64Mi, whatever the memory limit is.")
+                    .fix(SharedMemoryFull.FIX);
+        }
+    }
+
+    /** Returns "" if the instance has no log. The kubelet keeps that of the last ended one. */
+    private static String logCommand(ApiPod pod, EndedContainer instance) {
+        JsonNode terminated = pod.terminated(instance.containerId());
+        JsonNode status = pod.statusOf(instance.container());
+        boolean isCurrent = terminated.equals(status.at("/state/terminated"));
+        ContainerExit exit = instance.exit();
+        if (terminated.isMissingNode() || exit == null || exit.isStartError() || exit.isLost()) {
+            return "";
+        }
+        return " Run: kubectl logs -n " + pod.parsed().namespace() + " "
+                + pod.parsed().name() + " -c " + instance.container() + (isCurrent ? "" : " --previous");
+    }
+
+    private static void addStatus(Problem.Builder problem, ApiPod pod, EndedContainer instance) {
+        JsonNode terminated = pod.terminated(instance.containerId());
+        ContainerExit exit = instance.exit();
+        boolean isOfRuntime = exit != null && (exit.isStartError() || exit.isLost());
+        problem.evidence(
+                Api.quote(isOfRuntime ? "Kubernetes says" : "Its termination message", text(terminated, "message")));
+        JsonNode status = pod.statusOf(instance.container());
+        JsonNode waiting = status.at("/state/waiting");
+        if (terminated.equals(status.at("/lastState/terminated")) && !terminated.isMissingNode()) {
+            switch (text(waiting, "reason")) {
+                case "CrashLoopBackOff" ->
+                    problem.evidence("It is in CrashLoopBackOff: the kubelet waits longer before each restart.");
+                case "PostStartHookError" -> problem.evidence(Api.says(text(waiting, "message")));
+                default -> {}
+            }
+        }
+    }
+}

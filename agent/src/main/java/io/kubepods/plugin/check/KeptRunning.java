@@ -1,0 +1,87 @@
+package io.kubepods.plugin.check;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.elements;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Check.Kind;
+import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.measure.history.Series;
+import io.kubepods.measure.history.Timeline;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.report.PodReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** A pod that runs to completion waits for all its main containers. If the last ones are busy, they may be workers too. */
+final class KeptRunning implements PodCheck {
+    static final Kind KEPT_RUNNING = new Kind(
+            "kept_running",
+            Check.Scope.POD,
+            "A pod that should complete has containers that have done so, and others that still run. A note, unless these have been idle for a minute.",
+            "Make a sidecar an init container with `restartPolicy: Always`.");
+
+    private static final Duration LONG = Duration.ofMinutes(1);
+
+    /** A container below this waits rather than works. */
+    static final double IDLE_CORES = 0.01;
+
+    @Override
+    public List<Kind> kinds() {
+        return List.of(KEPT_RUNNING);
+    }
+
+    @Override
+    public Stream<Problem> run(KnownPod known) {
+        ApiPod pod = known.api();
+        List<JsonNode> statuses = elements(pod.status(), "containerStatuses");
+        List<String> done = names(statuses, each -> pod.parsed().hasSucceeded(text(each, "name")));
+        List<String> running = names(statuses, each -> each.path("state").has("running"));
+        Instant last = pod.parsed().lastExit().orElse(pod.now());
+        if (!known.shouldRunOnNode()
+                || text(pod.spec(), "restartPolicy").equals("Always")
+                || done.isEmpty()
+                || running.isEmpty()) {
+            return Stream.empty();
+        }
+        boolean isStuck = pod.isOlder(last, LONG) && running.stream().allMatch(known.isIdle());
+        String names = HumanUnits.listed(running);
+        return Stream.of(KEPT_RUNNING
+                .problem(
+                        isStuck ? 40 : 0,
+                        "cannot complete while " + names + (running.size() == 1 ? " still runs" : " still run"))
+                .evidence(HumanUnits.listed(done) + " completed " + HumanUnits.ago(last, pod.now()) + ".")
+                .evidence(isStuck ? "The rest of the pod has been idle for a minute." : "")
+                .suspicion(isStuck ? "What still runs is a sidecar, which never ends by itself." : null)
+                .fix(
+                        "Make a sidecar an init container with restartPolicy: Always. The kubelet then stops it when the work is done.")
+                .build());
+    }
+
+    private static List<String> names(List<JsonNode> statuses, Predicate<JsonNode> which) {
+        return statuses.stream().filter(which).map(each -> text(each, "name")).toList();
+    }
+
+    static @Nullable Double coresOfLastMinute(String container, PodReport report) {
+        Series cpu = report.history().stream()
+                .filter(each -> each.container().equals(container))
+                .map(Timeline::millicores)
+                .findFirst()
+                .orElse(null);
+        if (cpu == null || cpu.size() == 0) {
+            return null;
+        }
+        return IntStream.range(0, cpu.size())
+                .filter(i -> cpu.secondsAgo()[i] < LONG.toSeconds())
+                .mapToDouble(i -> cpu.values()[i] / 1_000.0)
+                .average()
+                .orElse(0);
+    }
+}

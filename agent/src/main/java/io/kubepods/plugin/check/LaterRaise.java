@@ -1,0 +1,71 @@
+package io.kubepods.plugin.check;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.elements;
+
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.ends.OomKilled;
+import io.kubepods.ends.oom.OomCause;
+import io.kubepods.model.kubelet.QuantityText;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Controller;
+import io.kubepods.report.PodReport;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Corrects the fix of an OOM kill at a memory limit that has been raised since. */
+final class LaterRaise {
+    private LaterRaise() {}
+
+    /** @param pod null if it was deleted */
+    static Problem addTo(Problem problem, PodReport report, @Nullable ApiPod pod, List<Controller> owners) {
+        String container = problem.container();
+        if (container == null || !isAtOwnLimit(problem, report)) {
+            return problem;
+        }
+        return report.history().stream()
+                .filter(run -> run.containerId().equals(problem.containerId()))
+                .flatMap(run -> Stream.ofNullable(run.limitBytes()))
+                .findFirst()
+                .flatMap(hit -> pod == null ? raiseInTemplate(owners, container, hit) : raiseInPod(pod, container, hit))
+                .map(raise -> problem.toBuilder()
+                        .fix(raise + " If the kill repeats: " + problem.fix())
+                        .build())
+                .orElse(problem);
+    }
+
+    private static boolean isAtOwnLimit(Problem problem, PodReport report) {
+        return problem.id().equals(OomKilled.ID)
+                && report.terminations().stream()
+                        .filter(end -> end.time().equals(problem.time()))
+                        .flatMap(end -> Stream.ofNullable(end.oomCause()))
+                        .anyMatch(cause -> cause.is(OomCause.CONTAINER_LIMIT));
+    }
+
+    /** The status has the limit that is enforced, which a pending resize has not changed. */
+    private static Optional<String> raiseInPod(ApiPod pod, String container, long hit) {
+        JsonNode status = pod.statusOf(container);
+        return limitAbove(status.has("resources") ? status : pod.specOf(container), hit)
+                .map(limit -> "Its limits.memory is " + limit + " now.");
+    }
+
+    private static Optional<String> raiseInTemplate(List<Controller> owners, String container, long hit) {
+        for (Controller owner : owners) {
+            List<JsonNode> containers =
+                    elements(owner.json().at("/spec/template/spec"), "initContainers", "containers");
+            Optional<String> limit = limitAbove(ApiPod.named(containers, container), hit);
+            if (limit.isPresent()) {
+                return Optional.of("The template of " + owner + " has a higher limits.memory: " + limit.get() + ".");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The kernel rounds a limit down to whole pages, of up to 64Ki. */
+    private static Optional<String> limitAbove(JsonNode container, long bytes) {
+        long limit = Difference.amount(container, "limits", Problem.MEMORY);
+        return limit - bytes >= 64 << 10 ? Optional.of(QuantityText.bytes(limit)) : Optional.empty();
+    }
+}

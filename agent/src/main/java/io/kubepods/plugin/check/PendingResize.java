@@ -1,0 +1,71 @@
+package io.kubepods.plugin.check;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Check.Kind;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.ResizeInfeasible;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
+/** Adds a resize that is not applied, and corrects the fixes that ask for it. */
+final class PendingResize implements Amendment {
+    static final Kind RESIZE_DEFERRED = new Kind(
+            "resize_deferred",
+            Check.Scope.POD,
+            "A resize of the pod waits for room on its node.",
+            "Free room on the node, or replace the pod.");
+    static final Kind RESIZE_FAILED = new Kind(
+            "resize_failed",
+            Check.Scope.POD,
+            "The kubelet has accepted a resize of the pod, but cannot apply it.",
+            "The verdict quotes the kubelet.");
+
+    @Override
+    public List<Kind> kinds() {
+        return List.of(RESIZE_DEFERRED, RESIZE_FAILED);
+    }
+
+    @Override
+    public void apply(KnownPod known, List<Problem> problems) {
+        ApiPod pod = known.api();
+        JsonNode pending = Api.condition(pod.json(), "PodResizePending", "True");
+        JsonNode progress = Api.condition(pod.json(), "PodResizeInProgress", "True");
+        String says = Api.says(text(pending, "message"));
+        problems.replaceAll(each -> each.id().equals(ResizeInfeasible.ID)
+                ? each.toBuilder().evidence(says).build()
+                : each);
+        if (text(progress, "reason").equals("Error")) {
+            problems.add(RESIZE_FAILED
+                    .problem(30, "a resize cannot be applied")
+                    .evidence(Api.says(text(progress, "message")))
+                    .fix("Fix what the message names, or undo the resize. The kubelet keeps trying.")
+                    .build());
+        }
+        // Before 1.33, the status has a field instead of the condition.
+        if (!text(pending, "reason").equals("Deferred")
+                && !text(pod.status(), "resize").equals("Deferred")) {
+            return;
+        }
+        Problem.Builder deferred = RESIZE_DEFERRED.problem(30, "a resize is deferred: it waits for room on the node");
+        for (JsonNode status : pod.statuses()) {
+            String name = text(status, "name");
+            for (Difference each : status.has("resources")
+                    ? Difference.between(name, status, pod.specOf(name))
+                    : List.<Difference>of()) {
+                deferred.evidence(each.setting() + " of " + name + " is still " + each.format(each.actual()) + ", not "
+                        + each.format(each.other()) + ".");
+                String fix = "The raise of its " + each.setting() + " to " + each.format(each.other())
+                        + " waits for room on the node.";
+                problems.replaceAll(problem ->
+                        each.causes(problem) ? problem.toBuilder().fix(fix).build() : problem);
+            }
+        }
+        problems.add(deferred.evidence(says)
+                .fix("Free room on the node, or replace the pod so that it can move to another.")
+                .build());
+    }
+}

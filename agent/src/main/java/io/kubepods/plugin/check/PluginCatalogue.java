@@ -1,0 +1,43 @@
+package io.kubepods.plugin.check;
+
+import io.kubepods.diagnosis.Check.Kind;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** All checks of the plugin, and the steps that follow them. */
+public final class PluginCatalogue {
+    static final List<PodCheck> CHECKS = List.of(
+            new Deletion(),
+            new Completed(),
+            new SpecProblems(),
+            new NodeNotReady(),
+            new Scheduling(),
+            new BeingKilled(),
+            new Startup(),
+            new Readiness(),
+            new KeptRunning());
+
+    /** Each gets the result of the one before. */
+    static final List<Amendment> AMENDMENTS =
+            List.of(new TemplateDifference(), new OutdatedReplica(), new PendingResize(), new Warnings());
+
+    /** The kinds of problems that only the plugin finds. */
+    public static final List<Kind> KINDS = Stream.of(
+                    CHECKS.stream().flatMap(check -> check.kinds().stream()),
+                    Stream.of(EndProofs.HOOK_FAILED),
+                    WorkloadProblems.KINDS.stream(),
+                    AMENDMENTS.stream().flatMap(step -> step.kinds().stream()))
+            .flatMap(kinds -> kinds)
+            .toList();
+
+    private PluginCatalogue() {}
+
+    /** Unlike {@link Problem#has}, this also knows the plugin's kinds. */
+    static boolean has(Problem problem, Trait trait) {
+        return problem.has(trait)
+                || KINDS.stream()
+                        .anyMatch(kind -> kind.matches(problem) && kind.traits().contains(trait));
+    }
+}

@@ -1,0 +1,133 @@
+package io.kubepods.plugin.check;
+
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.checks.ends.ProbeFailed;
+import io.kubepods.plugin.objects.Event;
+import io.kubepods.plugin.objects.Events;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Decides from Events whether the kubelet killed an instance of a container because of a probe.
+ *
+ * @param spec of the container; a missing node if the pod no longer exists
+ * @param events of the pod
+ * @param endedAt now, if it still runs
+ */
+record ProbeKill(String container, JsonNode spec, Events events, Instant startedAt, Instant endedAt) {
+    static final String ID = ProbeFailed.ID;
+    static final int SEVERITY = 80;
+
+    /** "Container c failed liveness probe, will be restarted", or "Init container …" for a sidecar (kuberuntime_manager.go). */
+    private static final Pattern KILLING = Pattern.compile("ontainer \\S+ failed (liveness|startup) probe");
+
+    /** The kubelet sends its Events from a queue, so they can arrive after the status. */
+    static final Duration LATE_EVENTS = Duration.ofSeconds(15);
+
+    private static final Duration TIME_TO_STOP = Duration.ofMinutes(2);
+
+    private Events kills() {
+        return events.ofContainer(container)
+                .withReason("Killing")
+                .where(event -> KILLING.matcher(event.message()).find());
+    }
+
+    /** Times are whole seconds, and the kill of the previous instance can be in the second of this one's start. */
+    Optional<Event> proof() {
+        return kills().where(event -> event.occurred(startedAt.plusSeconds(1), endedAt.plusSeconds(1)))
+                .newest();
+    }
+
+    /** Returns the kill of other instances, if that of this one may be hidden in its count or was dropped by the rate limit. */
+    Optional<Event> precedent() {
+        return kills().where(event -> event.first().isBefore(endedAt))
+                .where(event -> (event.last().isAfter(endedAt) && event.count() > 2) || events.mayBeRateLimited())
+                .where(event -> canHaveEnded(probe(event)))
+                .newest();
+    }
+
+    boolean isPossible() {
+        return Stream.of("liveness", "startup")
+                .map(type -> Probe.of(type, spec, events))
+                .anyMatch(probe -> probe.exists() && canHaveEnded(probe));
+    }
+
+    /** Both times of the age are rounded down, so it may be a second too low. */
+    private boolean canHaveEnded(Probe probe) {
+        Duration age = Duration.between(startedAt, endedAt).plusSeconds(1);
+        boolean isOver = probe.type().equals("startup")
+                && age.minus(TIME_TO_STOP).compareTo(probe.times().latestFirstFailure()) > 0;
+        return !probe.exists() || (age.compareTo(probe.times().earliestFailure()) >= 0 && !isOver);
+    }
+
+    /** Returns why Events cannot refute a kill; null if they can. */
+    @Nullable
+    String doubt(Instant now) {
+        if (!events.isReadable()) {
+            return "Events cannot be listed";
+        }
+        if (events.mayHaveExpired(endedAt, now)) {
+            return "the Events of that time may have expired";
+        }
+        if (endedAt.plus(LATE_EVENTS).isAfter(now)) {
+            return "its Events may not have arrived yet";
+        }
+        // A crash loop reaches the rate limit by itself, but its first rounds would show a failed probe.
+        boolean isPlainCrashLoop = events.withReason("Unhealthy").isEmpty()
+                && !events.ofContainer(container).withReason("BackOff").isEmpty();
+        return events.mayBeRateLimited() && !isPlainCrashLoop
+                ? "the kubelet may have dropped Events, because the pod had many"
+                : null;
+    }
+
+    private Probe probe(Event kill) {
+        return Probe.of(
+                kill.message().contains("failed startup") ? "startup" : "liveness",
+                spec,
+                events.ofContainer(container));
+    }
+
+    /**
+     * @param verb such as "killed"
+     * @param before the container's problems at that time
+     */
+    Problem.Builder problem(Event kill, String verb, List<Problem> before, Instant now) {
+        Probe probe = probe(kill);
+        Events earlier = probe.failures().where(event -> !event.first().isAfter(endedAt));
+        Events own = earlier.where(event -> event.occurred(startedAt, endedAt));
+        Event failure = (own.isEmpty() ? earlier : own).newest().orElse(null);
+        Problem.Builder problem = Problem.titled(verb + " because its " + probe.type() + " probe failed")
+                .id(ID)
+                .evidence(failure == null ? kill.sentence(now) : failure.sentence(now))
+                .evidence(probe.settings());
+        boolean timedOut = failure != null && Probe.timedOut(failure);
+        if (probe.type().equals("startup")) {
+            Optional<Problem> slow =
+                    ProbeFailed.slowness(before).filter(each -> timedOut || each.has(Trait.STEADY_THROTTLING));
+            return problem.fix(
+                            "If it needs longer to start, raise the startup probe's failureThreshold. Otherwise read its log."
+                                    + slow.map(each -> " It may also start faster: " + each.fix())
+                                            .orElse(""))
+                    .lacks(slow.map(Problem::resource).orElse(null));
+        }
+        if (timedOut || (failure == null && ProbeFailed.slowness(before).isPresent())) {
+            return Probe.fixTimeout(problem, before);
+        }
+        boolean neverListened = failure != null
+                && Probe.wasRefused(failure)
+                && probe.exists()
+                && !spec.has("startupProbe")
+                && kill.last().isBefore(startedAt.plus(probe.times().latestFirstFailure()));
+        return problem.fix(
+                neverListened
+                        ? "If it needs longer to start, give it a startupProbe. Otherwise check the probe's port."
+                        : "Read its log to see why it fails the probe.");
+    }
+}

@@ -1,0 +1,133 @@
+package io.kubepods.plugin.check;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.NotReady;
+import io.kubepods.model.kubelet.Unready;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Event;
+import io.kubepods.plugin.objects.Events;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Says why a pod whose containers run is not ready. */
+final class Readiness implements PodCheck {
+
+    private static final Duration FIRST_PROBES = Duration.ofSeconds(30);
+
+    @Override
+    public Stream<Problem> run(KnownPod known) {
+        if (!known.shouldRunOnNode()) {
+            return Stream.empty();
+        }
+        ApiPod pod = known.api();
+        List<Problem> found = new ArrayList<>();
+        for (Unready unready : pod.parsed().lifecycle().unready()) {
+            if (unready.container().isEmpty()) {
+                found.add(gates(pod, unready));
+            } else if (unready.waiting() == null) {
+                container(known, unready)
+                        .ifPresent(problem -> found.add(
+                                problem.container(unready.container(), null).build()));
+            }
+        }
+        JsonNode ready = Api.condition(pod.json(), "Ready", "False");
+        // The node controller sets only this condition.
+        if (found.isEmpty()
+                && !ready.isMissingNode()
+                && !Api.condition(pod.json(), "ContainersReady", "True").isMissingNode()) {
+            found.add(notReady(pod, Api.time(ready, "lastTransitionTime", pod.now()), ", although its containers are")
+                    .evidence(pod.events().withReason("NodeNotReady").sentence(pod.now()))
+                    .suspicion("Its node is or was not ready.")
+                    .fix("Look at the node: kubectl describe node " + pod.node() + ".")
+                    .fixedBy(Problem.OPERATOR)
+                    .build());
+        }
+        return found.stream();
+    }
+
+    private static Optional<Problem.Builder> container(KnownPod known, Unready unready) {
+        ApiPod pod = known.api();
+        String name = unready.container();
+        JsonNode status = pod.statusOf(name);
+        JsonNode spec = pod.specOf(name);
+        boolean hasStarted = status.path("started").asBoolean(true) || !spec.has("startupProbe");
+        Events events = pod.events()
+                .ofContainer(name)
+                .since(Api.time(status.at("/state/running"), "startedAt", unready.since()));
+        Probe probe = Probe.of(hasStarted ? "readiness" : "startup", spec, events);
+        Event failure = probe.failures().newest().orElse(null);
+        // The status does not say when the startup probe succeeded, but the first failed readiness probe does.
+        boolean failsAfterStartup = hasStarted
+                && spec.has("startupProbe")
+                && status.path("restartCount").asInt(0) == 0
+                && failure != null
+                && failure.count() >= probe.times().threshold()
+                && pod.isOlder(failure.first(), FIRST_PROBES);
+        if (!unready.isOverdue(pod.now()) && !failsAfterStartup) {
+            Instant startedAt = Api.time(status.at("/state/running"), "startedAt", pod.now());
+            if (!hasStarted && blocksOthers(pod, name) && pod.isOlder(startedAt, Startup.LONG_INIT)) {
+                return Optional.of(Startup.NOT_STARTED
+                        .problem(Startup.SLOW, "this sidecar has been starting for " + pod.since(startedAt))
+                        .evidence("The pod's other containers start only when its startup probe has succeeded.")
+                        .evidence(probe.failures().sentence(pod.now()))
+                        .fix("If that is longer than usual, see what it waits for: kubectl logs -c " + name + "."));
+            }
+            return Optional.of(Startup.STARTING
+                    .note("starting for " + pod.since(unready.since()) + ", not ready yet")
+                    .evidence(probe.failures().sentence(pod.now())));
+        }
+        if (!hasStarted
+                && (known.wasKilledByProbe(name)
+                        || BeingKilled.problem(known, name).isPresent())) {
+            return Optional.empty();
+        }
+        if (!probe.exists()) {
+            return Optional.of(
+                    notReady(pod, unready.since(), "").fix("It has no readiness probe, so read the kubelet's log."));
+        }
+        Problem.Builder problem = notReady(pod, unready.since(), ": its " + probe.type() + " probe fails")
+                .evidence((failure == null
+                                ? events.withReason("Unhealthy")
+                                        .where(each -> each.message().contains("probe errored"))
+                                : probe.failures())
+                        .sentence(pod.now()))
+                .evidence(probe.settings());
+        if (failure != null && Probe.timedOut(failure)) {
+            return Optional.of(Probe.fixTimeout(problem, known.measured(name)));
+        }
+        return Optional.of(problem.fix(
+                "Read its log to see why it fails the probe, and check the probe's port, path or command."));
+    }
+
+    private static boolean blocksOthers(ApiPod pod, String container) {
+        return pod.parsed().info().spec().container(container).sidecar()
+                && text(pod.status(), "phase").equals("Pending");
+    }
+
+    private static Problem gates(ApiPod pod, Unready unready) {
+        Problem.Builder problem = unready.isOverdue(pod.now())
+                ? notReady(pod, unready.since(), ": a readiness gate is closed")
+                        .fix("Look at the controller that should set this condition.")
+                : Startup.STARTING.note("waiting for a readiness gate");
+        problem.evidence(Api.says(text(Api.condition(pod.json(), "Ready", "False"), "message")));
+        objects(pod.spec(), "readinessGates")
+                .map(gate -> Api.condition(pod.json(), text(gate, "conditionType"), "False"))
+                .forEach(closed -> problem.evidence(Api.quote("Its controller says", text(closed, "message"))));
+        return problem.build();
+    }
+
+    private static Problem.Builder notReady(ApiPod pod, Instant since, String why) {
+        return Problem.titled("not ready for " + pod.since(since) + why)
+                .id(NotReady.ID)
+                .severity(NotReady.SEVERITY);
+    }
+}

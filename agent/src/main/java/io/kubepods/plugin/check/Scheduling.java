@@ -1,0 +1,112 @@
+package io.kubepods.plugin.check;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Check.Kind;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.model.kubelet.Quantities;
+import io.kubepods.model.kubelet.QuantityText;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
+import java.time.Duration;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Says why a pod has no node. */
+final class Scheduling implements PodCheck {
+    static final Kind UNSCHEDULABLE = new Kind(
+            "unschedulable",
+            Check.Scope.POD,
+            "The pod has no node: none fits, it has scheduling gates, or no scheduler has handled it for 30 s.",
+            "The verdict quotes the scheduler. Change what the pod asks for, or add a node that fits.");
+
+    private static final Duration USUAL = Duration.ofSeconds(30);
+    private static final int SEVERITY = 70;
+
+    @Override
+    public List<Kind> kinds() {
+        return List.of(UNSCHEDULABLE);
+    }
+
+    @Override
+    public Stream<Problem> run(KnownPod pod) {
+        return pod.shouldRun() && pod.api().node().isEmpty() ? Stream.of(problem(pod.api())) : Stream.empty();
+    }
+
+    private static Problem problem(ApiPod pod) {
+        String waited = "not scheduled for " + pod.since(pod.created());
+        List<String> gates = objects(pod.spec(), "schedulingGates")
+                .map(gate -> text(gate, "name"))
+                .toList();
+        if (!gates.isEmpty()) {
+            return UNSCHEDULABLE
+                    .problem(SEVERITY / 2, waited + ": it has scheduling gates")
+                    .evidence(Api.quote("The scheduler ignores it until these are removed", String.join(", ", gates)))
+                    .fix("Look at the controller that should remove them from spec.schedulingGates.")
+                    .build();
+        }
+        JsonNode refusal = Api.condition(pod.json(), "PodScheduled", "False");
+        if (!refusal.isMissingNode()) {
+            String nominated = text(pod.status(), "nominatedNodeName");
+            boolean isFull = text(refusal, "reason").equals("Unschedulable");
+            return UNSCHEDULABLE
+                    .problem(SEVERITY, waited + (isFull ? ": no node fits" : ""))
+                    .evidence(Api.says(text(refusal, "message")))
+                    .evidence(demands(pod))
+                    .evidence(nominated.isEmpty() ? "" : "The scheduler expects room for it on node " + nominated + ".")
+                    .evidence(pod.events()
+                            .where(event -> !event.reason().equals("FailedScheduling"))
+                            .sentence(pod.now()))
+                    .fix(fix(text(refusal, "message")))
+                    .build();
+        }
+        if (!pod.isOlder(pod.created(), USUAL)) {
+            return Startup.STARTING.note(waited).build();
+        }
+        return UNSCHEDULABLE
+                .problem(SEVERITY, waited + ": no scheduler has decided on it")
+                .evidence(pod.events().sentence(pod.now()))
+                .fix("Check that the scheduler "
+                        + pod.spec().path("schedulerName").asString("default-scheduler") + " runs.")
+                .fixedBy(Problem.OPERATOR)
+                .build();
+    }
+
+    /** The words are those of the scheduler's plugin NodePorts. */
+    private static String fix(String message) {
+        return message.contains("didn't have free ports")
+                ? "Only one pod on a node can have a host port. If the old pod of a rollout holds it, set maxSurge: 0 or the strategy Recreate."
+                : "Change or provide what the message names: requests, selectors, tolerations or volumes.";
+    }
+
+    /** The scheduler's message has no values. */
+    private static String demands(ApiPod pod) {
+        StringJoiner demands = new StringJoiner(", ", "It asks for ", ".").setEmptyValue("");
+        Quantities requests = pod.parsed().info().resources().requests();
+        if (requests.cpuMillis() > 0) {
+            demands.add("cpu " + QuantityText.milliCpu(requests.cpuMillis()));
+        }
+        if (requests.memoryBytes() > 0) {
+            demands.add("memory " + QuantityText.bytes(requests.memoryBytes()));
+        }
+        pod.spec()
+                .path("nodeSelector")
+                .properties()
+                .forEach(label -> demands.add("the node label " + label.getKey() + "="
+                        + label.getValue().asString("")));
+        objects(pod.spec(), "volumes")
+                .map(volume -> text(volume.path("persistentVolumeClaim"), "claimName"))
+                .filter(claim -> !claim.isEmpty())
+                .forEach(claim -> demands.add("the claim " + claim));
+        objects(pod.spec(), "containers")
+                .flatMap(container -> objects(container, "ports"))
+                .filter(port -> port.has("hostPort"))
+                .forEach(port ->
+                        demands.add("the host port " + port.path("hostPort").asInt(0)));
+        return Api.bounded(demands.toString());
+    }
+}

@@ -1,0 +1,184 @@
+package io.kubepods.plugin.check;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Check.Kind;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.NotRunning;
+import io.kubepods.diagnosis.checks.host.CgroupDrivers;
+import io.kubepods.model.kubelet.Unready;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Event;
+import io.kubepods.plugin.objects.Events;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Says why the containers of a pod on a node have not started. */
+final class Startup implements PodCheck {
+    static final Kind NOT_STARTED = new Kind(
+            NotRunning.NOT_STARTED,
+            Check.Scope.POD,
+            "A container cannot start because of its image, its configuration, a volume or the pod's sandbox. Also reported if the setup"
+                    + " takes two minutes, or an init container or the start of a sidecar takes one minute.",
+            "The verdict quotes the kubelet, which keeps trying.");
+    static final Kind STARTING =
+            new Kind("starting", Check.Scope.POD, "A note: the pod is starting, and is not late.", "Wait.");
+
+    /** A first failed attempt to mount a volume or to create the sandbox is common. */
+    private static final Duration FIRST_RETRIES = Duration.ofSeconds(15);
+
+    static final Duration LONG_INIT = Duration.ofMinutes(1);
+    private static final Duration LONG_ADMISSION = Duration.ofMinutes(1);
+    private static final int FAILED = 70;
+    static final int SLOW = 40;
+    /** runc says this with the driver systemd, if the kubelet uses cgroupfs (libcontainer/specconv/spec_linux.go). */
+    private static final String NOT_A_SLICE = "expected cgroupsPath to be of format";
+
+    private static final String RETRIES = "Fix what the message names. The kubelet keeps trying.";
+
+    @Override
+    public List<Kind> kinds() {
+        return List.of(NOT_STARTED, STARTING);
+    }
+
+    @Override
+    public Stream<Problem> run(KnownPod pod) {
+        Set<String> ended = pod.known().stream()
+                .filter(each -> each.time() != null)
+                .flatMap(each -> Stream.ofNullable(each.container()))
+                .collect(Collectors.toSet());
+        return pod.shouldRunOnNode() ? problems(pod.api(), ended).stream() : Stream.empty();
+    }
+
+    /** @param ended the containers whose end is a problem already */
+    private static List<Problem> problems(ApiPod pod, Set<String> ended) {
+        List<Problem> found = new ArrayList<>();
+        List<Unready> creating = new ArrayList<>();
+        for (Unready container : pod.parsed().lifecycle().unready()) {
+            String reason = container.waiting();
+            if (reason == null || (container.waitsAfterEnd() && ended.contains(container.container()))) {
+                continue;
+            }
+            if (container.dueAt().isAfter(container.since())) {
+                creating.add(container);
+            } else {
+                found.add(failed(pod, container, reason));
+            }
+        }
+        if (found.isEmpty() && !creating.isEmpty()) {
+            found.add(setup(pod, creating.get(0)));
+        }
+        objects(pod.status(), "initContainerStatuses")
+                .forEach(init -> runningInit(pod, init).ifPresent(found::add));
+        if (pod.statuses().isEmpty() && text(pod.status(), "phase").equals("Pending")) {
+            found.add(notAdmitted(pod));
+        }
+        return found;
+    }
+
+    private static Problem failed(ApiPod pod, Unready container, String reason) {
+        String message =
+                pod.statusOf(container.container()).at("/state/waiting/message").asString("");
+        // The status of a back-off may lack the error. Events such as "Error: ErrImagePull" only repeat the reason.
+        Events errors = pod.events()
+                .ofContainer(container.container())
+                .withReason("Failed", "InspectFailed")
+                .since(container.since())
+                .where(event -> !event.message().matches("Error: \\w+"));
+        boolean isQuoted = errors.newest()
+                .filter(event -> message.contains(
+                        event.message().replaceFirst("^(Error|Failed to \\w+ image \"[^\"]*\"): ", "")))
+                .isPresent();
+        return NOT_STARTED
+                .problem(FAILED, "not started for " + pod.since(container.since()) + ": " + reason)
+                .container(container.container(), null)
+                .evidence(Api.says(message))
+                .evidence(isQuoted ? "" : errors.sentence(pod.now()))
+                .fix(RETRIES)
+                .build();
+    }
+
+    /** The status says only ContainerCreating while the kubelet sets up volumes, the sandbox and the image. */
+    private static Problem setup(ApiPod pod, Unready container) {
+        String waited = "not started for " + pod.since(container.since());
+        Events events = pod.events().since(container.since());
+        Instant progress = events.withReason("Pulling", "Pulled", "Created", "Started", "SuccessfulAttachVolume")
+                .newest()
+                .map(Event::last)
+                .orElse(Instant.MIN);
+        Events obstacles = events.where(
+                event -> event.isWarning() && event.last().isAfter(progress) && Warnings.blocksSetup(event));
+        Event obstacle = obstacles.newest().orElse(null);
+        if (obstacle != null && pod.isOlder(container.since(), FIRST_RETRIES)) {
+            Problem.Builder problem = NOT_STARTED.problem(FAILED, waited + ": " + obstacle.reason());
+            // The newest one may only say that a wait has timed out.
+            obstacles.all().stream().limit(2).forEach(each -> problem.evidence(each.sentence(pod.now())));
+            if (obstacle.message().contains(NOT_A_SLICE)) {
+                return problem.title(waited + ": " + CgroupDrivers.CAUSE)
+                        .fix(
+                                "The runtime uses the driver systemd, so set cgroupDriver: systemd in the kubelet's configuration.")
+                        .fixedBy(Problem.OPERATOR)
+                        .build();
+            }
+            return problem.fix(RETRIES).build();
+        }
+        if (!container.isOverdue(pod.now())) {
+            return STARTING.note("starting for " + pod.since(container.since()))
+                    .evidence(events.sentence(pod.now()))
+                    .build();
+        }
+        boolean isInHook = pod.specOf(container.container()).path("lifecycle").has("postStart")
+                && !events.ofContainer(container.container())
+                        .withReason("Started")
+                        .isEmpty();
+        return NOT_STARTED
+                .problem(SLOW, waited + ": " + container.waiting())
+                .evidence(events.sentence(pod.now()))
+                .suspicion(isInHook ? "The postStart hook of " + container.container() + " has not returned." : null)
+                .fix(
+                        isInHook
+                                ? "Let the hook end sooner."
+                                : "A large image can take this long. Otherwise read the kubelet's log.")
+                .build();
+    }
+
+    private static Optional<Problem> runningInit(ApiPod pod, JsonNode status) {
+        String name = text(status, "name");
+        Instant startedAt = Api.time(status.at("/state/running"), "startedAt");
+        if (startedAt == null || text(pod.specOf(name), "restartPolicy").equals("Always")) {
+            return Optional.empty();
+        }
+        String title = "this init container has been running for " + pod.since(startedAt);
+        Problem.Builder problem = pod.isOlder(startedAt, LONG_INIT)
+                ? NOT_STARTED
+                        .problem(SLOW, title)
+                        .evidence("The pod's other containers start only when it has completed.")
+                        .fix("If that is longer than usual, see what it waits for: kubectl logs -c " + name + ".")
+                : STARTING.note(title);
+        return Optional.of(problem.container(name, null).build());
+    }
+
+    private static Problem notAdmitted(ApiPod pod) {
+        Instant since =
+                Api.time(Api.condition(pod.json(), "PodScheduled", "True"), "lastTransitionTime", pod.created());
+        if (!pod.isOlder(since, LONG_ADMISSION)) {
+            return STARTING.note("starting for " + pod.since(since)).build();
+        }
+        return NOT_STARTED
+                .problem(FAILED, "not started for " + pod.since(since) + ": no kubelet has reported on it")
+                .evidence(Api.says(text(pod.status(), "message")))
+                .fix("Check that the node " + pod.node() + " exists, and that its kubelet runs.")
+                .fixedBy(Problem.OPERATOR)
+                .build();
+    }
+}

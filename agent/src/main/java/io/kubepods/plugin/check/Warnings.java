@@ -1,0 +1,139 @@
+package io.kubepods.plugin.check;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Check.Kind;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.NotReady;
+import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Event;
+import io.kubepods.plugin.objects.Events;
+import io.kubepods.report.PodReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Passes on the warnings among a pod's Events that no problem accounts for. */
+final class Warnings implements Amendment {
+    static final Kind WARNING = new Kind(
+            "warning",
+            Check.Scope.POD,
+            "A note: a warning among the pod's Events that no problem accounts for, such as a probe that fails now and then.",
+            "Read it.");
+
+    private static final int MAX_NOTES = 3;
+
+    /** These keep a pod from starting, and are over once it runs. A running pod can get FailedMount too. */
+    private static final Set<String> OF_SETUP = Set.of(
+            "FailedMount",
+            "FailedMapVolume",
+            "FailedAttachVolume",
+            "FailedCreatePodSandBox",
+            "FailedPodSandBoxStatus",
+            "FailedCreatePodContainer",
+            "FailedPrepareDynamicResources",
+            "NetworkNotReady",
+            "Failed");
+
+    /** The pod's status shows whether these still hold. */
+    private static final Set<String> IN_STATUS = Set.of(
+            "FailedScheduling",
+            "BackOff",
+            "InspectFailed",
+            "ErrImageNeverPull",
+            "Evicted",
+            "Preempting",
+            "ResizeDeferred",
+            "ResizeInfeasible",
+            "ResizeError");
+
+    /** Failures this soon after the start of a container are part of it. */
+    private static final Duration START = Duration.ofSeconds(30);
+
+    @Override
+    public List<Kind> kinds() {
+        return List.of(WARNING);
+    }
+
+    @Override
+    public void apply(KnownPod pod, List<Problem> problems) {
+        problems.addAll(notes(pod.api(), problems));
+    }
+
+    static boolean blocksSetup(Event event) {
+        return OF_SETUP.contains(event.reason());
+    }
+
+    private static List<Problem> notes(ApiPod pod, List<Problem> known) {
+        Map<List<String>, Problem> notes = new LinkedHashMap<>();
+        for (Event event : pod.events().all()) {
+            String sentence = event.sentence(pod.now());
+            boolean isQuoted =
+                    known.stream().anyMatch(problem -> problem.evidence().contains(sentence));
+            if (event.isWarning() && !isQuoted && isNews(pod, event, known)) {
+                notes.putIfAbsent(
+                        List.of(event.container(), event.reason()),
+                        WARNING.note("a warning of Kubernetes: " + event.reason())
+                                .container(event.container().isEmpty() ? null : event.container(), null)
+                                .evidence(sentence)
+                                .build());
+            }
+        }
+        return notes.values().stream().limit(MAX_NOTES).toList();
+    }
+
+    /** Returns the verdicts that only an agent's Events still have, because the agent or its record is gone. */
+    static List<Problem> forgottenVerdicts(Events events, @Nullable PodReport report, List<Problem> ooms, Instant now) {
+        Map<String, Problem> notes = new LinkedHashMap<>();
+        for (Event event : events.where(Event::isOfAgent).all()) {
+            boolean isKnown = report == null
+                    ? event.reason().equals("OOMKill") && !ooms.isEmpty()
+                    : event.reason().equals("MemoryGrows") || hasRecord(report, event);
+            if (!isKnown) {
+                notes.putIfAbsent(
+                        event.reason(),
+                        WARNING.note("an earlier verdict of the agent")
+                                .evidence(event.sentence(now))
+                                .build());
+            }
+        }
+        return notes.values().stream().limit(MAX_NOTES).toList();
+    }
+
+    /** A newer record counts too. An agent that has lost its state knows the ends only from the status. */
+    private static boolean hasRecord(PodReport report, Event event) {
+        return report.ooms().stream().anyMatch(oom -> !oom.time().isBefore(event.first()))
+                || report.terminations().stream()
+                        .filter(end -> !end.time().isBefore(event.first()))
+                        .anyMatch(end -> end.containers().isEmpty()
+                                || end.containers().stream().anyMatch(EndedContainer::watched));
+    }
+
+    private static boolean isNews(ApiPod pod, Event event, List<Problem> known) {
+        if (IN_STATUS.contains(event.reason()) || event.reason().equals(text(pod.status(), "reason"))) {
+            return false;
+        }
+        if (blocksSetup(event)) {
+            JsonNode ready = Api.condition(pod.json(), "Ready", "True");
+            return event.last().isAfter(Api.time(ready, "lastTransitionTime", Instant.MAX));
+        }
+        if (!event.reason().equals("Unhealthy")) {
+            return true;
+        }
+        Instant startedAt = Api.time(pod.statusOf(event.container()).at("/state/running"), "startedAt");
+        boolean isReadiness = event.message().startsWith("Readiness");
+        return startedAt != null
+                && !pod.isDeleted()
+                && !event.message().startsWith("Startup")
+                && event.last().isAfter(isReadiness ? startedAt.plus(START) : startedAt)
+                && known.stream().noneMatch(each -> isReadiness && each.id().equals(NotReady.ID));
+    }
+}

@@ -1,0 +1,247 @@
+package io.kubepods.plugin.check;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+import static io.kubepods.diagnosis.HumanUnits.ago;
+import static io.kubepods.diagnosis.HumanUnits.count;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Check.Kind;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.Controller;
+import io.kubepods.plugin.objects.Event;
+import io.kubepods.plugin.objects.Events;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** Reads the problems of a workload from its conditions and Events. */
+public final class WorkloadProblems {
+    static final Kind DEADLINE_EXCEEDED = new Kind(
+            "deadline_exceeded",
+            Check.Scope.POD,
+            "A Job or pod was stopped at its `activeDeadlineSeconds`.",
+            "Raise the deadline, or find out why the work took longer.");
+    public static final Kind WORKLOAD_FAILED = new Kind(
+            "workload_failed",
+            Check.Scope.POD,
+            "A Job has failed, a rollout has passed its progress deadline or waits without pods, or a CronJob cannot start its Jobs.",
+            "Fix the problems of its pods, or what the controller's message names.");
+    static final Kind PODS_NOT_CREATED = new Kind(
+            "pods_not_created",
+            Check.Scope.POD,
+            "A controller cannot create pods, for example because of a quota, an admission rule or a missing service account.",
+            "The verdict quotes the API server's refusal. The controller keeps trying.");
+    static final Kind WORKLOAD_IDLE = new Kind(
+            "workload_idle",
+            Check.Scope.POD,
+            "A note: the workload is suspended, paused, scaled to 0, or has nothing to run now.",
+            "Nothing, if that is intended.");
+
+    static final List<Kind> KINDS = List.of(DEADLINE_EXCEEDED, WORKLOAD_FAILED, PODS_NOT_CREATED, WORKLOAD_IDLE);
+
+    private static final int FAILED = 80;
+    private static final int WAITS = 40;
+    private static final Duration LONG_RECREATE = Duration.ofMinutes(1);
+    /** A controller retries at least this often. */
+    private static final Duration LONGEST_BACKOFF = Duration.ofMinutes(17);
+
+    private final Controller workload;
+    private final JsonNode spec;
+    private final JsonNode status;
+    private final Events events;
+    private final Instant now;
+    private final List<Problem> found = new ArrayList<>();
+
+    private WorkloadProblems(Controller workload, Events events, Instant now) {
+        this.workload = workload;
+        this.events = events.about(workload.uid());
+        this.now = now;
+        spec = workload.json().path("spec");
+        status = workload.json().path("status");
+    }
+
+    /** Returns problems and notes. Each title names the workload. */
+    public static List<Problem> of(Controller workload, Events events, Instant now) {
+        WorkloadProblems problems = new WorkloadProblems(workload, events, now);
+        switch (workload.kind()) {
+            case "Job" -> problems.job();
+            case "CronJob" -> problems.cronJob();
+            case "DaemonSet" -> problems.daemonSet();
+            default -> problems.replicated();
+        }
+        return List.copyOf(problems.found);
+    }
+
+    /** For a Deployment, ReplicaSet or StatefulSet. */
+    private void replicated() {
+        int wanted = spec.path("replicas").asInt(1);
+        JsonNode failure = condition("ReplicaFailure", "True");
+        JsonNode stalled = condition("Progressing", "False");
+        String ready = status.path("readyReplicas").asInt(0) + " of " + count(wanted, "pod") + " ready.";
+        if (text(failure, "reason").equals("FailedCreate")) {
+            cannotCreate(Api.says(text(failure, "message")), "It has " + ready);
+        } else if (workload.kind().equals("StatefulSet")
+                && status.path("replicas").asInt(0) < wanted) {
+            failedCreate("It has " + ready);
+        } else if (!stalled.isMissingNode()) {
+            add(WORKLOAD_FAILED
+                    .problem(FAILED, workload + " is stuck in its rollout")
+                    .evidence(Api.quote(text(stalled, "reason"), text(stalled, "message")))
+                    .evidence("It has " + ready + " Pods with the new template: "
+                            + status.path("updatedReplicas").asInt(0) + ".")
+                    .fix("Fix the problems of its new pods, or go back: kubectl rollout undo."));
+        } else if (wanted > 0 && waitsForOldPods()) {
+            add(WORKLOAD_FAILED
+                    .problem(WAITS, workload + " starts no new pod while an old one is left")
+                    .evidence("Its strategy is Recreate. It has " + ready)
+                    .fix("Let the old pods end sooner: see their preStop hooks, grace period and node."));
+        }
+        if (wanted == 0) {
+            idle("is scaled to 0");
+        } else if (spec.path("paused").asBoolean(false)) {
+            idle("is paused, so changes of its template are not rolled out");
+        }
+    }
+
+    /** The status does not count terminating pods, and the new ReplicaSet is created only after they are gone. */
+    private boolean waitsForOldPods() {
+        return text(spec.path("strategy"), "type").equals("Recreate")
+                && !spec.path("paused").asBoolean(false)
+                && status.path("replicas").asInt(0) == 0
+                && events.withReason("ScalingReplicaSet")
+                        .newest()
+                        .filter(event -> event.message().startsWith("Scaled down"))
+                        .filter(event -> event.last().plus(LONG_RECREATE).isBefore(now))
+                        .isPresent();
+    }
+
+    private void daemonSet() {
+        int wanted = status.path("desiredNumberScheduled").asInt(0);
+        int existing = status.path("currentNumberScheduled").asInt(0);
+        // The controller may not get to write the status while it cannot create pods.
+        if (existing < wanted || !status.has("observedGeneration")) {
+            failedCreate(wanted == 0 ? "" : "It has pods on " + existing + " of " + count(wanted, "node") + ".");
+        } else if (wanted == 0) {
+            idle("matches no node: see its nodeSelector, affinity and tolerations");
+        }
+    }
+
+    private void job() {
+        // FailureTarget comes first, and Failed when all pods have ended.
+        JsonNode failed = condition("Failed", "True").isMissingNode()
+                ? condition("FailureTarget", "True")
+                : condition("Failed", "True");
+        if (!failed.isMissingNode()) {
+            add(failedJob(failed).time(Api.time(failed, "lastTransitionTime")));
+        } else if (!condition("Complete", "True").isMissingNode()) {
+            add(Completed.COMPLETED.note(workload + " completed " + ago(Api.time(status, "completionTime", now), now)));
+        } else if (spec.path("suspend").asBoolean(false)) {
+            idle("is suspended");
+        } else {
+            int parallelism = spec.path("parallelism").asInt(1);
+            int left = spec.path("completions").asInt(parallelism)
+                    - status.path("succeeded").asInt(0);
+            if (status.path("active").asInt(0) < Math.min(parallelism, left)) {
+                failedCreate("");
+            }
+        }
+    }
+
+    private Problem.Builder failedJob(JsonNode failed) {
+        String says = Api.says(text(failed, "message"));
+        if (text(failed, "reason").equals("DeadlineExceeded")) {
+            return DEADLINE_EXCEEDED
+                    .problem(
+                            FAILED,
+                            workload + " was stopped at its deadline of " + text(spec, "activeDeadlineSeconds") + " s")
+                    .evidence(says)
+                    .evidence(lastRefusal()
+                            .map(event -> event.sentence(now))
+                            .orElse("Its controller deletes the pods that still run then."))
+                    .fix("Raise its activeDeadlineSeconds, or find out why it took longer.");
+        }
+        return WORKLOAD_FAILED
+                .problem(FAILED, workload + " failed with " + text(failed, "reason"))
+                .evidence(says)
+                .evidence("Failed pods: " + status.path("failed").asInt(0) + ".")
+                .evidence(exceededLimit(text(failed, "reason")))
+                .fix("Fix what ended its pods, and create the Job again.");
+    }
+
+    private String exceededLimit(String reason) {
+        return switch (reason) {
+            case "BackoffLimitExceeded" ->
+                "Its backoffLimit is " + spec.path("backoffLimit").asInt(6) + ".";
+            case "FailedIndexes", "MaxFailedIndexesExceeded" ->
+                "Failed indexes: " + text(status, "failedIndexes") + ". Its backoffLimitPerIndex is "
+                        + text(spec, "backoffLimitPerIndex") + ".";
+            default -> "";
+        };
+    }
+
+    private void cronJob() {
+        if (spec.path("suspend").asBoolean(false)) {
+            idle("is suspended");
+            return;
+        }
+        Instant lastRun = Api.time(status, "lastScheduleTime");
+        Events since = lastRun == null ? events : events.since(lastRun.plusSeconds(1));
+        Instant created =
+                since.withReason("SuccessfulCreate").newest().map(Event::last).orElse(Instant.MIN);
+        Events obstacles = since.withReason(
+                        "FailedCreate", "MissSchedule", "UnparseableSchedule", "InvalidSchedule", "UnknownTimeZone")
+                .where(event -> event.last().isAfter(created));
+        if (!obstacles.isEmpty()) {
+            add(WORKLOAD_FAILED
+                    .problem(FAILED, workload + " has not started its Job")
+                    .evidence(obstacles.sentence(now))
+                    .fix("Fix what the message names."));
+        } else if (status.path("active").isEmpty()) {
+            idle("runs no Job now; its schedule is " + text(spec, "schedule"));
+        } else if (!since.withReason("JobAlreadyActive").isEmpty()) {
+            add(Warnings.WARNING
+                    .note(workload + " skips runs")
+                    .evidence(since.withReason("JobAlreadyActive").sentence(now)));
+        }
+    }
+
+    /** These controllers have no condition for it. */
+    private void failedCreate(String state) {
+        lastRefusal()
+                .filter(event -> event.last().plus(LONGEST_BACKOFF).isAfter(now))
+                .ifPresent(event -> cannotCreate(event.sentence(now), state));
+    }
+
+    /** A controller can create one pod and fail at the next in the same second. */
+    private Optional<Event> lastRefusal() {
+        Instant created =
+                events.withReason("SuccessfulCreate").newest().map(Event::last).orElse(Instant.MIN);
+        return events.withReason("FailedCreate").since(created).newest();
+    }
+
+    private void cannotCreate(String message, String state) {
+        add(
+                PODS_NOT_CREATED
+                        .problem(FAILED, workload + " cannot create pods")
+                        .evidence(message)
+                        .evidence(state)
+                        .fix(
+                                "Change its template, or the quota, policy or account that the message names. The controller keeps trying."));
+    }
+
+    private void idle(String why) {
+        add(WORKLOAD_IDLE.note(workload + " " + why));
+    }
+
+    private JsonNode condition(String type, String value) {
+        return Api.condition(workload.json(), type, value);
+    }
+
+    private void add(Problem.Builder problem) {
+        found.add(problem.build());
+    }
+}

@@ -1,0 +1,125 @@
+package io.kubepods.plugin.fetch;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.agent.kubernetes.kube.KubernetesJson;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+
+/** Finds the agents' pods by their labels. */
+public final class AgentFinder {
+    private static final String USUAL_NAME = "kubepods-exporter";
+    private static final int USUAL_PORT = 10_990;
+    /** The chart's nameOverride changes the first label. Older charts do not have the second. */
+    private static final List<String> SELECTORS = List.of(
+            "app.kubernetes.io/name=" + USUAL_NAME,
+            "kubepods-exporter/agent=true,app.kubernetes.io/name!=" + USUAL_NAME);
+
+    public record AgentPod(
+            String namespace,
+            String name,
+            String uid,
+            int port,
+            boolean hasTls,
+            String daemonSet,
+            String created,
+            boolean isRunning,
+            boolean isReady) {
+        /** The service account whose tokens the agent accepts. */
+        String reader() {
+            return daemonSet + "-plugin";
+        }
+    }
+
+    @Option(names = "--agent-namespace", paramLabel = "NAME", description = "Look for agents only in this namespace.")
+    private String namespace = "";
+
+    @Option(
+            names = "--agent-selector",
+            paramLabel = "LABELS",
+            description = "Labels of the agents' pods, if they are not the chart's.")
+    private String selector = "";
+
+    /**
+     * Returns the agents by their node.
+     *
+     * @param node the only one that matters, or ""
+     */
+    Map<String, AgentPod> find(ObjectSource cluster, String node) throws IOException, InterruptedException {
+        Map<String, AgentPod> found;
+        try {
+            found = list(cluster, namespace, node);
+        } catch (Cluster.ForbiddenException e) {
+            if (!namespace.isEmpty()) {
+                throw e;
+            }
+            found = inUsualNamespace(cluster, e);
+        }
+        if (found.isEmpty() && node.isEmpty()) {
+            throw new IOException("Found no agent with the labels " + (selector.isEmpty() ? SELECTORS.get(0) : selector)
+                    + (namespace.isEmpty() ? "" : " in the namespace " + namespace)
+                    + ". Install kubepods-exporter, or set --agent-namespace and --agent-selector.");
+        }
+        return found.isEmpty() ? find(cluster, "") : found;
+    }
+
+    private Map<String, AgentPod> inUsualNamespace(ObjectSource cluster, Cluster.ForbiddenException refusal)
+            throws IOException, InterruptedException {
+        try {
+            return list(cluster, USUAL_NAME, "");
+        } catch (Cluster.ForbiddenException e) {
+            throw new IOException(
+                    "Cannot look for agents. " + refusal.getMessage()
+                            + " With --agent-namespace, that namespace is enough.",
+                    e);
+        }
+    }
+
+    private Map<String, AgentPod> list(ObjectSource cluster, String where, String node)
+            throws IOException, InterruptedException {
+        Map<String, AgentPod> byNode = new TreeMap<>();
+        BinaryOperator<AgentPod> healthier =
+                BinaryOperator.maxBy(Comparator.comparing(AgentPod::isRunning).thenComparing(AgentPod::isReady));
+        for (String labels : selector.isEmpty() ? SELECTORS : List.of(selector)) {
+            cluster.list("pods", where, labels, node.isEmpty() ? "" : "spec.nodeName=" + node, pod -> {
+                JsonNode spec = pod.path("spec");
+                if (!text(spec, "nodeName").isEmpty() && (!where.isEmpty() || seesNode(spec))) {
+                    byNode.merge(text(spec, "nodeName"), agent(pod), healthier);
+                }
+            });
+        }
+        return byNode;
+    }
+
+    /** Any tenant can give a pod the agents' labels, but not access to the node. */
+    private static boolean seesNode(JsonNode spec) {
+        return objects(spec, "volumes")
+                .anyMatch(volume -> text(volume.path("hostPath"), "path").matches("(/sys(/fs(/cgroup)?)?/?)|/"));
+    }
+
+    private static AgentPod agent(JsonNode pod) {
+        JsonNode metadata = pod.path("metadata");
+        JsonNode named = KubernetesJson.find(pod.path("spec"), "containers", "name", "exporter");
+        JsonNode container = named.isMissingNode() ? pod.at("/spec/containers/0") : named;
+        JsonNode probe = container.path("livenessProbe"); // the chart's is a tcpSocket if clients need certificates
+        JsonNode status = pod.path("status");
+        return new AgentPod(
+                text(metadata, "namespace"),
+                text(metadata, "name"),
+                text(metadata, "uid"),
+                container.at("/ports/0/containerPort").asInt(USUAL_PORT),
+                probe.has("tcpSocket") || text(probe.path("httpGet"), "scheme").equals("HTTPS"),
+                metadata.at("/ownerReferences/0/name").asString(USUAL_NAME),
+                text(metadata, "creationTimestamp"),
+                text(status, "phase").equals("Running"),
+                text(KubernetesJson.find(status, "conditions", "type", "Ready"), "status")
+                        .equals("True"));
+    }
+}

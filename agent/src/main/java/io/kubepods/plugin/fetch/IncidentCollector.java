@@ -1,0 +1,144 @@
+package io.kubepods.plugin.fetch;
+
+import io.kubepods.agent.client.AgentAnswer;
+import io.kubepods.agent.view.AgentVersion.Ability;
+import io.kubepods.agent.view.Routes;
+import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.plugin.fetch.Snapshot.OnNode;
+import io.kubepods.report.IncidentReport;
+import io.kubepods.report.PodName;
+import io.kubepods.report.TerminationReport;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Fetches the agents' records of terminations and OOM kills, and the pods and Events that may explain them. */
+final class IncidentCollector {
+    /** Each takes a few requests. */
+    private static final int MAX_NAMESPACES = 10;
+
+    private static final String RETENTION =
+            "Older incidents may be missing. An agent keeps 100 OOM kills and five ends of each container,"
+                    + " forgets other ends an hour after the pod, and needs its state file to survive a restart.";
+
+    private final Collector sources;
+    private final Selection selection;
+    private final Instant since;
+    private final ObjectCollector objects;
+    private final Queue<OnNode<TerminationReport.Entry>> terminations = new ConcurrentLinkedQueue<>();
+    private final Queue<OnNode<IncidentReport.Incident>> ooms = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger oldAgents = new AtomicInteger();
+    private final AtomicInteger unnamed = new AtomicInteger();
+    private final Set<String> incomplete = ConcurrentHashMap.newKeySet();
+
+    IncidentCollector(Collector sources, Selection selection, Instant since) {
+        this.sources = sources;
+        this.selection = selection;
+        this.since = since;
+        objects = new ObjectCollector(sources.cluster());
+    }
+
+    /** Without labels it asks all nodes, because a deleted pod may have been on any. */
+    Snapshot collect() throws IOException, InterruptedException {
+        boolean hasLabels = !selection.labels().isEmpty();
+        List<ClusterPod> pods = hasLabels ? selection.pods(sources.cluster()) : List.of();
+        Predicate<PodName> isSelected = selection.filter(pods);
+        Agents.Question question = (node, agent) -> ask(node, agent, pods, isSelected);
+        Coverage coverage = hasLabels
+                ? sources.agents()
+                        .ask(ClusterPod.nodes(pods), question)
+                        .with("Labels match only pods that still exist.")
+                : selection.askNodes(sources.agents(), question);
+        if (oldAgents.get() > 0) {
+            coverage = coverage.with(
+                    "Older agents know OOM kills, but no other ends: " + oldAgents + " of " + coverage.nodes() + ".");
+        }
+        if (unnamed.get() > 0) {
+            coverage = coverage.with("Incidents whose pod has no known name: " + unnamed + ". -A shows them.");
+        }
+        List<String> notChecked = addEvidence();
+        if (!notChecked.isEmpty()) {
+            coverage = coverage.with("Not checked: " + String.join("; ", notChecked) + ".");
+        }
+        return new Snapshot(
+                sources.clock().instant(),
+                coverage.with(RETENTION).withIncomplete(incomplete, Routes.DROPPED),
+                objects.result(""),
+                new Snapshot.FromAgents(
+                        List.of(), List.copyOf(terminations), List.copyOf(ooms), Snapshot.Rows.NONE, null));
+    }
+
+    private void ask(String node, Agents.Connection agent, List<ClusterPod> pods, Predicate<PodName> isSelected)
+            throws IOException, InterruptedException {
+        IncidentReport kills = agent.report("/api/v1/oom", IncidentReport.class);
+        AgentAnswer<TerminationReport> answer = agent.ask("/api/v1/terminations", TerminationReport.class);
+        Optional<TerminationReport> report = answer.report();
+        oldAgents.addAndGet(answer.agent().has(Ability.TERMINATIONS) ? 0 : 1);
+        if (Stream.concat(kills.dropped().stream(), report.stream().flatMap(all -> all.dropped().stream()))
+                .anyMatch(gap -> !gap.until().isBefore(since) && selection.mayLack(gap, pods))) {
+            incomplete.add(node);
+        }
+        List<TerminationReport.Entry> ends =
+                report.map(TerminationReport::terminations).orElse(List.of());
+        ends.stream()
+                .filter(end -> !end.time().isBefore(since))
+                .forEach(end -> add(new OnNode<>(node, end), isSelected, terminations));
+        // An agent keeps an OOM kill longer than its termination, which says more.
+        kills.incidents().stream()
+                .filter(oom -> !oom.time().isBefore(since) && ends.stream().noneMatch(end -> isSame(end, oom)))
+                .forEach(oom -> add(new OnNode<>(node, oom), isSelected, ooms));
+    }
+
+    private <T extends PodName> void add(OnNode<T> found, Predicate<PodName> isSelected, Queue<OnNode<T>> selected) {
+        if (isSelected.test(found.value())) {
+            selected.add(found);
+        } else if (found.value().namespace() == null) {
+            unnamed.incrementAndGet();
+        }
+    }
+
+    private static boolean isSame(TerminationReport.Entry end, IncidentReport.Incident oom) {
+        return end.oomCause() != null
+                && Objects.equals(end.podUid(), oom.podUid())
+                && (end.time().equals(oom.time())
+                        || end.containers().stream()
+                                .anyMatch(each ->
+                                        each.ended() && each.containerId().equals(oom.containerId())));
+    }
+
+    /** Begins with the namespaces of the newest terminations. Kubernetes knows nothing more about an OOM kill. Returns what is not checked. */
+    private List<String> addEvidence() throws InterruptedException {
+        Map<String, Set<String>> pods = new LinkedHashMap<>();
+        terminations.stream()
+                .map(OnNode::value)
+                .filter(end -> end.oomCause() == null && end.namespace() != null)
+                .sorted(Comparator.comparing(TerminationReport.Entry::time).reversed())
+                .forEach(end -> pods.computeIfAbsent(end.namespace(), unused -> new HashSet<>())
+                        .add(end.pod()));
+        for (Map.Entry<String, Set<String>> each :
+                pods.entrySet().stream().limit(MAX_NAMESPACES).toList()) {
+            objects.addEvents(each.getKey(), each.getValue());
+            objects.addPods(each.getKey(), each.getValue());
+        }
+        List<String> notChecked = new ArrayList<>(objects.notChecked());
+        if (pods.size() > MAX_NAMESPACES) {
+            notChecked.add(
+                    "Events of " + HumanUnits.count(pods.size() - MAX_NAMESPACES, "more namespace") + " (use -n)");
+        }
+        return notChecked;
+    }
+}

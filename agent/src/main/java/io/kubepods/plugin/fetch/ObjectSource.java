@@ -1,0 +1,65 @@
+package io.kubepods.plugin.fetch;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.agent.kubernetes.pods.QuantityReader;
+import io.kubepods.model.kubelet.Quantities;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+
+/** Lists the objects of a cluster. {@link Cluster} asks its API server. */
+@FunctionalInterface
+public interface ObjectSource {
+    /**
+     * @param resource as in {@code pods} or {@code apps/v1/deployments}
+     * @param namespace "" for all
+     * @param labels a selector, or ""; the same for {@code fields}
+     */
+    void list(String resource, String namespace, String labels, String fields, Consumer<JsonNode> items)
+            throws IOException, InterruptedException;
+
+    default List<ClusterPod> pods(String namespace, String labels, String fields)
+            throws IOException, InterruptedException {
+        List<ClusterPod> pods = new ArrayList<>();
+        list("pods", namespace, labels, fields, json -> ClusterPod.of(json).ifPresent(pods::add));
+        return pods;
+    }
+
+    /** @param canRunAgent false for Windows, Fargate and virtual-kubelet, which the chart leaves out */
+    record Node(Quantities allocatable, boolean canRunAgent) {}
+
+    default Map<String, Node> nodes() throws IOException, InterruptedException {
+        Map<String, Node> nodes = new TreeMap<>();
+        list("nodes", "", "", "", node -> {
+            JsonNode labels = node.at("/metadata/labels");
+            boolean isOther = text(labels, "kubernetes.io/os").equals("windows")
+                    || text(labels, "eks.amazonaws.com/compute-type").equals("fargate")
+                    || text(labels, "type").equals("virtual-kubelet");
+            nodes.put(
+                    text(node.path("metadata"), "name"),
+                    new Node(QuantityReader.quantities(node.at("/status/allocatable")), !isOther));
+        });
+        return nodes;
+    }
+
+    /** Fails if there is no such namespace or node. Accepts "", and any name that the user may not look up. */
+    default void require(String kind, String name) throws IOException, InterruptedException {
+        List<JsonNode> found = new ArrayList<>();
+        try {
+            if (!name.isEmpty()) {
+                list(kind + "s", "", "", "metadata.name=" + name, found::add);
+                if (found.isEmpty()) {
+                    throw new IOException(
+                            "The cluster has no " + kind + " " + name + ". See kubectl get " + kind + "s.");
+                }
+            }
+        } catch (Cluster.ForbiddenException e) {
+            // the answer is right without this check
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package io.kubepods.plugin.fetch;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.agent.client.AgentAnswer;
+import io.kubepods.agent.kubernetes.pods.PodReader;
+import io.kubepods.agent.view.AgentVersion.Ability;
+import io.kubepods.diagnosis.checks.ends.OomKilled;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.plugin.check.PodDiagnosis;
+import io.kubepods.plugin.fetch.Snapshot.ListedPod;
+import io.kubepods.plugin.fetch.Snapshot.OnNode;
+import io.kubepods.report.ContainerOrder;
+import io.kubepods.report.ContainerReport;
+import io.kubepods.report.NodeReport;
+import io.kubepods.report.PodName;
+import io.kubepods.report.TerminationReport;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Fetches the rows of {@code top}, and the pods and Events that can add to them. */
+final class RowCollector {
+    private final Collector sources;
+    private final Selection selection;
+    private final Comparator<OnNode<ContainerReport>> order;
+    private final int limit;
+    private final ObjectCollector objects;
+    private final Queue<OnNode<TerminationReport.Entry>> terminations = new ConcurrentLinkedQueue<>();
+
+    /** The status of a listed pod can make its rows worse, so all of them are kept. Guarded by this, like the following fields. */
+    private final List<OnNode<ContainerReport>> ofListedPods = new ArrayList<>();
+
+    private final List<OnNode<ContainerReport>> worstOthers = new ArrayList<>();
+    private int omitted;
+    private int omittedInTrouble;
+    private NodeReport.@Nullable Memory nodeMemory;
+
+    RowCollector(Collector sources, Selection selection, ContainerOrder order, int limit) {
+        this.sources = sources;
+        this.selection = selection;
+        this.order = Comparator.comparing(OnNode::value, order.withNames());
+        this.limit = limit;
+        objects = new ObjectCollector(sources.cluster());
+    }
+
+    Snapshot collect() throws IOException, InterruptedException {
+        boolean isEveryPod =
+                selection.namespace().isEmpty() && selection.labels().isEmpty();
+        listPods(isEveryPod);
+        List<ClusterPod> pods = objects.pods().stream().map(ListedPod::pod).toList();
+        Set<String> listed = pods.stream().map(ClusterPod::podPath).collect(Collectors.toSet());
+        Predicate<PodName> isSelected = selection.filter(pods);
+        Agents.Question question = (node, agent) -> {
+            AgentAnswer<NodeReport> answer = agent.ask("/api/v1/node", NodeReport.class);
+            NodeReport report = answer.required();
+            if (report.containers().isEmpty() && !answer.agent().has(Ability.GAPS)) {
+                throw new IOException("the agent sees no container, not even its own");
+            }
+            List<ContainerReport> rows =
+                    report.containers().stream().filter(isSelected).toList();
+            add(node, report.memory(), rows, listed);
+            if (!selection.namespace().isEmpty()) {
+                addTerminations(node, agent, rows);
+            }
+        };
+        Coverage coverage = isEveryPod
+                ? selection.askNodes(sources.agents(), question)
+                : sources.agents().ask(ClusterPod.nodes(pods), question);
+        if (!selection.namespace().isEmpty()) {
+            objects.addEvents(selection.namespace(), podsThatNeedEvents());
+        }
+        return new Snapshot(
+                sources.clock().instant(),
+                coverage,
+                objects.result(""),
+                new Snapshot.FromAgents(List.of(), List.copyOf(terminations), List.of(), rows(), null));
+    }
+
+    /** A list of all pods would take longer than asking the agents, which know the running ones. */
+    private void listPods(boolean onlyPending) throws IOException, InterruptedException {
+        List<String> fields = new ArrayList<>(onlyPending ? List.of("status.phase=Pending") : List.of());
+        if (!selection.node().isEmpty()) {
+            fields.add("spec.nodeName=" + selection.node());
+        }
+        try {
+            sources.cluster()
+                    .list(
+                            "pods",
+                            selection.namespace(),
+                            selection.labels(),
+                            String.join(",", fields),
+                            json -> ListedPod.of(json)
+                                    .filter(each -> !each.pod().status().equals("Succeeded"))
+                                    .ifPresent(objects::add));
+        } catch (Cluster.ForbiddenException e) {
+            if (!onlyPending) {
+                throw e;
+            }
+        }
+    }
+
+    private synchronized void add(
+            String node, NodeReport.@Nullable Memory memory, List<ContainerReport> rows, Set<String> listed) {
+        if (node.equals(selection.node())) {
+            nodeMemory = memory;
+        }
+        for (ContainerReport row : rows) {
+            (listed.contains(row.podPath()) ? ofListedPods : worstOthers).add(new OnNode<>(node, row));
+        }
+        if (worstOthers.size() > limit) {
+            worstOthers.sort(order);
+            List<OnNode<ContainerReport>> rest = worstOthers.subList(limit, worstOthers.size());
+            omitted += rest.size();
+            omittedInTrouble += (int)
+                    rest.stream().filter(each -> each.value().trouble() > 0).count();
+            rest.clear();
+        }
+    }
+
+    private synchronized Snapshot.Rows rows() {
+        return new Snapshot.Rows(
+                Stream.concat(ofListedPods.stream(), worstOthers.stream()).toList(),
+                omitted,
+                omittedInTrouble,
+                nodeMemory);
+    }
+
+    /** Asks the agent for its records if Events may say more about a termination in these rows. */
+    private void addTerminations(String node, Agents.Connection agent, List<ContainerReport> rows)
+            throws IOException, InterruptedException {
+        Set<String> pods = rows.stream()
+                .filter(row -> row.problems().stream()
+                        .anyMatch(problem ->
+                                problem.time() != null && !problem.id().equals(OomKilled.ID)))
+                .map(ContainerReport::podPath)
+                .collect(Collectors.toSet());
+        if (!pods.isEmpty()) {
+            agent.report("/api/v1/terminations", TerminationReport.class).terminations().stream()
+                    .filter(end -> pods.contains(end.podPath()) && end.oomCause() == null)
+                    .forEach(end -> terminations.add(new OnNode<>(node, end)));
+        }
+    }
+
+    /** Only Events say that a volume or the sandbox keeps a pod from starting, and why the kubelet has stopped a container. */
+    private Set<String> podsThatNeedEvents() {
+        Instant recent = sources.clock().instant().minus(PodDiagnosis.UNRECORDED);
+        Stream<String> changing = objects.pods().stream()
+                .filter(each -> !each.pod().node().isEmpty() && isStartingOrHasStopped(each.json(), recent))
+                .map(each -> each.pod().pod());
+        return Stream.concat(
+                        changing, terminations.stream().map(each -> each.value().pod()))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isStartingOrHasStopped(JsonNode pod, Instant recent) {
+        return text(pod.path("status"), "phase").equals("Pending")
+                || PodReader.read(pod, Set.of())
+                        .flatMap(Pod::lastExit)
+                        .filter(recent::isBefore)
+                        .isPresent();
+    }
+}

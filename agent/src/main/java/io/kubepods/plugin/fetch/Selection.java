@@ -1,0 +1,35 @@
+package io.kubepods.plugin.fetch;
+
+import io.kubepods.model.Gap;
+import io.kubepods.report.PodName;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The pods that a command is about. An empty text selects all. */
+public record Selection(String namespace, String labels, String node) {
+    public List<ClusterPod> pods(ObjectSource cluster) throws IOException, InterruptedException {
+        return cluster.pods(namespace, labels, node.isEmpty() ? "" : "spec.nodeName=" + node);
+    }
+
+    /** Agents do not know labels, so these match only pods that still exist. */
+    Predicate<PodName> filter(List<ClusterPod> selected) {
+        Set<String> names = selected.stream().map(ClusterPod::podPath).collect(Collectors.toSet());
+        return pod -> labels.isEmpty()
+                ? namespace.isEmpty() || namespace.equals(pod.namespace())
+                : names.contains(pod.podPath());
+    }
+
+    boolean mayLack(Gap gap, List<ClusterPod> selected) {
+        return labels.isEmpty()
+                ? namespace.isEmpty() || gap.mayInclude(namespace)
+                : selected.stream().anyMatch(pod -> gap.mayInclude(pod.namespace(), pod.pod()));
+    }
+
+    /** Asks without regard to where pods are now. */
+    Coverage askNodes(Agents agents, Agents.Question question) throws IOException, InterruptedException {
+        return node.isEmpty() ? agents.askAll(question) : agents.ask(Set.of(node), question);
+    }
+}

@@ -1,0 +1,93 @@
+package io.kubepods.plugin.fetch;
+
+import io.kubepods.plugin.objects.Controller;
+import io.kubepods.plugin.objects.Events;
+import io.kubepods.report.ContainerReport;
+import io.kubepods.report.IncidentReport;
+import io.kubepods.report.NodeReport;
+import io.kubepods.report.PodReport;
+import io.kubepods.report.TerminationReport;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * All that one command has fetched. Its answer depends on nothing else.
+ *
+ * @param time when the last response had arrived
+ * @param coverage also has notes on what could not be fetched
+ */
+public record Snapshot(Instant time, Coverage coverage, FromApi api, FromAgents agents) {
+    /**
+     * @param pods those that the user has selected, and those of incidents
+     * @param events by the path of a pod, which may be deleted. It has no entry if its Events were not listed
+     * @param workloads those that the user has named, and the newest Job of a CronJob, each with its Events
+     * @param owners the controllers of the pods
+     * @param nodes by name
+     * @param notChecked what could not be listed, with the reason in parentheses
+     * @param notFound says that the user's name matches nothing, and what was probably meant; "" if it matches
+     */
+    public record FromApi(
+            List<ListedPod> pods,
+            Map<String, Events> events,
+            Map<Controller, Events> workloads,
+            List<Controller> owners,
+            Map<String, JsonNode> nodes,
+            List<String> notChecked,
+            String notFound) {
+        public Events eventsOf(String podPath) {
+            return events.getOrDefault(podPath, Events.UNREADABLE);
+        }
+    }
+
+    /**
+     * @param reports about single pods
+     * @param ooms those that no report and no termination includes
+     * @param error why no agent could be asked; null if they were found
+     */
+    public record FromAgents(
+            List<OnNode<PodReport>> reports,
+            List<OnNode<TerminationReport.Entry>> terminations,
+            List<OnNode<IncidentReport.Incident>> ooms,
+            Rows rows,
+            @Nullable String error) {}
+
+    /**
+     * The rows of the nodes' reports that can be among the worst. All rows of 500 nodes would take hundreds of MiB.
+     *
+     * @param omitted the number of other rows, of which {@code omittedInTrouble} have a problem
+     * @param nodeMemory null unless one node was selected
+     */
+    public record Rows(
+            List<OnNode<ContainerReport>> kept,
+            int omitted,
+            int omittedInTrouble,
+            NodeReport.@Nullable Memory nodeMemory) {
+        static final Rows NONE = new Rows(List.of(), 0, 0, null);
+    }
+
+    public record OnNode<T>(String node, T value) {}
+
+    /** @param text its object. As a tree, it would take five times as much memory */
+    public record ListedPod(ClusterPod pod, String text) {
+        static Optional<ListedPod> of(JsonNode json) {
+            return ClusterPod.of(json).map(pod -> of(pod, json));
+        }
+
+        static ListedPod of(ClusterPod pod, JsonNode json) {
+            if (json.path("metadata") instanceof ObjectNode metadata) {
+                metadata.remove("managedFields");
+            }
+            return new ListedPod(pod, json.toString());
+        }
+
+        public JsonNode json() {
+            return JsonMapper.shared().readTree(text);
+        }
+    }
+}

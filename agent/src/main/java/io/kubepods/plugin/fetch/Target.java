@@ -1,0 +1,104 @@
+package io.kubepods.plugin.fetch;
+
+import io.kubepods.agent.view.NearestNames;
+import io.kubepods.model.kubelet.Workload;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What a user asks about: {@code NAME} or {@code KIND/NAME} as for kubectl, or {@code NAMESPACE/NAME} as alerts and agents write it.
+ *
+ * @param kind in lower case; "" for a pod or a workload of any kind
+ */
+public record Target(String namespace, String kind, String name) {
+    private static final Map<String, String> SHORT_NAMES = Map.of(
+            "po",
+            "pod",
+            "deploy",
+            "deployment",
+            "sts",
+            "statefulset",
+            "ds",
+            "daemonset",
+            "rs",
+            "replicaset",
+            "rc",
+            "replicationcontroller",
+            "cj",
+            "cronjob",
+            "job",
+            "job",
+            "ro",
+            "rollout",
+            "dc",
+            "deploymentconfig");
+    private static final Pattern NAMES = Pattern.compile("[\\w.-]+(/[\\w.-]+){0,2}");
+
+    public static Target parse(String text, String namespace) {
+        if (!NAMES.matcher(text).matches()) {
+            throw new IllegalArgumentException(
+                    "\"" + text + "\" is not a name. Write POD, NAMESPACE/POD or KIND/NAME, such as deploy/cart.");
+        }
+        String[] parts = text.split("/", -1);
+        if (parts.length == 1) {
+            return new Target(namespace, "", text);
+        }
+        String kind = kind(parts[parts.length - 2]);
+        return kind.isEmpty()
+                ? new Target(parts[0], "", parts[1]) // a third part is a container
+                : new Target(parts.length == 3 ? parts[0] : namespace, kind, parts[parts.length - 1]);
+    }
+
+    /** Returns "" for a namespace. Namespaces have no capital letters and no dots, so CloneSet and cloneset.apps.kruise.io are kinds. */
+    private static String kind(String text) {
+        String word = text.toLowerCase(Locale.ROOT).replaceFirst("\\..*", "");
+        String singular = SHORT_NAMES.getOrDefault(word, word.replaceFirst("s$", ""));
+        return SHORT_NAMES.containsValue(singular) || !word.equals(text) ? singular : "";
+    }
+
+    boolean mayBePod() {
+        return kind.isEmpty() || kind.equals("pod");
+    }
+
+    public boolean is(Workload workload) {
+        return workload.name().equals(name)
+                && (kind.isEmpty() || workload.kind().equalsIgnoreCase(kind));
+    }
+
+    public boolean includes(ClusterPod pod) {
+        return (mayBePod() && pod.pod().equals(name)) || is(pod.workload()) || is(pod.controller());
+    }
+
+    /** Decides by the name alone, for a pod that no longer exists. Generated suffixes have no vowels (apimachinery's util/rand). */
+    boolean mayHaveOwned(String pod) {
+        String random = "[bcdfghjklmnpqrstvwxz2456789]";
+        return (mayBePod() && pod.equals(name))
+                || (!kind.equals("pod")
+                        && pod.matches(
+                                Pattern.quote(name) + "(-\\d+|(-\\d+|-" + random + "{5,10})?-" + random + "{5})"));
+    }
+
+    /** @param pods those of the namespace */
+    public String notFound(List<ClusterPod> pods) {
+        List<String> names = pods.stream()
+                .flatMap(pod -> Stream.of(pod.workload().name(), pod.pod()))
+                .distinct()
+                .toList();
+        List<String> nearest = NearestNames.of(name, names);
+        return "The namespace " + namespace + " has no " + (mayBePod() ? "pod or workload " : "pods of " + kind + "/")
+                + name + (nearest.isEmpty() ? "." : ". Did you mean " + String.join(", ", nearest) + "?");
+    }
+
+    /** As in deploy/cart. */
+    public static String shortName(Workload workload) {
+        return SHORT_NAMES.entrySet().stream()
+                        .filter(each -> each.getValue().equalsIgnoreCase(workload.kind()))
+                        .map(Map.Entry::getKey)
+                        .findFirst()
+                        .orElse(workload.kind())
+                + "/" + workload.name();
+    }
+}

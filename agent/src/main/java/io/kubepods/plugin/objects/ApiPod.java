@@ -1,0 +1,103 @@
+package io.kubepods.plugin.objects;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.elements;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+import static io.kubepods.diagnosis.HumanUnits.duration;
+
+import io.kubepods.agent.kubernetes.pods.PodReader;
+import io.kubepods.model.kubelet.Pod;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/**
+ * A pod as the API server has it at one time.
+ *
+ * @param parsed as an agent reads it
+ * @param events those of this pod, without the agents' own, and without those of earlier pods of its name
+ */
+public record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
+    public static Optional<ApiPod> of(JsonNode json, Events events, Instant now) {
+        // The kubelet's Events about a static pod have its hash, not the uid of its mirror.
+        return PodReader.read(json, Set.of())
+                .map(pod -> new ApiPod(
+                        json,
+                        pod,
+                        events.where(each -> !each.isOfAgent()
+                                && (each.uid().equals(pod.uid()) || each.uid().equals(pod.apiUid()))),
+                        now));
+    }
+
+    public JsonNode spec() {
+        return json.path("spec");
+    }
+
+    public JsonNode status() {
+        return json.path("status");
+    }
+
+    public String node() {
+        return text(spec(), "nodeName");
+    }
+
+    public boolean hasEnded() {
+        return parsed.info().hasEnded();
+    }
+
+    public boolean isDeleted() {
+        return parsed.lifecycle().isDeleted();
+    }
+
+    /** The deletionTimestamp is the end of the grace period. */
+    public Instant deletedAt() {
+        JsonNode metadata = json.path("metadata");
+        return Api.time(metadata, "deletionTimestamp", now)
+                .minusSeconds(metadata.path("deletionGracePeriodSeconds").asInt(0));
+    }
+
+    public Instant created() {
+        return Api.time(json.path("metadata"), "creationTimestamp", now);
+    }
+
+    public List<JsonNode> statuses() {
+        return elements(status(), "initContainerStatuses", "containerStatuses");
+    }
+
+    public JsonNode statusOf(String container) {
+        return named(statuses(), container);
+    }
+
+    public JsonNode specOf(String container) {
+        return named(elements(spec(), "initContainers", "containers"), container);
+    }
+
+    /** Returns the status of an instance that has ended, or a missing node. */
+    public JsonNode terminated(String containerId) {
+        return statuses().stream()
+                .flatMap(each -> Stream.of(each.at("/state/terminated"), each.at("/lastState/terminated")))
+                .filter(each -> text(each, "containerID").endsWith("://" + containerId))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
+    }
+
+    /** Formats the time from then until now. */
+    public String since(Instant time) {
+        return duration(Duration.between(time, now));
+    }
+
+    public boolean isOlder(Instant time, Duration age) {
+        return !time.plus(age).isAfter(now);
+    }
+
+    public static JsonNode named(List<JsonNode> containers, String name) {
+        return containers.stream()
+                .filter(each -> text(each, "name").equals(name))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
+    }
+}

@@ -1,0 +1,49 @@
+package io.kubepods.plugin.objects;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.find;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/** A workload object: a Deployment, ReplicaSet, StatefulSet, DaemonSet, Job or CronJob. */
+public record Controller(String kind, JsonNode json) {
+    public String name() {
+        return text(json.path("metadata"), "name");
+    }
+
+    public String uid() {
+        return text(json.path("metadata"), "uid");
+    }
+
+    public boolean isOwnedBy(Controller owner) {
+        return owner.owns(json);
+    }
+
+    public boolean owns(JsonNode object) {
+        JsonNode owner = find(object.path("metadata"), "ownerReferences", "controller", "true");
+        return text(owner, "kind").equals(kind)
+                && text(owner, "name").equals(name())
+                && text(owner, "uid").equals(uid());
+    }
+
+    /** Returns the spec that this pod was created from, or a missing node. During a rollout, the template is that of newer pods. */
+    public JsonNode templateOf(JsonNode pod) {
+        JsonNode labels = pod.at("/metadata/labels");
+        boolean isCurrent = switch (kind) {
+            case "StatefulSet" ->
+                text(labels, "controller-revision-hash").equals(text(json.path("status"), "updateRevision"))
+                        && json.at("/status/observedGeneration").equals(json.at("/metadata/generation"));
+            case "DaemonSet" ->
+                text(labels, "pod-template-generation")
+                        .equals(text(json.at("/metadata/annotations"), "deprecated.daemonset.template.generation"));
+            default -> true;
+        };
+        return owns(pod) && isCurrent ? json.at("/spec/template/spec") : MissingNode.getInstance();
+    }
+
+    @Override
+    public String toString() {
+        return kind + " " + name();
+    }
+}

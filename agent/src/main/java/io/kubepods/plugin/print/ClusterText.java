@@ -1,0 +1,138 @@
+package io.kubepods.plugin.print;
+
+import static io.kubepods.diagnosis.HumanUnits.count;
+
+import io.kubepods.agent.view.ProblemText;
+import io.kubepods.agent.view.TopText;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.ends.ProbeFailed;
+import io.kubepods.plugin.answers.Incidents;
+import io.kubepods.plugin.answers.Incidents.Incident;
+import io.kubepods.plugin.answers.TopReport;
+import io.kubepods.plugin.fetch.Coverage;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The text of {@code top} and {@code incidents}, and what any answer lacks. */
+public record ClusterText(Terminal terminal, boolean isWide) {
+    private static final int MAX_NODES = 20;
+    private static final int MAX_PODS = 5;
+
+    /** The lines that name the nodes without an answer. */
+    public List<String> gaps(Coverage coverage) {
+        List<String> lines = new ArrayList<>();
+        if (!coverage.unanswered().isEmpty()) {
+            lines.add("INCOMPLETE: no full answer from " + coverage.unanswered().size() + " of "
+                    + count(coverage.nodes(), "node") + ".");
+            groups(coverage.unanswered().entrySet(), Map.Entry::getValue)
+                    .forEach(same -> lines.add("  "
+                            + names(
+                                    same.stream().map(Map.Entry::getKey).toList(),
+                                    isWide ? Integer.MAX_VALUE : MAX_NODES)
+                            + ": " + same.get(0).getValue()));
+        }
+        return lines;
+    }
+
+    /** Comes last, where the eye is after a long answer. */
+    public void coverage(Coverage coverage) {
+        coverage.notes().forEach(terminal::line);
+        gaps(coverage).forEach(terminal::warning);
+    }
+
+    public void top(TopReport top, String scope, Terminal.Size size) {
+        Coverage coverage = top.coverage();
+        if (!top.podsWithoutData().isEmpty()) {
+            List<String> pods = top.podsWithoutData().entrySet().stream()
+                    .map(pod -> pod.getKey() + " (" + pod.getValue() + ")")
+                    .toList();
+            coverage = coverage.with("No data about " + count(pods.size(), "pod") + ": "
+                    + names(pods, isWide ? pods.size() : MAX_PODS) + ".");
+        }
+        if (top.total() > 0) {
+            int below = 1
+                    + Stream.concat(coverage.notes().stream(), gaps(coverage).stream())
+                            .mapToInt(line -> 1 + line.length() / size.columns())
+                            .sum();
+            String summary = count(top.total(), "container") + scope + on(coverage) + ", "
+                    + (coverage.unanswered().isEmpty() ? "" : "at least ") + top.inTrouble() + " in trouble · "
+                    + (top.nodeMemory() == null ? "" : TopText.memory(top.nodeMemory()) + " · ")
+                    + top.time().truncatedTo(ChronoUnit.SECONDS);
+            TopText.of(
+                            summary,
+                            top.containers().stream()
+                                    .map(TopReport.Row::container)
+                                    .toList(),
+                            top.total(),
+                            isWide
+                                    ? top.containers().stream()
+                                            .map(TopReport.Row::node)
+                                            .toList()
+                                    : List.of(),
+                            size.columns(),
+                            Math.max(MAX_PODS, size.rows() - below))
+                    .lines()
+                    .forEach(terminal::line);
+        } else if (coverage.unanswered().isEmpty()) {
+            terminal.line("No running containers" + scope + ".");
+        }
+        coverage(coverage);
+    }
+
+    public void incidents(Incidents report, String scope, int columns, Instant now) {
+        Coverage coverage = report.coverage();
+        if (coverage.answered() > 0 || coverage.nodes() == 0) {
+            terminal.line(count(report.incidents().size(), "incident") + scope + on(coverage) + " since "
+                    + report.since() + ".");
+            terminal.line("");
+        }
+        ProblemText text = new ProblemText(columns, now, List.of());
+        for (List<Incident> ofPod :
+                groups(report.incidents(), each -> isWide ? each : List.of(each.podPath(), each.node()))) {
+            Incident last = ofPod.get(0);
+            terminal.heading("Pod " + last.podPath() + " on node " + last.node()
+                    + (isWide ? ", at " + last.time().truncatedTo(ChronoUnit.SECONDS) : ""));
+            for (List<Incident> same : groups(ofPod, ClusterText::kind)) {
+                terminal.problems(text.of(same.get(0).problems().get(0).toBuilder()
+                        .count(same.size())
+                        .build()));
+            }
+            terminal.line("");
+        }
+        coverage(coverage);
+    }
+
+    private static Object kind(Incident incident) {
+        Problem problem = incident.problems().get(0);
+        // The sentences of a released agent have no id, and differ in their numbers.
+        boolean isOfOneCause = problem.id().isEmpty() || problem.id().equals(ProbeFailed.ID);
+        return Arrays.asList(
+                problem.id(), isOfOneCause ? "" : problem.title(), incident.containers(), incident.oomCause());
+    }
+
+    static <T> List<List<T>> groups(Collection<T> all, Function<T, Object> key) {
+        return new ArrayList<>(all.stream()
+                .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+                .values());
+    }
+
+    private static String on(Coverage coverage) {
+        return " on " + (coverage.unanswered().isEmpty() ? "" : "only " + coverage.answered() + " of ")
+                + count(coverage.nodes(), "node");
+    }
+
+    static String names(List<String> names, int most) {
+        return names.size() <= most
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, most)) + " and " + (names.size() - most) + " more (-o wide)";
+    }
+}

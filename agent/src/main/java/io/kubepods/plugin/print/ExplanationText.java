@@ -1,0 +1,147 @@
+package io.kubepods.plugin.print;
+
+import static io.kubepods.diagnosis.HumanUnits.count;
+
+import io.kubepods.agent.view.AdviceText;
+import io.kubepods.agent.view.ExplainText;
+import io.kubepods.agent.view.ProblemText;
+import io.kubepods.agent.view.SpecText;
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.plugin.answers.Explanation;
+import io.kubepods.plugin.answers.Explanation.Replica;
+import io.kubepods.plugin.check.TemplateDifference;
+import io.kubepods.plugin.check.WorkloadProblems;
+import io.kubepods.plugin.objects.Events;
+import io.kubepods.report.PodReport;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The text of {@code explain}.
+ *
+ * @param container "" for all
+ */
+public record ExplanationText(Terminal terminal, boolean isWide, int columns, String container, Instant now) {
+    private static final int MAX_PODS = 5;
+
+    public void print(Explanation explanation) {
+        ProblemText text = new ProblemText(columns, now, List.of());
+        List<Replica> pods = explanation.pods();
+        // A failed Job or rollout follows from the problems of its pods.
+        boolean isConsequence = pods.stream().anyMatch(pod -> !pod.problems().isEmpty())
+                && explanation.problems().stream()
+                        .allMatch(each -> each.id().equals(WorkloadProblems.WORKLOAD_FAILED.id()));
+        if (!isConsequence && (!explanation.problems().isEmpty() || pods.isEmpty())) {
+            terminal.problems(ofWorkload(text, explanation));
+        }
+        if (isWide || pods.stream().map(Replica::pod).distinct().count() <= 1) {
+            pods.stream().sorted(Comparator.comparing(Replica::isDeleted)).forEach(this::pod);
+        } else {
+            replicas(pods);
+        }
+        if (isConsequence && !explanation.problems().isEmpty()) {
+            terminal.problems(ofWorkload(text, explanation));
+        }
+        for (Problem note : explanation.notes()) {
+            text.wrapped(
+                            "Note: ",
+                            String.join(" ", note.title() + ".", String.join(" ", note.evidence()))
+                                    .strip())
+                    .forEach(terminal::line);
+        }
+        if (!explanation.notChecked().isEmpty()) {
+            text.wrapped("Not checked: ", String.join("; ", explanation.notChecked()) + ".")
+                    .forEach(terminal::line);
+        }
+    }
+
+    private static List<String> ofWorkload(ProblemText text, Explanation explanation) {
+        if (!explanation.problems().isEmpty()) {
+            return text.of(new Diagnosis(explanation.problems(), List.of(), List.of()));
+        }
+        return explanation.coverage().unanswered().isEmpty()
+                ? List.of("No problem found, and no pods.", "")
+                : List.of();
+    }
+
+    private void pod(Replica pod) {
+        terminal.heading(
+                "Pod " + pod.podPath() + (pod.node().isEmpty() ? "" : " on node " + pod.node()) + ": " + status(pod));
+        terminal.line("");
+        verdict(pod);
+        PodReport report = pod.report();
+        if (report != null && !report.hasEnded()) {
+            List<String> lines = new ArrayList<>(isWide ? SpecText.of(report) : List.of());
+            ExplainText.recommended(report, container, each -> block(pod, each)).stream()
+                    .skip(isWide ? 0 : 1)
+                    .forEach(lines::add);
+            new ProblemText(columns, now, List.of()).reflowed(lines).forEach(terminal::line);
+            if (!lines.isEmpty()) {
+                terminal.line("");
+            }
+        }
+    }
+
+    /** The agent knows only the pod's values. Its block could lower those of the template, or change the ratio that an autoscaler keeps. */
+    private static List<String> block(Replica pod, PodReport.Recommended advice) {
+        boolean differs = Stream.concat(pod.problems().stream(), pod.notes().stream())
+                .anyMatch(each -> each.id().equals(TemplateDifference.DIFFERS_FROM_TEMPLATE.id())
+                        && advice.container().equals(each.container()));
+        if (!differs) {
+            return AdviceText.block(advice);
+        }
+        return List.of(
+                "  No values to copy, because the template has other ones than the pod.",
+                "  Run: kubectl kubepods advise " + pod.pod() + " -n " + pod.namespace());
+    }
+
+    private void verdict(Replica pod) {
+        // The last lines say once why Events are missing.
+        List<String> notChecked = pod.notChecked().stream()
+                .filter(each -> !each.equals(Events.UNREAD))
+                .toList();
+        Diagnosis diagnosis = new Diagnosis(pod.problems(), pod.notes(), notChecked);
+        PodReport report = pod.report();
+        terminal.problems(new ProblemText(columns, now, report == null ? List.of() : report.history()).of(diagnosis));
+    }
+
+    private static String status(Replica pod) {
+        return pod.status() + (pod.restarts() == 0 ? "" : ", " + count(pod.restarts(), "restart"));
+    }
+
+    private void replicas(List<Replica> pods) {
+        List<Replica> worstFirst = pods.stream()
+                .sorted(Comparator.comparing(pod -> -pod.diagnosis().severity()))
+                .toList();
+        for (List<Replica> same : ClusterText.groups(worstFirst, ExplanationText::kindOfVerdict)) {
+            Replica first = same.get(0);
+            List<String> states = same.stream().map(Replica::status).distinct().toList();
+            terminal.heading(same.size() + " of " + count(pods.size(), "pod") + " (" + String.join(", ", states) + "): "
+                    + ClusterText.names(same.stream().map(Replica::pod).toList(), MAX_PODS));
+            if (!first.problems().isEmpty() && !first.node().isEmpty()) {
+                terminal.line((same.size() > 1 ? "For example " + first.pod() + " on" : "On") + " node " + first.node()
+                        + ": " + status(first));
+            }
+            terminal.line("");
+            verdict(first);
+        }
+        Replica worst = worstFirst.get(0);
+        terminal.line("Details: kubectl kubepods explain " + worst.pod() + " -n " + worst.namespace());
+    }
+
+    /** A pod that was not checked must not be counted among the healthy ones. */
+    private static Object kindOfVerdict(Replica pod) {
+        if (pod.problems().isEmpty()) {
+            return Arrays.asList(pod.status(), pod.report() == null);
+        }
+        return pod.problems().stream()
+                .map(each -> Arrays.asList(each.id(), each.container()))
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,321 @@
+package io.kubepods.agent.state;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.agent.kubernetes.kube.CapturedLog;
+import io.kubepods.ends.oom.OomCause;
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.oom.OomState;
+import io.kubepods.ends.oom.log.OomKill;
+import io.kubepods.ends.oom.log.OomKill.Role;
+import io.kubepods.ends.oom.log.OomKill.Scope;
+import io.kubepods.ends.oom.log.OomMemory;
+import io.kubepods.ends.termination.TerminationLog;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.model.Gap;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/** Checks that a state file is read completely, and that invalid content is never used. */
+@Tag("any-jdk")
+class StateFileTest {
+    private static final OomState OOMS = new OomState(
+            "6f1c8a52-5d1e-4c55-9d0c-7f9c1d3c2b10",
+            4711,
+            List.of(
+                    new OomState.Account(70, 60, "uid", "id", "api", 7, 1, 8892, 3, 0, 0, 0, OomState.Counts.NONE),
+                    new OomState.Account(60, 0, "uid", "", "", 9, 2, 8893, 1, 2, 1, 1, OomState.Counts.NONE)),
+            List.of(new OomState.Pod(
+                    "uid",
+                    "shop",
+                    "order-api-0",
+                    new OomState.Counts(2, Map.of("node", 1L), null, null),
+                    Map.of(
+                            "api",
+                            new OomState.Counts(
+                                    7,
+                                    Map.of("pod_limit", 2L),
+                                    new OomState.Instance("id", "shop/api:1"),
+                                    Map.of("pod_limit", Instant.parse("2026-03-01T10:00:00.123Z")))),
+                    Map.of("0a1b2c", new OomState.Counts(1, Map.of("unknown", 1L), null, null)))),
+            Map.of("/kubepods.slice", new OomState.Counts(9, Map.of("node", 1L, "pod_limit", 2L), null, null)),
+            List.of(
+                    incident(new OomKill(
+                            7,
+                            6,
+                            5,
+                            Role.VICTIM,
+                            Scope.CGROUP,
+                            4711,
+                            "java\n",
+                            0,
+                            985,
+                            4096,
+                            0,
+                            0,
+                            "/a",
+                            null,
+                            new OomMemory(8192, 8192, 4096, 0, 0, Value.ABSENT, null, null, null))),
+                    incident(null)),
+            new OomState.Clock(9_000, -20),
+            List.of(60L),
+            List.of(new Gap("ci", null, Instant.parse("2026-03-01T09:00:00Z"))),
+            List.of(new OomState.Quiet(71, 60, "uid", "other", "log")),
+            List.of(60L));
+
+    private static OomIncident incident(@Nullable OomKill victim) {
+        return new OomIncident(
+                Instant.parse("2026-03-01T10:00:00.123Z"),
+                "shop",
+                "order-api-0",
+                "uid",
+                "api",
+                "",
+                OomCause.POD_LIMIT,
+                2,
+                8192,
+                "spec.resources.limits.memory",
+                4096,
+                victim,
+                null);
+    }
+
+    private static final String POD =
+            "{\"uid\":\"u\",\"namespace\":\"\",\"name\":\"\",\"containers\":{},\"nameless\":{},"
+                    + "\"unattributed\":{\"kills\":1,\"incidents\":{}}}";
+
+    private static final StateFile.State STATE = new StateFile.State(OOMS, TerminationLog.State.EMPTY);
+
+    @TempDir
+    Path directory;
+
+    private Path path;
+    private StateFile file;
+
+    @BeforeEach
+    void open() throws IOException {
+        bootId(OOMS.bootId());
+        path = directory.resolve("ooms.json");
+        file = StateFile.open(path, directory.resolve("proc"));
+    }
+
+    @Test
+    void withoutABootIdItSaysWhatIsMissing() throws IOException {
+        Path nothing = Files.createDirectory(directory.resolve("nothing"));
+        IOException e = assertThrows(IOException.class, () -> StateFile.open(directory.resolve("state.json"), nothing));
+        assertEquals(
+                "--state.file needs " + nothing.resolve("sys/kernel/random/boot_id")
+                        + ", which identifies the current boot, but it cannot be read. Check --path.procfs.",
+                e.getMessage());
+    }
+
+    private void bootId(String id) throws IOException {
+        Path random = Files.createDirectories(directory.resolve("proc/sys/kernel/random"));
+        Files.writeString(random.resolve("boot_id"), id + "\n");
+    }
+
+    @Test
+    void whatWasKeptComesBack() {
+        assertEquals(Optional.empty(), file.read());
+        assertTrue(file.write(STATE, 0));
+        assertEquals(Optional.of(STATE), file.read());
+        assertEquals(0, file.errors());
+    }
+
+    @Test
+    void anotherBootsCountsAreNotUsed() throws IOException {
+        file.write(STATE, 0);
+        bootId("another");
+        assertEquals(
+                Optional.empty(),
+                StateFile.open(path, directory.resolve("proc")).read());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "null",
+                "{}",
+                "[]",
+                "{\"version\":1}",
+                "{\"version\":1,\"ooms\":null}",
+                "{\"version\":2,\"ooms\":{}}",
+                "{\"version\":1,\"ooms\":{\"bootId\":\"6f1c8a52-5d1e-4c55-9d0c-7f9c1d3c2b10\",\"logPosition\":1,"
+                        + "\"accounts\":[null],\"pods\":[],\"slices\":{}}}",
+                "{\"version\":1,\"ooms\":{\"bootId\":\"6f1c8a52-5d1e-4c55-9d0c-7f9c1d3c2b10\",\"logPosition\":1,"
+                        + "\"accounts\":[],\"pods\":[],\"slices\":{\"/k\":{\"kills\":-1,\"incidents\":{}}},\"incidents\":[]}}",
+                "{\"version\":1,\"ooms\":{\"bootId\":\"6f1c8a52-5d1e-4c55-9d0c-7f9c1d3c2b10\",\"logPosition\":1,"
+                        + "\"accounts\":[],\"pods\":[" + POD + "," + POD + "],\"slices\":{},\"incidents\":[]}}",
+                "{\"version\":1,\"ooms\":{\"bootId\":\"6f1c8a52-5d1e-4c55-9d0c-7f9c1d3c2b10\",\"logPosition\":1,"
+                        + "\"accounts\":[],\"pods\":[],\"slices\":{\"/k\":{\"kills\":1,\"incidents\":{\"node\":\"x\"}}},"
+                        + "\"incidents\":[]}}",
+                "garbage"
+            })
+    void whatIsNoStateIsSetAside(String text) throws IOException {
+        Files.writeString(path, text);
+        assertEquals(Optional.empty(), file.read());
+        assertFalse(Files.exists(path));
+        assertEquals(text, Files.readString(directory.resolve("ooms.json.aside")));
+        assertTrue(file.write(STATE, 0));
+        assertEquals(Optional.of(STATE), file.read());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"version\":2,\"ooms\":[{\"boot\":1}],\"throttling\":{\"since\":[]}}",
+                "{\"throttling\":{},\"ooms\":\"elsewhere\",\"version\":2}",
+                "{\"version\":2}"
+            })
+    void whatALaterVersionLeftIsSetAsideInOneSentence(String text) throws IOException {
+        Files.writeString(path, text);
+        try (CapturedLog log = new CapturedLog(StateFile.class)) {
+            assertEquals(Optional.empty(), file.read());
+            assertEquals(
+                    List.of("Ignoring state file " + path
+                            + ": it has version 2, this agent needs version 1. Renamed to " + path
+                            + ".aside. OOM counts start from zero."),
+                    log.lines());
+        }
+        assertEquals(text, Files.readString(directory.resolve("ooms.json.aside")));
+    }
+
+    /** A file of version 0.1.0. Every later version must read it, so never regenerate it. */
+    @Test
+    void whatTheFirstVersionWroteIsRead() throws IOException {
+        bootId("the-boot");
+        Files.copy(Path.of("src/test/resources/state/0.1.0.json"), path);
+        StateFile.State state =
+                StateFile.open(path, directory.resolve("proc")).read().orElseThrow();
+        OomState read = state.ooms();
+        assertEquals(
+                Map.of("api", new OomState.Counts(3, Map.of("container_limit", 3L), null, null)),
+                read.pods().get(0).containers());
+        assertEquals(4, read.accounts().size());
+        assertEquals(2, read.slices().size());
+        OomKill victim = Objects.requireNonNull(read.incidents().get(2).victim());
+        assertEquals("hog", victim.command());
+        JsonNode before = new ObjectMapper().readTree(Files.readString(path));
+        assertTrue(StateFile.open(path, directory.resolve("proc")).write(state, 0));
+        assertKeeps("the state file", before, new ObjectMapper().readTree(Files.readString(path)));
+    }
+
+    /** A file of commit 64de99bd, which must not be regenerated either. */
+    @Test
+    void theSecondReleasesFileIsReadWhole() throws IOException {
+        bootId("the-boot");
+        Files.copy(Path.of("src/test/resources/state/64de99bd.json"), path);
+        JsonNode before = new ObjectMapper().readTree(Files.readString(path));
+        StateFile next = StateFile.open(path, directory.resolve("proc"));
+        assertTrue(next.write(next.read().orElseThrow(), 0));
+        assertKeeps("the state file", before, new ObjectMapper().readTree(Files.readString(path)));
+    }
+
+    @Test
+    void damagedTerminationsCostNoOomCounts() throws IOException {
+        file.write(STATE, 0);
+        Files.writeString(
+                path, Files.readString(path).replace("\"records\":[]", "\"records\":[{\"cause\":\"LATER\"}]"));
+        try (CapturedLog log = new CapturedLog(StateFile.class)) {
+            assertEquals(Optional.of(STATE), file.read());
+            assertEquals(1, log.lines().size());
+        }
+    }
+
+    /** Unknown fields of later versions are allowed. */
+    private static void assertKeeps(String where, JsonNode before, JsonNode after) {
+        if (before.isContainer()) {
+            assertEquals(before.isArray() ? before.size() : 0, after.isArray() ? after.size() : 0, where);
+            before.properties()
+                    .forEach(field ->
+                            assertKeeps(where + " " + field.getKey(), field.getValue(), after.path(field.getKey())));
+            for (int i = 0; before.isArray() && i < before.size(); i++) {
+                assertKeeps(where + " " + i, before.path(i), after.path(i));
+            }
+        } else {
+            assertEquals(before, after, where);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"logPosition", "namespace", "unattributed"})
+    void aMissingOrNullFieldIsDamage(String field) throws IOException {
+        for (String replacement : List.of("\"other\":", "\"" + field + "\":null,\"other\":")) {
+            file.write(STATE, 0);
+            Files.writeString(path, Files.readString(path).replace("\"" + field + "\":", replacement));
+            assertEquals(Optional.empty(), file.read(), replacement);
+        }
+    }
+
+    @Test
+    void aStateThatIsCutAnywhereIsSetAside() throws IOException {
+        file.write(STATE, 0);
+        byte[] whole = Files.readAllBytes(path);
+        for (int length = 0; length < whole.length; length++) {
+            Files.write(path, Arrays.copyOf(whole, length));
+            assertEquals(Optional.empty(), file.read(), "cut at " + length);
+        }
+        Files.write(path, Arrays.copyOf(whole, whole.length / 2));
+        try (CapturedLog log = new CapturedLog(StateFile.class)) {
+            file.read();
+            assertEquals(
+                    List.of("Ignoring state file " + path
+                            + ": it is damaged, or not a state file of this agent. Renamed to " + path
+                            + ".aside. OOM counts start from zero."),
+                    log.lines());
+        }
+    }
+
+    @Test
+    void whatCannotBeWrittenIsCountedAndTriedAgain() throws IOException {
+        file.write(STATE, 0);
+        Path inTheWay = Files.createDirectories(directory.resolve("ooms.json.new/x"));
+        assertFalse(file.write(STATE, 0));
+        assertEquals(1, file.errors());
+        assertEquals(Optional.of(STATE), file.read());
+        Files.delete(inTheWay);
+        Files.delete(inTheWay.getParent());
+        assertTrue(file.write(STATE, 0));
+    }
+
+    @Test
+    void aPlaceThatIsNotThereStopsTheStart() {
+        IOException e = assertThrows(
+                IOException.class,
+                () -> StateFile.open(directory.resolve("nowhere/ooms.json"), directory.resolve("proc")));
+        assertTrue(e.toString().contains("directory " + directory.resolve("nowhere")), e.toString());
+        assertThrows(IOException.class, () -> StateFile.open(directory, directory.resolve("proc")));
+    }
+
+    @Test
+    void aHugeFileIsNotRead() throws IOException {
+        try (RandomAccessFile sparse = new RandomAccessFile(path.toFile(), "rw")) {
+            sparse.setLength(200_000_000);
+        }
+        try (CapturedLog log = new CapturedLog(StateFile.class)) {
+            assertEquals(Optional.empty(), file.read());
+            assertTrue(log.lines().get(0).contains("it has more than"), log.lines()::toString);
+        }
+    }
+}

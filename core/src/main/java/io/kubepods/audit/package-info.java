@@ -1,5 +1,0 @@
-/** The expected content of the kernel's files for a pod's spec, and findings about differences. */
-@NullMarked
-package io.kubepods.audit;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,353 @@
+package io.kubepods.ends.oom;
+
+import io.kubepods.ends.oom.log.OomKill;
+import io.kubepods.ends.oom.log.OomKill.Role;
+import io.kubepods.ends.oom.log.OomLogReader;
+import io.kubepods.ends.oom.log.TalosKill;
+import io.kubepods.linux.cgroup.CgroupName;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.linux.kernel.ErrorCounts;
+import io.kubepods.linux.kernel.KernelLog;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.model.FairShare;
+import io.kubepods.model.Gaps;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodSource;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last OOM incidents with their details. The kernel log's reports wait here until memory.events has counted the same kills.
+ */
+public final class OomHistory {
+    private static final int MAX_INCIDENTS = 100;
+    private static final FairShare<OomIncident> FAIR =
+            FairShare.byNamespace(OomIncident::namespace).thenBy(OomIncident::podUid);
+
+    /**
+     * A report that memory.events does not confirm within 15 ticks is dropped. It is from another node: all nodes of a kind cluster
+     * share one log. Kills may wait for 10 ticks until they are recorded.
+     */
+    private static final int TICKS_FOR_REPORT = 15;
+
+    /** The API names a container shortly after its start. An incident without a name is reported after 10 s at most. */
+    private static final long NAME_WAIT_NANOS = 10_000_000_000L;
+
+    /** The first tick must reach the end of the log, where the kills of the downtime are. This is enough for the largest logs in use. */
+    private static final int READS_IN_FIRST_TICK = 100;
+
+    private final LogClock clock;
+    private final LongSupplier wallMillis;
+    private final Consumer<OomIncident> listener;
+    private final EarlierKills earlierKills;
+    private long downtimeNanos;
+    private final Deque<Report> reports = new ArrayDeque<>();
+    private final List<OomIncident> incidents = new ArrayList<>();
+    private final Gaps gaps = new Gaps();
+    private final List<PodKill> talosKills = new ArrayList<>();
+    private final List<NewIncident> newIncidents = new ArrayList<>();
+
+    private @Nullable OomLogReader log;
+    private long logPosition = OomLogReader.FROM_THE_BEGINNING;
+    /** True if kills in the log are new. Without a saved position, the first pass finds {@link EarlierKills}. */
+    private boolean isLogNew;
+
+    private @Nullable Report lastReport;
+
+    /** {@link PodSource#generation} when the names were last looked up; {@link Value#ABSENT} if there is a new incident. */
+    private long namesGeneration;
+
+    private long tick;
+    private long now;
+    /** The wall-clock time at which the kills that are recorded now were read. */
+    private long readMillis;
+
+    /**
+     * What the kernel log says about one OOM in a pod.
+     *
+     * @param containerId "" if the victim was in no container of the pod
+     * @param kills the killed processes, as many as memory.events counts; the first is the one that the kernel chose
+     * @param nanos the monotonic time of the first kill
+     */
+    record Report(String podUid, String containerId, List<OomKill> kills, long tick, long nanos) {
+        OomKill victim() {
+            return kills.get(0);
+        }
+    }
+
+    private record PodKill(String podUid, long nanos) {}
+
+    /** @param until when it is reported without a name, in nanoseconds */
+    private record NewIncident(OomIncident incident, long until) {}
+
+    /**
+     * @param nanos {@link System#nanoTime()}
+     * @param listener gets each new incident at once, perhaps without names
+     */
+    public OomHistory(LongSupplier nanos, LongSupplier wallMillis, Consumer<OomIncident> listener) {
+        this.wallMillis = wallMillis;
+        this.listener = listener;
+        readMillis = wallMillis.getAsLong();
+        clock = new LogClock(nanos);
+        earlierKills = new EarlierKills(logged -> clock.toInstant(logged, wallMillis.getAsLong()));
+    }
+
+    /** Adds details from the kernel log to incidents from now on. */
+    public void watch(
+            KernelLog kernelLog,
+            IntFunction<@Nullable ContainerState> containerOfPid,
+            ErrorCounts readErrors,
+            ErrorCounts malformed) {
+        isLogNew = logPosition != OomLogReader.FROM_THE_BEGINNING;
+        log = new OomLogReader(kernelLog, logPosition, kill -> addReport(kill, containerOfPid), readErrors, malformed);
+        log.onTalosKill(this::add);
+    }
+
+    public boolean hasLog() {
+        return log != null;
+    }
+
+    private void add(TalosKill kill) {
+        boolean isNew = isLogNew && kill.sequence() > logPosition;
+        long nanos = isNew ? clock.align(kill.timestampUsec()) : clock.convert(kill.timestampUsec());
+        talosKills.add(0, new PodKill(kill.podUid(), nanos));
+        FairShare.byNamespace(PodKill::podUid).trim(talosKills, MAX_INCIDENTS);
+    }
+
+    /** True if the kernel log says that the OOM handler of Talos has killed this pod between the two times. */
+    public boolean hasTalosKilled(String podUid, Instant from, Instant to) {
+        return talosKills.stream()
+                .filter(kill -> kill.podUid.equals(podUid))
+                .map(kill -> clock.toInstant(kill.nanos, wallMillis.getAsLong()))
+                .anyMatch(time -> !time.isBefore(from) && !time.isAfter(to));
+    }
+
+    /** Reads new records of the kernel log. Call after memory.events was read: its kills are then in the log by the next tick. */
+    public void readLog(long nanos) {
+        if (log == null || readToEnd(log, nanos)) {
+            isLogNew = true;
+            clock.readUntil(nanos);
+        }
+    }
+
+    private boolean readToEnd(OomLogReader reader, long nanos) {
+        long before = reader.position();
+        boolean isAtEnd = false;
+        for (int reads = tick == 0 ? READS_IN_FIRST_TICK : 1; reads > 0 && !isAtEnd; reads--) {
+            isAtEnd = reader.read(nanos);
+        }
+        if (isLogNew && reader.position() > before) {
+            clock.align(reader.timestampUsec());
+        }
+        return isAtEnd;
+    }
+
+    /** Returns the number of log records that were overwritten before they were read; {@link Value#ABSENT} without a log. */
+    public long lostLogRecords() {
+        return log == null ? Value.ABSENT : log.lost();
+    }
+
+    /** Returns the last log record that the next agent can skip. It needs the reports that still wait here. */
+    long logPosition() {
+        if (!reports.isEmpty()) {
+            return reports.getFirst().victim().sequence() - 1;
+        }
+        // Without the log, this agent counts kills whose reports the next one must not take for new ones.
+        return log == null ? OomLogReader.FROM_THE_BEGINNING : log.position();
+    }
+
+    OomState.Clock saveClock() {
+        return reports.isEmpty() ? clock.save() : clock.saveAsOf(reports.getFirst().nanos);
+    }
+
+    /** The time between the saved state and this agent's start; {@link Long#MAX_VALUE} if the state does not say. */
+    long downtimeNanos() {
+        return downtimeNanos;
+    }
+
+    /** Adds a kill to the last report if it is of the same OOM: the lines of a group kill may come in two reads. */
+    private void addReport(OomKill kill, IntFunction<@Nullable ContainerState> containerOfPid) {
+        Report last = lastReport;
+        if (last != null && last.victim().report() == kill.report() && kill.role() != Role.VICTIM) {
+            last.kills.add(kill);
+            return;
+        }
+        // The pid of an old kill may belong to another process by now.
+        lastReport = isRecorded(kill) ? null : report(kill, isLogNew ? containerOfPid : pid -> null);
+        if (lastReport != null && isLogNew) {
+            reports.add(lastReport);
+        } else if (lastReport != null) {
+            earlierKills.add(lastReport);
+        }
+    }
+
+    public EarlierKills earlierKills() {
+        return earlierKills;
+    }
+
+    /** True if the previous agent has recorded this OOM while an earlier report was waiting. */
+    private boolean isRecorded(OomKill kill) {
+        return incidents.stream()
+                .anyMatch(each -> each.victim() != null && each.victim().report() == kill.report());
+    }
+
+    private @Nullable Report report(OomKill kill, IntFunction<@Nullable ContainerState> containerOfPid) {
+        String path = kill.taskMemcg();
+        ContainerState container = path == null ? containerOfPid.apply(kill.pid()) : null;
+        CgroupName owner = container == null
+                ? CgroupName.ownerOf(Objects.requireNonNullElse(path, ""))
+                : container.cgroup().name();
+        String uid = owner.podUid();
+        String id = Objects.requireNonNullElse(owner.containerId(), "");
+        if (uid == null) {
+            return null;
+        }
+        long nanos = isLogNew ? clock.align(kill.timestampUsec()) : kill.timestampUsec() * 1_000;
+        return new Report(uid, id, new ArrayList<>(List.of(kill)), tick, nanos);
+    }
+
+    /** Returns the reports that were not taken yet, the oldest first. */
+    List<Report> reports() {
+        return List.copyOf(reports);
+    }
+
+    List<Report> reports(String podUid) {
+        return reports.stream().filter(report -> report.podUid.equals(podUid)).toList();
+    }
+
+    /**
+     * Removes and returns the oldest report of an OOM in the container; null if there is none.
+     *
+     * @param containerId "" for an OOM that belongs to the whole pod
+     */
+    @Nullable
+    Report takeReport(String podUid, String containerId) {
+        for (Report report : reports(podUid)) {
+            if (containerId.isEmpty() || report.containerId.equals(containerId)) {
+                reports.remove(report);
+                return report;
+            }
+        }
+        return null;
+    }
+
+    /** Says whose incidents were dropped because there were too many. */
+    public Gaps gaps() {
+        return gaps;
+    }
+
+    /** Returns at most 100 incidents, the newest first. */
+    public List<OomIncident> incidents() {
+        return new ArrayList<>(incidents);
+    }
+
+    /**
+     * Returns incidents that were not returned before, the oldest first.
+     *
+     * @param all true to include those that may still get a name
+     */
+    public List<OomIncident> drainNewIncidents(boolean all) {
+        if (newIncidents.isEmpty()) {
+            return List.of();
+        }
+        Predicate<NewIncident> isDue = each -> all || each.incident.hasName() || now - each.until >= 0;
+        List<OomIncident> drained =
+                newIncidents.stream().filter(isDue).map(NewIncident::incident).toList();
+        newIncidents.removeIf(isDue);
+        return drained;
+    }
+
+    /** Adds names that the API did not know yet when the OOM happened. Returns true if there were any. */
+    boolean updateNames(PodSource source) {
+        long latest = source.generation();
+        if (latest == namesGeneration) {
+            return false;
+        }
+        namesGeneration = latest;
+        boolean hasChanged = false;
+        for (int i = 0; i < incidents.size(); i++) {
+            OomIncident before = incidents.get(i);
+            if (!before.hasName()) {
+                incidents.set(i, named(before, source));
+                hasChanged |= !incidents.get(i).equals(before);
+            }
+        }
+        newIncidents.replaceAll(each -> new NewIncident(named(each.incident, source), each.until));
+        return hasChanged;
+    }
+
+    private static OomIncident named(OomIncident incident, PodSource source) {
+        Pod pod = incident.hasName() ? null : source.find(incident.podUid());
+        return pod == null ? incident : incident.named(pod);
+    }
+
+    void endTick(long nanos) {
+        tick++;
+        now = nanos;
+        readMillis = wallMillis.getAsLong();
+        while (!reports.isEmpty() && tick - reports.getFirst().tick > TICKS_FOR_REPORT) {
+            reports.removeFirst();
+        }
+    }
+
+    /** @param kills {@link Value#ABSENT} if several OOM events were read together */
+    OomIncident add(CgroupOomCounters container, OomLimit limit, long kills, @Nullable Report report) {
+        PodOoms pod = container.pod;
+        OomIncident incident = new OomIncident(
+                report == null
+                        ? Instant.ofEpochMilli(readMillis)
+                        : clock.toInstant(report.nanos, wallMillis.getAsLong()),
+                pod == null ? "" : pod.namespace,
+                pod == null ? "" : pod.name,
+                pod == null ? "" : pod.uid,
+                container.name(),
+                container.containerId(),
+                limit.cause(),
+                kills,
+                limit.bytes(),
+                limit.source(),
+                limit.unattributedBytes(),
+                report == null ? null : report.victim(),
+                null);
+        keep(incident);
+        newIncidents.add(new NewIncident(incident, now + NAME_WAIT_NANOS));
+        listener.accept(incident);
+        return incident;
+    }
+
+    private void keep(OomIncident incident) {
+        int at = 0; // the kills of a downtime are recorded in the order of their cgroups
+        while (at < incidents.size() && isLaterInLog(incidents.get(at).victim(), incident.victim())) {
+            at++;
+        }
+        incidents.add(at, incident);
+        FAIR.trim(incidents, MAX_INCIDENTS).forEach(old -> gaps.add(old.namespace(), old.pod(), old.time()));
+        namesGeneration = Value.ABSENT;
+    }
+
+    private static boolean isLaterInLog(@Nullable OomKill kill, @Nullable OomKill other) {
+        return kill != null && other != null && kill.sequence() > other.sequence();
+    }
+
+    /** Restores the incidents, which are not new again, and the position in the kernel log. Call before {@link #watch}. */
+    void restore(OomState state, long nanos) {
+        gaps.restore(state.gaps());
+        for (int i = state.incidents().size() - 1; i >= 0; i--) {
+            keep(state.incidents().get(i));
+        }
+        logPosition = state.logPosition();
+        if (state.clock() != null) {
+            clock.restore(state.clock());
+        }
+        downtimeNanos = state.clock() == null ? Long.MAX_VALUE : clock.sinceRead(nanos);
+    }
+}

@@ -1,0 +1,194 @@
+package io.kubepods.ends.oom;
+
+import io.kubepods.model.Gap;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The saved state with which a restarted agent continues to count: how much of each cgroup's memory.events is recorded, and all
+ * counts. The values of memory.events are the kernel's.
+ *
+ * @param bootId from {@code /proc/sys/kernel/random/boot_id}. After a reboot all cgroups are new, and the state is useless.
+ * @param logPosition the last processed record of the kernel log
+ * @param slices counts by path
+ * @param incidents the last incidents, the newest first
+ * @param clock null in the state of a version that did not save it, like partlyRead and gaps
+ * @param partlyRead the ids of pods with containers that were left out, and have no account
+ * @param gaps whose incidents were dropped
+ * @param quiet the pods and containers whose counters are all zero; null if they are among the accounts
+ * @param lackingContainers the ids of pods in which a container of another name may start without a new save
+ */
+public record OomState(
+        String bootId,
+        long logPosition,
+        List<Account> accounts,
+        List<Pod> pods,
+        Map<String, Counts> slices,
+        List<OomIncident> incidents,
+        @Nullable Clock clock,
+        @Nullable List<Long> partlyRead,
+        @Nullable List<Gap> gaps,
+        @Nullable List<Quiet> quiet,
+        @Nullable List<Long> lackingContainers) {
+    public OomState {
+        accounts = List.copyOf(accounts);
+        pods = List.copyOf(pods);
+        slices = Map.copyOf(slices);
+        incidents = List.copyOf(incidents);
+        if (pods.stream().map(Pod::uid).distinct().count() < pods.size()) {
+            throw new IllegalArgumentException("duplicate pod uid");
+        }
+    }
+
+    List<Account> allAccounts() {
+        return quiet == null
+                ? accounts
+                : Stream.concat(accounts.stream(), quiet.stream().map(Quiet::toAccount))
+                        .toList();
+    }
+
+    private static void notNegative(long... numbers) {
+        for (long number : numbers) {
+            if (number < 0) {
+                throw new IllegalArgumentException("negative count " + number);
+            }
+        }
+    }
+
+    /**
+     * The counters of one cgroup.
+     *
+     * @param id the cgroup id, unique until the next boot
+     * @param parent the id of the pod or slice above; 0 if there is none
+     * @param podUid "" for a slice
+     * @param containerId "" for a pod or a slice
+     * @param name the container's name; "" if it had none
+     * @param kills the part of the kernel's counter that is recorded, like groupKills, ooms and localOoms
+     * @param goneKills what removed children had counted, like goneGroupKills and goneOoms
+     * @param counts the counts of a container without a name
+     */
+    public record Account(
+            long id,
+            long parent,
+            String podUid,
+            String containerId,
+            String name,
+            long kills,
+            long groupKills,
+            long ooms,
+            long localOoms,
+            long goneKills,
+            long goneGroupKills,
+            long goneOoms,
+            Counts counts) {
+        public Account {
+            notNegative(id, parent, kills, groupKills, ooms, localOoms);
+        }
+
+        static Account of(CgroupOomCounters cgroup) {
+            // A pod's own kills are those that its containers do not explain, so that all of its count is recorded.
+            boolean isPod = cgroup.pod != null && cgroup.isParent();
+            return new Account(
+                    cgroup.cgroup.id(),
+                    cgroup.parent == null ? 0 : cgroup.parent.cgroup.id(),
+                    cgroup.pod == null ? "" : cgroup.pod.uid,
+                    cgroup.containerId(),
+                    Objects.requireNonNullElse(cgroup.named, ""),
+                    isPod ? cgroup.kills.now : Math.max(0, cgroup.kills.recorded),
+                    cgroup.isParent() ? cgroup.groupKills.now : Math.max(0, cgroup.groupKills.recorded),
+                    Math.max(0, cgroup.ooms.beforeRecentTicks()),
+                    Math.max(0, cgroup.localOoms.beforeRecentTicks()),
+                    cgroup.kills.removed,
+                    cgroup.groupKills.removed,
+                    cgroup.ooms.removed,
+                    cgroup.isParent() || cgroup.named != null ? Counts.NONE : cgroup.counts.save());
+        }
+
+        boolean isZero() {
+            return equals(Quiet.of(this).toAccount());
+        }
+
+        /** Continues these counts. The opposite of {@link #of}. */
+        void restore(CgroupOomCounters cgroup) {
+            cgroup.hasStarted = true;
+            cgroup.kills.startAt(kills, goneKills);
+            cgroup.groupKills.startAt(groupKills, goneGroupKills);
+            cgroup.ooms.startAt(ooms, goneOoms);
+            cgroup.localOoms.startAt(localOoms, 0);
+            if (!cgroup.isParent()) {
+                cgroup.counts.restore(counts);
+                cgroup.named = name.isEmpty() ? null : name;
+            }
+        }
+    }
+
+    /** An {@link Account} without its zeros. It names a cgroup that is killed and removed while the agent is down. */
+    public record Quiet(long id, long parent, String podUid, String containerId, String name) {
+        public Quiet {
+            notNegative(id, parent);
+        }
+
+        static Quiet of(Account account) {
+            return new Quiet(account.id, account.parent, account.podUid, account.containerId, account.name);
+        }
+
+        Account toAccount() {
+            return new Account(id, parent, podUid, containerId, name, 0, 0, 0, 0, 0, 0, 0, Counts.NONE);
+        }
+    }
+
+    /**
+     * @param readAtNanos CLOCK_MONOTONIC when the log was read up to {@link #logPosition}
+     * @param logOffsetNanos CLOCK_MONOTONIC minus the clock of the kernel log
+     */
+    public record Clock(long readAtNanos, long logOffsetNanos) {}
+
+    /** Identifies a cgroup. The id is unique on cgroup2; other file systems, as in tests, reuse inodes. */
+    record Identity(long id, String podUid, String containerId) {}
+
+    /**
+     * The counts of one pod.
+     *
+     * @param unattributed counts that cannot be assigned to a container
+     * @param containers counts by container name
+     * @param nameless counts by container id, of containers that may still get a name
+     */
+    public record Pod(
+            String uid,
+            String namespace,
+            String name,
+            Counts unattributed,
+            Map<String, Counts> containers,
+            Map<String, Counts> nameless) {
+        public Pod {
+            containers = Map.copyOf(containers);
+            nameless = Map.copyOf(nameless);
+        }
+    }
+
+    /** One instance of a container, by its id and image. */
+    public record Instance(String id, String image) {}
+
+    /**
+     * @param incidents OOM events by the cause's label, without zeros
+     * @param first see {@link OomTotals.Counts#first}
+     * @param last the time of the last OOM event by the cause's label; null if there is none
+     */
+    public record Counts(
+            long kills,
+            Map<String, Long> incidents,
+            @Nullable Instance first,
+            @Nullable Map<String, Instant> last) {
+        public static final Counts NONE = new Counts(0, Map.of(), null, null);
+
+        public Counts {
+            incidents = Map.copyOf(incidents);
+            notNegative(kills);
+            incidents.values().forEach(OomState::notNegative);
+        }
+    }
+}

@@ -1,0 +1,364 @@
+package io.kubepods.ends.oom;
+
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.SliceState;
+import io.kubepods.model.kubelet.PodSource;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * OOM kills and OOM events by container name, pod and slice. The counts outlive their cgroups. {@link #containers}, {@link
+ * #pods} and {@link #slices} are the series to export.
+ */
+public final class OomTotals {
+    /** Counts of a deleted pod or slice are kept for 5 minutes: for the last scrapes, and for a successor of the same name. */
+    private static final long KEPT_NANOS = 300_000_000_000L;
+
+    private final List<PodOoms> allPods = new ArrayList<>();
+    private final Map<String, PodOoms> podsByUid = new HashMap<>();
+
+    private final Map<String, Counts> slicesByPath = new HashMap<>();
+    private final Map<String, Long> sliceRemovedAt = new HashMap<>();
+
+    private List<OomSeries> all = List.of();
+    private List<OomSeries> containers = List.of();
+    private List<OomSeries> pods = List.of();
+    private List<Slice> slices = List.of();
+
+    /** @param label kubepods, burstable or besteffort; the path for a slice of another kubepods tree */
+    public record Slice(String label, Counts counts) {}
+
+    /** The counts of one container, pod or slice. They never fall. */
+    public static final class Counts {
+        private static final OomCause[] CAUSES = OomCause.values();
+
+        private final long[] incidents = new long[CAUSES.length];
+
+        private record Event(Instant time, long limitBytes) {}
+
+        /** The last OOM event of each cause; null before the first, because most containers never have one. */
+        private @Nullable Map<OomCause, Event> last;
+
+        private long kills;
+        private boolean known;
+        private OomState.@Nullable Instance first;
+
+        /** The saved events of causes that only a later version knows, by label. They count as unknown, and are saved as they were. */
+        private Map<String, Long> laterIncidents = Map.of();
+
+        private Map<String, Instant> laterTimes = Map.of();
+
+        /** The first instance of the container that was exported with these counts; null if there was none. */
+        public OomState.@Nullable Instance first() {
+            return first;
+        }
+
+        public void setFirst(OomState.Instance instance) {
+            first = instance;
+        }
+
+        /**
+         * Processes killed, as the kernel counts them: it counts the victim of a group kill twice. {@link Value#ABSENT} if
+         * memory.events has not been read yet, or the memory controller is off.
+         */
+        public long kills() {
+            return known ? kills : Value.ABSENT;
+        }
+
+        /** OOM events, each of which may have killed several processes; {@link Value#ABSENT} as for {@link #kills}. */
+        public long incidents(OomCause cause) {
+            return known ? incidents[cause.ordinal()] : Value.ABSENT;
+        }
+
+        /** The OOM events of all causes; {@link Value#ABSENT} as for {@link #kills}. */
+        public long incidents() {
+            long sum = 0;
+            for (long count : incidents) {
+                sum += count;
+            }
+            return known ? sum : Value.ABSENT;
+        }
+
+        /** The time of the last OOM event; null if there was none, or if its time is not known. */
+        public @Nullable Instant last(OomCause cause) {
+            Event event = last == null ? null : last.get(cause);
+            return event == null ? null : event.time;
+        }
+
+        /** The limit that the last OOM event hit; {@link Value#ABSENT} if it is not known. */
+        public long lastLimitBytes(OomCause cause) {
+            Event event = last == null ? null : last.get(cause);
+            return event == null ? Value.ABSENT : event.limitBytes;
+        }
+
+        /** @param time null if it is not known */
+        void addIncident(OomLimit limit, @Nullable Instant time) {
+            addIncidents(limit.cause(), 1);
+            if (time != null) {
+                addEvent(limit.cause(), new Event(time, limit.bytes()));
+            }
+        }
+
+        private void addEvent(OomCause cause, Event event) {
+            if (last == null) {
+                last = new EnumMap<>(OomCause.class);
+            }
+            last.merge(cause, event, (one, other) -> one.time.isAfter(other.time) ? one : other);
+        }
+
+        /** Exports the counts from now on, even if they are 0. */
+        void setKnown() {
+            known = true;
+        }
+
+        boolean isZero() {
+            return kills == 0 && incidents() <= 0;
+        }
+
+        void addKills(long count) {
+            known = true;
+            kills += count;
+        }
+
+        private void addIncidents(OomCause cause, long count) {
+            known = true;
+            incidents[cause.ordinal()] += count;
+        }
+
+        void add(Counts other) {
+            known |= other.known;
+            first = first == null ? other.first : first;
+            kills += other.kills;
+            if (other.last != null) {
+                other.last.forEach(this::addEvent);
+            }
+            for (int i = 0; i < incidents.length; i++) {
+                incidents[i] += other.incidents[i];
+            }
+            other.laterIncidents.forEach((label, count) -> keepLater(label, count, other.laterTimes.get(label)));
+        }
+
+        private void keepLater(String label, long count, @Nullable Instant time) {
+            laterIncidents = new HashMap<>(laterIncidents);
+            laterIncidents.merge(label, count, Long::sum);
+            if (time != null) {
+                laterTimes = new HashMap<>(laterTimes);
+                laterTimes.put(label, time);
+            }
+        }
+
+        OomState.Counts save() {
+            Map<String, Long> nonZero = new HashMap<>(laterIncidents);
+            Map<String, Instant> times = new HashMap<>(laterTimes);
+            long later = nonZero.values().stream().mapToLong(Long::longValue).sum();
+            for (OomCause cause : CAUSES) {
+                long count = incidents[cause.ordinal()] - (cause == OomCause.UNKNOWN ? later : 0);
+                Instant time = last(cause);
+                if (count != 0) {
+                    nonZero.put(cause.label(), count);
+                }
+                if (count != 0 && time != null) {
+                    times.put(cause.label(), time);
+                }
+            }
+            return new OomState.Counts(kills, nonZero, first, times.isEmpty() ? null : times);
+        }
+
+        /** Adds saved counts. */
+        void restore(OomState.Counts saved) {
+            if (saved.kills() != 0 || !saved.incidents().isEmpty()) {
+                addKills(saved.kills());
+            }
+            Map<String, Instant> times = Objects.requireNonNullElse(saved.last(), Map.of());
+            saved.incidents().forEach((label, count) -> {
+                OomCause cause = OomCause.ofLabel(label);
+                addIncidents(cause, count);
+                if (!cause.label().equals(label)) {
+                    keepLater(label, count, times.get(label));
+                }
+            });
+            times.forEach((label, time) -> addEvent(OomCause.ofLabel(label), new Event(time, Value.ABSENT)));
+            first = saved.first();
+        }
+    }
+
+    /** Series of containers that exist or have a name. Those of deleted pods stay for 5 minutes. */
+    public List<OomSeries> containers() {
+        return containers;
+    }
+
+    /** The series of {@link #containers} and {@link #pods}. */
+    public List<OomSeries> all() {
+        return all;
+    }
+
+    /** One series for each pod, with the kills that cannot be assigned to a container. */
+    public List<OomSeries> pods() {
+        return pods;
+    }
+
+    public List<Slice> slices() {
+        return slices;
+    }
+
+    /** Updates which counts are exported under which name. The lists stay the same objects as long as the names do. */
+    void updateSeries(List<SliceState> shownSlices, List<CgroupOomCounters> containerCounters) {
+        Set<OomSeries> series = new LinkedHashSet<>(); // pods of the same name have the same series
+        for (PodOoms pod : allPods) {
+            series.add(new OomSeries(pod.namespace, pod.name, "", pod.unattributed));
+            pod.byName.forEach((name, counts) -> series.add(new OomSeries(pod.namespace, pod.name, name, counts)));
+        }
+        for (CgroupOomCounters counters : containerCounters) {
+            ContainerState container = counters.container;
+            PodOoms pod = counters.pod;
+            if (container == null || pod == null || counters.isRemoved || counters.named != null) {
+                continue;
+            }
+            if (!container.isNamed() && !container.isSandbox() && !container.isStarting()) {
+                series.add(new OomSeries(pod.namespace, pod.name, container.name(), counters.counts));
+            }
+        }
+        List<OomSeries> newSeries = List.copyOf(series);
+        if (!all.equals(newSeries)) {
+            all = newSeries;
+            containers =
+                    all.stream().filter(each -> !each.container().isEmpty()).toList();
+            pods = all.stream().filter(each -> each.container().isEmpty()).toList();
+        }
+        List<Slice> newSlices = shownSlices.stream()
+                .map(slice -> new Slice(slice.label(), slice(slice.cgroup().path())))
+                .toList();
+        if (!slices.equals(newSlices)) {
+            slices = newSlices;
+        }
+    }
+
+    /** Returns the counts of a pod, new ones if there are none. */
+    private PodOoms pod(String uid) {
+        PodOoms pod = podsByUid.get(uid);
+        if (pod == null) {
+            pod = new PodOoms(uid);
+            podsByUid.put(uid, pod);
+            allPods.add(pod);
+        }
+        return pod;
+    }
+
+    int podCount() {
+        return allPods.size();
+    }
+
+    private Counts slice(String path) {
+        return slicesByPath.computeIfAbsent(path, slice -> new Counts());
+    }
+
+    /** Call for each cgroup of a pod and of its containers that was created. */
+    PodOoms cgroupAdded(String uid) {
+        PodOoms pod = pod(uid);
+        pod.cgroups++;
+        return pod;
+    }
+
+    /** Returns the counts of a slice. One that is created again soon continues its counts. */
+    Counts sliceAdded(String path) {
+        sliceRemovedAt.remove(path);
+        return slice(path);
+    }
+
+    void sliceRemoved(String path, long now) {
+        sliceRemovedAt.put(path, now);
+    }
+
+    void updateName(String uid, PodSource source) {
+        PodOoms pod = podsByUid.get(uid);
+        if (pod != null) {
+            pod.updateName(source, allPods);
+        }
+    }
+
+    void updateNamesOfDeleted(PodSource source) {
+        for (PodOoms pod : allPods) {
+            if (pod.cgroups == 0) {
+                pod.updateName(source, allPods);
+            }
+        }
+    }
+
+    /**
+     * Assigns waiting counts to containers that have a name now. Forgets deleted pods and slices after 5 minutes, and pods without OOMs at
+     * once. Returns true if a count has moved or was forgotten.
+     */
+    boolean endTick(PodSource source, long now) {
+        boolean changed = false;
+        for (int i = allPods.size() - 1; i >= 0; i--) {
+            PodOoms pod = allPods.get(i);
+            changed |= pod.assignNameless(source, now);
+            if (pod.cgroups == 0 && (now - pod.deletedAt >= KEPT_NANOS || pod.isZero())) {
+                podsByUid.remove(allPods.remove(i).uid);
+                changed |= !pod.isZero();
+            }
+        }
+        changed |= !sliceRemovedAt.isEmpty() && forgetSlices(now);
+        return changed;
+    }
+
+    private boolean forgetSlices(long now) {
+        return sliceRemovedAt.entrySet().removeIf(removed -> {
+            boolean isOver = now - removed.getValue() >= KEPT_NANOS;
+            if (isOver) {
+                slicesByPath.remove(removed.getKey());
+            }
+            return isOver;
+        });
+    }
+
+    List<OomState.Pod> savePods() {
+        Set<Counts> saved = new HashSet<>();
+        return allPods.stream()
+                .map(pod -> pod.save(saved.add(pod.unattributed)))
+                .toList();
+    }
+
+    Map<String, OomState.Counts> saveSlices() {
+        Map<String, OomState.Counts> saved = new HashMap<>();
+        slicesByPath.forEach((path, counts) -> saved.put(path, counts.save()));
+        return saved;
+    }
+
+    /** Restores all counts. Pods and slices whose cgroups do not appear were deleted while the agent was down. */
+    void restore(OomState state, long now) {
+        for (OomState.Pod saved : state.pods()) {
+            PodOoms pod = pod(saved.uid());
+            pod.restore(saved, now, allPods);
+            pod.deletedAt = now;
+        }
+        state.slices().forEach((path, counts) -> {
+            slice(path).restore(counts);
+            sliceRemoved(path, now);
+        });
+        state.incidents().forEach(incident -> restoreEvent(incident, state.clock() != null));
+    }
+
+    /** Limits are saved only in the incidents. In earlier versions, so are the times. */
+    private void restoreEvent(OomIncident incident, boolean hasTimes) {
+        for (PodOoms pod : allPods) {
+            Counts counts = pod.byName.getOrDefault(incident.container(), pod.unattributed);
+            boolean isCounted = hasTimes
+                    ? incident.time().equals(counts.last(incident.cause()))
+                    : counts.incidents(incident.cause()) > 0;
+            if (pod.uid.equals(incident.podUid()) && isCounted) {
+                counts.addEvent(incident.cause(), new Counts.Event(incident.time(), incident.limitBytes()));
+            }
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.kubepods.ends.oom;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupName;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.cgroup.MemoryStat;
+import io.kubepods.linux.cgroup.Value;
+import java.util.List;
+
+/**
+ * Memory of a pod that belongs to none of its containers: files in memory volumes that a deleted container has written. They stay charged to
+ * the deleted cgroup, and the pod's {@code shmem} in memory.stat still includes them.
+ *
+ * <p>An object remembers how much it was when one pod last reached its limit.
+ */
+public final class UnattributedMemory {
+    /** A smaller part of the pod's limit does not change whose limit is hit. The kernel's own data takes a few MiB. */
+    private static final int PARTS_OF_LIMIT = 8;
+
+    private static final CgroupFile[] USAGE = {CgroupFile.MEMORY_STAT};
+
+    /** When the pod's newest container was created. */
+    private long atStart = Value.ABSENT;
+
+    /** When the pod last reached its limit; {@link Value#ABSENT} if unknown, or if it has not. */
+    long atOom = Value.ABSENT;
+
+    /** Returns the bytes by the files that were read last; {@link Value#ABSENT} if memory.stat of the pod or a container is not known. */
+    public static long of(Cgroup pod) {
+        long left = files(pod);
+        List<Cgroup> children = pod.children();
+        for (int i = 0; i < children.size() && left != Value.ABSENT; i++) {
+            Cgroup child = children.get(i);
+            if (child.role() == CgroupName.Role.CONTAINER) {
+                long own = files(child);
+                left = own == Value.ABSENT ? Value.ABSENT : Math.max(0, left - own); // read at different moments
+            }
+        }
+        return left;
+    }
+
+    /** Page cache of deleted containers stays charged too, but is reclaimed before an OOM. */
+    private static long files(Cgroup cgroup) {
+        return cgroup.sample().memoryStat(MemoryStat.SHMEM);
+    }
+
+    /** Returns true if the pod reaches its limit clearly before its containers use as much. */
+    public static boolean isLarge(long bytes, long podLimit) {
+        return Value.isNumber(bytes) && Value.isNumber(podLimit) && bytes >= podLimit / PARTS_OF_LIMIT;
+    }
+
+    /**
+     * Reads the memory if a container was created or the pod's limit was hit. After a kill, the files of the killed container belong to no
+     * container either, and files may have been deleted since the container was created. The smaller value is therefore the one at the time
+     * of the OOM.
+     */
+    void update(CgroupOomCounters pod, CgroupReader reader, long now) {
+        boolean hasNewContainer = false;
+        for (int i = 0; i < pod.children.size(); i++) {
+            hasNewContainer |= pod.children.get(i).age == 1;
+        }
+        boolean isLimitHit = pod.localOoms.isRising();
+        if (!hasNewContainer && !isLimitHit) {
+            return;
+        }
+        reader.read(pod.cgroup, USAGE, now);
+        for (CgroupOomCounters child : pod.children) {
+            if (!child.isRemoved) {
+                reader.read(child.cgroup, USAGE, now);
+            }
+        }
+        long current = of(pod.cgroup);
+        if (isLimitHit) {
+            atOom = Math.min(atStart, current);
+        }
+        if (hasNewContainer) {
+            atStart = current;
+        }
+    }
+}

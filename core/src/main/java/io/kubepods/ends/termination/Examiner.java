@@ -1,0 +1,278 @@
+package io.kubepods.ends.termination;
+
+import io.kubepods.ends.oom.OomHistory;
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.model.kubelet.ContainerExit;
+import io.kubepods.model.kubelet.Lifecycle;
+import io.kubepods.model.kubelet.Pod;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Decides when enough is known about an end, and makes its record. */
+final class Examiner {
+    /** The OOM ledger takes up to ten ticks to record a kill. */
+    static final int TICKS_FOR_OOM = 12;
+
+    /** The kubelet may report the end of a container before the eviction that caused it. */
+    private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** Nothing more will become known about an end of this age. */
+    private static final Duration SETTLED = Duration.ofMinutes(2);
+
+    private final Observations observations;
+    private final Killers killers;
+    private final TerminationLog log;
+    private final WallClock clock;
+    private final Records records;
+
+    interface Records {
+        /** @param isNews false if it replaces a record */
+        void add(Termination.Builder end, boolean isNews);
+    }
+
+    /** @param pod the version that shows the exit */
+    record Exit(ScannedPod known, Pod pod, String id, Pod.Container container, ContainerExit status) {
+        /** False for the many normal ends of Jobs and rollouts. */
+        boolean mayNeedRecord() {
+            return !pod.lifecycle().isDeleted() && Causes.of(pod, container.name(), status, Instant.MAX) != null;
+        }
+    }
+
+    Examiner(Observations observations, Killers killers, TerminationLog log, WallClock clock, Records records) {
+        this.observations = observations;
+        this.killers = killers;
+        this.log = log;
+        this.clock = clock;
+        this.records = records;
+    }
+
+    void record(OomIncident oom) {
+        String uid = oom.podUid();
+        if (log.ofPod(uid).anyMatch(each -> each.isCausedBy(oom))) {
+            return;
+        }
+        List<EndedContainer> killed = oom.container().isEmpty()
+                ? List.of()
+                : List.of(observations
+                        .ended(uid, oom.containerId(), oom.container(), null, oom.time(), false)
+                        .build());
+        records.add(
+                Termination.builder(oom.time(), TerminationCause.OOM)
+                        .pod(oom.namespace(), oom.pod(), uid)
+                        .containers(killed)
+                        .oom(oom)
+                        .shortage(shortage(oom))
+                        .history(observations.timelines(uid, killed, oom.time())),
+                true);
+    }
+
+    /** Includes the values that were read because of the incident. */
+    private @Nullable Shortage shortage(OomIncident oom) {
+        return oom.cause().isOfNode()
+                ? observations.shortage(oom.podUid(), oom.time().plusSeconds(2), null)
+                : null;
+    }
+
+    /** Returns false to be called again in the next tick. */
+    boolean examine(Exit exit, Notice notice, OomHistory ooms, long tick) {
+        ContainerExit status = exit.status;
+        Instant time = observations
+                .endOf(exit.id, exit.container)
+                .or(() -> exit.known.endOf(exit.id))
+                .orElse(TerminationLog.UNKNOWN_TIME);
+        boolean hasWaited = clock.nowNanos() - notice.firstNanos >= SETTLE_NANOS
+                && (!OomKills.mayBeOom(status) || tick - notice.firstTick >= TICKS_FOR_OOM);
+        boolean isSettled = hasWaited
+                || clock.isOlder(time, SETTLED)
+                || (notice.isLastChance && exit.pod.lifecycle().isDeleted());
+        if (!isSettled && status.code() == 0) {
+            return false;
+        }
+        OomKills kills = new OomKills(ooms, exit.pod, exit.id, exit.container.name(), status, time);
+        Optional<OomIncident> incident = kills.lastIncident(id -> isKnown(exit, id));
+        boolean wasWatched = clock.wasRunning(time);
+        OomIncident oom = incident.orElseGet(
+                () -> isSettled ? kills.beforeFirstStart(wasWatched) : kills.provenBeforeFirstStart());
+        boolean isOom =
+                Causes.isOom(status, oom == null ? null : clock.age(oom.time()).minus(clock.age(time)));
+        if (!isSettled && !(isOom && oom != null)) {
+            return false;
+        }
+        if (notice.isForgotten(time)) {
+            return true;
+        }
+        if (isOom) {
+            recordKill(exit, time, oom, incident.isEmpty() && oom != null);
+        } else {
+            recordExit(exit, time, oom, wasWatched ? 0 : kills.countedBeforeFirstStart(), ooms);
+        }
+        return true;
+    }
+
+    private boolean isKnown(Exit exit, String id) {
+        return exit.pod.containers().containsKey(id)
+                || exit.known.notices.containsKey(id)
+                || log.hasEnded(exit.pod.uid(), id);
+    }
+
+    /** An OOM incident already has a record, which now gets the exit code. */
+    private void recordKill(Exit exit, Instant finishedAt, @Nullable OomIncident oom, boolean predatesAgent) {
+        Pod pod = exit.pod;
+        Optional<OomIncident> kill = Optional.ofNullable(oom);
+        Optional<Termination> earlier = kill.flatMap(incident -> log.ofPod(pod.uid())
+                .filter(each ->
+                        each.isCausedBy(incident) && TerminationCount.keys(each).isEmpty())
+                .findFirst());
+        // Without the kernel log, a kill during a restart of the agent has the time at which it was read.
+        Instant time = kill.map(OomIncident::time)
+                .filter(finishedAt.plus(StoppedPod.INEXACT)::isAfter)
+                .orElse(finishedAt);
+        List<EndedContainer> ended = List.of(
+                ended(exit, time).earlierOomKills(predatesAgent ? 1L : null).build());
+        Termination.Builder end = of(pod, time, TerminationCause.OOM)
+                .containers(ended)
+                .oom(oom)
+                .shortage(earlier.map(Termination::shortage)
+                        .or(() -> kill.map(this::shortage))
+                        .orElse(null))
+                .history(earlier.map(Termination::history)
+                        .filter(kept -> !kept.isEmpty())
+                        .orElseGet(() -> observations.timelines(pod.uid(), ended, time)));
+        earlier.ifPresent(log::remove);
+        records.add(end, earlier.isEmpty());
+    }
+
+    /** @param survived the last OOM kill in this instance */
+    private void recordExit(
+            Exit exit, Instant time, @Nullable OomIncident survived, long earlierKills, OomHistory ooms) {
+        ScannedPod known = exit.known;
+        String name = exit.container.name();
+        if (wasStopped(known.last(), exit.container)) {
+            return;
+        }
+        if (exit.pod.lifecycle().isDeleted() && !known.isBeforeDeletion(time)) {
+            Long grace = known.exceededGrace(name, exit.status, time);
+            if (grace != null) {
+                record(
+                        exit.pod,
+                        time,
+                        TerminationCause.KILLED,
+                        ended(exit, time).gracePeriodSeconds(grace).build(),
+                        survived);
+            }
+            return;
+        }
+        TerminationCause cause = Causes.of(exit.pod, name, exit.status, time);
+        if (cause == null || known.wasReplaced(exit.id, exit.status, time)) {
+            return;
+        }
+        String stoppedFor = earlierKills == 0 && Causes.hasEndedWithSandbox(exit.pod, exit.container, time)
+                ? EndedContainer.SANDBOX
+                : known.stoppedFor(exit.id, exit.status, time);
+        TerminationCause stated = EndedContainer.SANDBOX.equals(stoppedFor) ? TerminationCause.STOPPED : cause;
+        Killer killer =
+                EndedContainer.POST_START_HOOK.equals(stoppedFor) ? null : killers.find(exit, stated, time, ooms);
+        if (killer != null) {
+            EndedContainer killed = ended(exit, time).killer(killer).build();
+            record(exit.pod, time, killer.isOomHandler() ? TerminationCause.KILLED : stated, killed, survived);
+            return;
+        }
+        if (stoppedFor == null && earlierKills == 0 && known.mayHaveBeenReplaced(exit.id, name, exit.status, time)) {
+            return;
+        }
+        List<Lifecycle.Probe> probes = stoppedFor == null
+                ? Causes.suspects(exit.pod, exit.container, time, known.started(exit.id))
+                : List.of();
+        record(
+                exit.pod,
+                time,
+                stated,
+                ended(exit, time)
+                        .probes(probes)
+                        .stoppedFor(stoppedFor)
+                        .earlierOomKills(earlierKills == 0 ? null : earlierKills)
+                        .build(),
+                survived);
+    }
+
+    private EndedContainer.Builder ended(Exit exit, Instant time) {
+        return observations.ended(exit.pod.uid(), exit.id, exit.container.name(), exit.container, time, true);
+    }
+
+    private void record(
+            Pod pod, Instant time, TerminationCause cause, EndedContainer container, @Nullable OomIncident survived) {
+        List<EndedContainer> ended = List.of(container);
+        Killer killer = container.killer();
+        Shortage shortage =
+                killer != null && killer.isOomHandler() ? observations.shortage(pod.uid(), time, null) : null;
+        records.add(
+                of(pod, time, cause)
+                        .containers(ended)
+                        .oom(survived)
+                        .shortage(shortage)
+                        .history(observations.timelines(pod.uid(), ended, time)),
+                true);
+    }
+
+    private static Termination.Builder of(Pod pod, Instant time, TerminationCause cause) {
+        return Termination.builder(time, cause).pod(pod.namespace(), pod.name(), pod.uid());
+    }
+
+    /** True if the container was running when Kubernetes began to stop its pod. */
+    private boolean wasStopped(Pod pod, Pod.Container container) {
+        Lifecycle.Disruption disruption = pod.lifecycle().disruption();
+        return disruption != null && new StoppedPod(pod, disruption, observations).mayHaveStopped(container);
+    }
+
+    /** Returns false to wait until the containers have ended. */
+    boolean examine(ScannedPod known, Pod pod, Lifecycle.Disruption disruption, Notice notice, long tick) {
+        String uid = pod.uid();
+        if (!pod.info().hasEnded() && !pod.info().nothingRuns() && observations.hasCgroup(uid)) {
+            return false;
+        }
+        StoppedPod stopped = new StoppedPod(pod, disruption, observations);
+        Map<String, String> ids = stopped.containers(id ->
+                log.hasEnded(uid, id) || (disruption.byKubelet() && wasReportedEarlier(known.notices.get(id), tick)));
+        Instant time = stopped.time(ids.values());
+        if (stopped.hadFinished()
+                || notice.isForgotten(time)
+                || log.ofPod(uid).anyMatch(each -> each.disruption() != null)) {
+            return true;
+        }
+        List<EndedContainer> ended = ids.entrySet().stream()
+                .map(each -> stopped(known, pod, each.getKey(), each.getValue(), time))
+                .toList();
+        Shortage shortage = "memory".equals(disruption.resource())
+                ? observations.shortage(uid, time, disruption.threshold())
+                : null;
+        records.add(
+                of(pod, time, Causes.of(disruption))
+                        .containers(ended)
+                        .disruption(disruption)
+                        .shortage(shortage)
+                        .history(observations.timelines(uid, ended, time)),
+                true);
+        return true;
+    }
+
+    private EndedContainer stopped(ScannedPod known, Pod pod, String name, String id, Instant time) {
+        Pod.Container status = pod.containers().get(id);
+
+        Long grace = known.exceededGrace(
+                name,
+                status == null ? null : status.exit(),
+                observations.endOf(id, status).orElse(time));
+        return observations
+                .ended(pod.uid(), id, name, status, time, true)
+                .gracePeriodSeconds(grace)
+                .build();
+    }
+
+    private static boolean wasReportedEarlier(@Nullable Notice notice, long tick) {
+        return notice != null && notice.examination == null && notice.firstTick != tick;
+    }
+}

@@ -1,0 +1,365 @@
+package io.kubepods.ends.termination;
+
+import io.kubepods.ends.oom.OomCause;
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.oom.log.OomKill;
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupName;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.Known;
+import io.kubepods.measure.growth.FloorHistory;
+import io.kubepods.measure.growth.Trend;
+import io.kubepods.measure.history.CpuHistory;
+import io.kubepods.measure.history.Growth;
+import io.kubepods.measure.history.MemoryHistory;
+import io.kubepods.measure.history.Series;
+import io.kubepods.measure.history.Timeline;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.Measurements;
+import io.kubepods.measure.node.MemoryReader;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.PodState;
+import io.kubepods.model.FairShare;
+import io.kubepods.model.kubelet.ContainerExit;
+import io.kubepods.model.kubelet.ContainerSpec;
+import io.kubepods.model.kubelet.EvictionOrder;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodSource;
+import io.kubepods.model.kubelet.Quantities;
+import io.kubepods.model.runtime.RuntimeFacts;
+import io.kubepods.model.runtime.RuntimeState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What the kernel's files showed of containers and pods. It outlives their cgroups, because the API reports an end later. */
+final class Observations {
+    private static final int MAX_REMOVED = 256;
+    /** A full list drops this many at once, because every Job adds to it. */
+    private static final int DROPPED_AT_ONCE = 32;
+
+    private static final int FLOOR_STEPS = 24;
+
+    private final NodeModel model;
+    private final MemoryReader memories;
+    private final PodSource pods;
+    private final WallClock clock;
+    /** Both have the newest first. */
+    private final List<SeenContainer> removedContainers = new ArrayList<>();
+
+    private final List<SeenPod> removedPods = new ArrayList<>();
+
+    /** @param name null if the API had not named it */
+    private record SeenContainer(
+            String namespace,
+            String podUid,
+            String id,
+            @Nullable String name,
+            long seenAt,
+            CpuHistory cpu,
+            MemoryHistory memory,
+            @Nullable FloorHistory floor,
+            double limitCores,
+            long limitBytes,
+            Measurements measured) {}
+
+    private record SeenPod(String namespace, String uid, MemoryHistory memory, long seenAt) {}
+
+    Observations(NodeModel model, MemoryReader memories, PodSource pods, WallClock clock) {
+        this.model = model;
+        this.memories = memories;
+        this.pods = pods;
+        this.clock = clock;
+    }
+
+    /** Call before the model and the histories forget the cgroup. */
+    void keep(Cgroup removed) {
+        String uid = removed.name().podUid();
+        MemoryHistory memory = memories.of(removed);
+        if (uid == null || memory == null) {
+            return;
+        }
+        PodState pod = model.findPod(uid);
+        if (removed.role() == CgroupName.Role.POD) {
+            keep(
+                    new SeenPod(pod == null ? "" : pod.namespace(), uid, memory, clock.nowNanos()),
+                    removedPods,
+                    SeenPod::namespace);
+        }
+        existing(uid)
+                .filter(container -> container.cgroup() == removed)
+                .map(this::seen)
+                .forEach(each -> keep(each, removedContainers, SeenContainer::namespace));
+    }
+
+    private static <T> void keep(T newest, List<T> all, Function<T, String> namespace) {
+        all.add(0, newest);
+        if (all.size() > MAX_REMOVED) {
+            FairShare.byNamespace(namespace).trim(all, MAX_REMOVED - DROPPED_AT_ONCE);
+        }
+    }
+
+    private Stream<ContainerState> existing(String uid) {
+        return Stream.ofNullable(model.findPod(uid))
+                .flatMap(pod -> pod.containers().stream())
+                .filter(container -> !container.isSandbox());
+    }
+
+    private SeenContainer seen(ContainerState container) {
+        return new SeenContainer(
+                container.pod().namespace(),
+                container.pod().uid(),
+                container.id(),
+                container.isNamed() ? container.name() : null,
+                clock.nowNanos(),
+                container.history(),
+                Objects.requireNonNull(memories.of(container.cgroup())),
+                container.floor(),
+                container.effectiveCpuLimit(),
+                container.limit(CgroupFile.MEMORY_MAX),
+                Measurements.beforeEnd(container, clock.nowNanos()).on(model.hostOf(container)));
+    }
+
+    private Stream<SeenContainer> containers(String uid) {
+        return Stream.concat(
+                existing(uid).map(this::seen), removedContainers.stream().filter(each -> each.podUid.equals(uid)));
+    }
+
+    private Optional<SeenContainer> find(String uid, String id) {
+        return containers(uid).filter(each -> each.id.equals(id)).findFirst();
+    }
+
+    private Stream<SeenPod> allPods() {
+        Stream<SeenPod> existing = model.pods().stream()
+                .flatMap(pod -> Stream.ofNullable(memories.of(pod.cgroup()))
+                        .map(memory -> new SeenPod(pod.namespace(), pod.uid(), memory, clock.nowNanos())));
+        return Stream.concat(existing, removedPods.stream());
+    }
+
+    /** The cgroups that this container still has. */
+    Stream<Cgroup> cgroupsOf(String uid, String id) {
+        return existing(uid)
+                .filter(each -> each.id().equals(id))
+                .flatMap(each -> Stream.concat(Stream.of(each.cgroup()), Stream.ofNullable(each.inner())));
+    }
+
+    /** Such containers are searched only every ten seconds. For one that was missed, the pod's other containers and its sandbox decide. */
+    boolean wasOutsidePod(String uid, String id) {
+        return find(uid, id)
+                .map(seen -> seen.measured.onHost().isOutsidePod())
+                .orElseGet(() -> Stream.ofNullable(model.findPod(uid))
+                        .flatMap(pod -> pod.containers().stream())
+                        .anyMatch(each -> each.cgroup().isOutsidePod()));
+    }
+
+    boolean hasCgroup(String uid) {
+        return model.findPod(uid) != null;
+    }
+
+    /** The last time at which the pod had a cgroup. */
+    Optional<Instant> podSeenAt(String uid) {
+        return allPods()
+                .filter(pod -> pod.uid.equals(uid))
+                .findFirst()
+                .map(pod -> clock.now().minusNanos(clock.nowNanos() - pod.seenAt));
+    }
+
+    boolean hasSeen(String uid) {
+        return hasCgroup(uid) || removedPods.stream().anyMatch(pod -> pod.uid.equals(uid));
+    }
+
+    /** When a container ended according to its status, or else when its cgroup was removed. */
+    Optional<Instant> endOf(String id, Pod.@Nullable Container status) {
+        return Optional.ofNullable(status)
+                .map(Pod.Container::exit)
+                .map(ContainerExit::finishedAt)
+                .or(() -> removedAt(id));
+    }
+
+    Optional<Instant> removedAt(String id) {
+        return removedContainers.stream()
+                .filter(each -> each.id.equals(id))
+                .findFirst()
+                .map(seen -> clock.now().minusNanos(clock.nowNanos() - seen.seenAt));
+    }
+
+    /** The names by id of the pod's containers that had a cgroup at this time or later. */
+    Map<String, String> containersSince(String uid, Instant time) {
+        Map<String, String> names = new HashMap<>();
+        containers(uid).forEach(each -> {
+            if (each.name != null && each.seenAt - clock.nanos(time) >= 0) {
+                names.put(each.id, each.name);
+            }
+        });
+        return names;
+    }
+
+    /** Adds the memory at the moment of a kill, which no read has seen. */
+    void addPeak(OomIncident oom) {
+        OomKill victim = oom.victim();
+        long bytes = oom.cause() == OomCause.CONTAINER_LIMIT && Value.isNumber(oom.limitBytes())
+                ? oom.limitBytes()
+                : victim == null ? 0 : victim.anonRss();
+        long time = clock.nanos(oom.time());
+        Stream.concat(
+                        find(oom.podUid(), oom.containerId()).stream().map(SeenContainer::memory),
+                        allPods().filter(pod -> pod.uid.equals(oom.podUid())).map(SeenPod::memory))
+                .forEach(memory -> memory.addIfHigher(time, bytes));
+        if (oom.cause().isOfNode()) {
+            memories.readConsumers();
+        }
+    }
+
+    /** @param status null if the API does not have this instance */
+    EndedContainer.Builder ended(
+            String uid, String id, String name, Pod.@Nullable Container status, Instant time, boolean hasEnded) {
+        EndedContainer.Builder ended = EndedContainer.builder(name, id)
+                .status(status == null ? null : status.startedAt(), hasEnded, status == null ? null : status.exit())
+                .watched(clock.wasRunning(time));
+        find(uid, id)
+                .ifPresent(seen -> ended.measured(
+                        seen.measured.cpu().throttled(),
+                        seen.measured.cpu().contention(),
+                        Growth.of(seen.memory.before(clock.nanos(time)))));
+        return ended;
+    }
+
+    List<Measurements> measurements(Termination end) {
+        return end.containers().stream()
+                .flatMap(each -> measurements(end.podUid(), each).stream())
+                .toList();
+    }
+
+    List<String> memoryVolumes(Termination end) {
+        Pod pod = pods.find(end.podUid());
+        if (pod == null) {
+            return List.of();
+        }
+        OomIncident oom = end.oom();
+        return end.containers().size() != 1 || (oom != null && oom.cause() == OomCause.POD_LIMIT)
+                ? pod.info().spec().memoryVolumes()
+                : pod.info()
+                        .spec()
+                        .container(end.containers().get(0).container())
+                        .memoryVolumes();
+    }
+
+    /** A container may end before a tick has seen it, or before the API has named it. Its spec still shows its heap. */
+    private Optional<Measurements> measurements(String uid, EndedContainer ended) {
+        Optional<Measurements> seen =
+                find(uid, ended.containerId()).map(each -> each.measured.named(ended.container()));
+        Pod pod = pods.find(uid);
+        if (pod == null || seen.map(Measurements::runtime).isPresent()) {
+            return seen;
+        }
+        ContainerSpec spec = pod.info().spec().container(ended.container());
+        RuntimeFacts ofSpec =
+                RuntimeState.ofSpec(spec.runtime(), Known.amount(spec.limits().memoryBytes()));
+        return ofSpec == null
+                ? seen
+                : Optional.of(
+                        seen.orElse(Measurements.unknown(ended.container())).with(ofSpec));
+    }
+
+    Timeline timeline(ContainerState container) {
+        return timeline(seen(container), container.name(), clock.now());
+    }
+
+    List<Timeline> timelines(String uid, List<EndedContainer> containers, Instant end) {
+        return containers.stream()
+                .flatMap(each ->
+                        find(uid, each.containerId()).map(seen -> timeline(seen, each.container(), end)).stream())
+                .toList();
+    }
+
+    private Timeline timeline(SeenContainer seen, String name, Instant end) {
+        Pod pod = pods.find(seen.podUid);
+        Quantities requests = pod == null
+                ? Quantities.NONE
+                : pod.info().spec().container(name).requests();
+        return new Timeline(
+                name,
+                seen.id,
+                end,
+                ifSet(requests.memoryBytes()),
+                ifSet(seen.limitBytes),
+                ifSet(requests.cpuMillis()),
+                ifSet(Math.round(1_000 * seen.limitCores)),
+                seen.memory.before(clock.nanos(end)),
+                seen.cpu.millicoresBefore(clock.nanos(end)),
+                seen.cpu.throttledPercentBefore(clock.nanos(end)),
+                floor(seen));
+    }
+
+    private static @Nullable Series floor(SeenContainer seen) {
+        Trend trend = seen.measured.memory().trend();
+        if (seen.floor == null || trend == null || trend.seconds() <= Series.SECONDS) {
+            return null;
+        }
+        int step = (int) (trend.seconds() / (FLOOR_STEPS - 1));
+        int[] ages = IntStream.range(0, FLOOR_STEPS)
+                .map(i -> (FLOOR_STEPS - 1 - i) * step)
+                .toArray();
+        return new Series(ages, seen.floor.before(ages));
+    }
+
+    private static @Nullable Long ifSet(long amount) {
+        return amount > 0 && amount != Value.MAX ? amount : null;
+    }
+
+    /**
+     * @param threshold the kubelet's, for an eviction
+     * @return null if the agent has no values of that time
+     */
+    @Nullable
+    Shortage shortage(String victimUid, Instant time, @Nullable Long threshold) {
+        Map<String, Shortage.Use> byUid = new TreeMap<>();
+        allPods().forEach(pod -> byUid.computeIfAbsent(pod.uid, uid -> use(pod, time)));
+        Stream<Shortage.Use> services = memories.services().stream()
+                .map(cgroup -> Shortage.Use.of(
+                        cgroup.path(),
+                        Objects.requireNonNull(memories.of(cgroup)).before(clock.nanos(time)),
+                        null))
+                .filter(Objects::nonNull);
+        List<Shortage.Use> all =
+                Stream.concat(byUid.values().stream(), services).toList();
+        long limit = model.node().get(0).memory().limit();
+        long used =
+                byUid.values().stream().mapToLong(Shortage.Use::workingSetBytes).sum();
+        String signal = threshold == null || limit < 0 ? null : Shortage.signal(threshold, limit, used);
+        return all.isEmpty() ? null : new Shortage(signal, byUid.get(victimUid), Shortage.suspects(all));
+    }
+
+    Map<String, Long> serviceWorkingSets() {
+        Map<String, Long> sets = new TreeMap<>();
+        for (Cgroup service : memories.services()) {
+            long[] values = Objects.requireNonNull(memories.of(service))
+                    .before(clock.nowNanos())
+                    .values();
+            if (values.length > 0) {
+                sets.put(service.path(), values[values.length - 1]);
+            }
+        }
+        return sets;
+    }
+
+    private Shortage.@Nullable Use use(SeenPod seen, Instant time) {
+        Pod pod = pods.find(seen.uid);
+        return Shortage.Use.of(
+                pod == null ? seen.uid : pod.namespace() + "/" + pod.name(),
+                seen.memory.before(clock.nanos(time)),
+                pod == null || !pod.info().spec().isKnown()
+                        ? null
+                        : EvictionOrder.memoryRequest(pod.info().spec()));
+    }
+}

@@ -1,0 +1,91 @@
+package io.kubepods.ends.termination;
+
+import io.kubepods.measure.history.Series;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who used the node's memory when it was short.
+ *
+ * @param signal for an eviction: memory.available or allocatableMemory.available; null if unknown
+ * @param victim null if the agent has not seen the pod
+ * @param suspects those that grew most beyond their requests, and the pod that was furthest above its request; the likeliest first
+ */
+public record Shortage(@Nullable String signal, @Nullable Use victim, List<Use> suspects) {
+    public static final int MINUTES = 5;
+
+    private static final int MAX_GROWN = 3;
+    private static final long MIN_BYTES = 8 << 20;
+    /** A cgroup whose last value is older was gone before the shortage. */
+    private static final int MAX_AGE_SECONDS = 20;
+
+    /**
+     * @param name namespace/pod, or the path of a system service's cgroup
+     * @param grownBytes since the lowest value of the last five minutes
+     * @param requestBytes 0 for a pod without a request; null for a service, and if the spec is unknown
+     */
+    public record Use(
+            String name,
+            long workingSetBytes,
+            long grownBytes,
+            @Nullable Long requestBytes) {
+        static @Nullable Use of(String name, Series memory, @Nullable Long requestBytes) {
+            if (memory.size() == 0 || memory.secondsAgo()[memory.size() - 1] > MAX_AGE_SECONDS) {
+                return null;
+            }
+            int peak = memory.indexOfLastPeak();
+            long lowest = memory.values()[memory.indexOfMin(memory.indexBefore(60 * MINUTES), peak)];
+            return new Use(name, memory.values()[peak], memory.values()[peak] - lowest, requestBytes);
+        }
+
+        /** The scheduler has reserved what a pod requests, so growth up to that causes no shortage. */
+        private long unplannedGrowth() {
+            return requestBytes == null ? grownBytes : Math.min(grownBytes, aboveRequest());
+        }
+
+        /** A leak of days hardly shows in five minutes, but it ends far above its request. */
+        private long weight() {
+            return Math.max(unplannedGrowth(), aboveRequest() / 10);
+        }
+
+        public long aboveRequest() {
+            return requestBytes == null ? 0 : Math.max(0, workingSetBytes - requestBytes);
+        }
+    }
+
+    public boolean hasClearSuspect() {
+        return suspects.size() == 1
+                || suspects.get(0).weight() >= 2 * suspects.get(1).weight();
+    }
+
+    static List<Use> suspects(List<Use> all) {
+        long least =
+                Math.max(MIN_BYTES, all.stream().mapToLong(Use::weight).max().orElse(0) / 4);
+        Stream<Use> grown = all.stream()
+                .filter(use -> use.unplannedGrowth() >= least)
+                .sorted(Comparator.comparingLong(Use::unplannedGrowth).reversed())
+                .limit(MAX_GROWN);
+        Optional<Use> largest = all.stream()
+                .filter(use -> use.aboveRequest() >= least)
+                .max(Comparator.comparingLong(Use::aboveRequest));
+        return Stream.concat(grown, largest.stream())
+                .distinct()
+                .sorted(Comparator.comparingLong(Use::weight).reversed())
+                .toList();
+    }
+
+    /**
+     * The kubelet's message is the same for both signals. The pods' values are some seconds old, so a small margin decides nothing.
+     *
+     * @param podsLimit memory.max of kubepods
+     */
+    static @Nullable String signal(long threshold, long podsLimit, long podsWorkingSet) {
+        long margin = podsLimit - podsWorkingSet - threshold;
+        return margin < 0
+                ? "allocatableMemory.available"
+                : margin > Math.max(threshold, podsLimit / 50) ? "memory.available" : null;
+    }
+}

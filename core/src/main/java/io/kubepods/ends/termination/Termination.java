@@ -1,0 +1,179 @@
+package io.kubepods.ends.termination;
+
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.measure.growth.Trend;
+import io.kubepods.measure.history.Timeline;
+import io.kubepods.measure.node.Measurements;
+import io.kubepods.model.kubelet.Lifecycle;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The abnormal end of a container, or of a whole pod that Kubernetes stopped. Every OOM kill is one, even if its container survives. The components
+ * are stored in the state file, so a new one must be nullable.
+ *
+ * @param namespace "" if the API has not named the pod; {@code pod} is its uid then
+ * @param containers empty if none was running, or if it is not known which one was OOM-killed
+ * @param oom with another cause than OOM: an earlier kill that the container survived
+ * @param shortage null unless the node was short of memory
+ * @param history of those containers that the agent has seen
+ * @param before their measurements from just before the end; null in the records of older versions
+ * @param memoryVolumes the names of those that count against the container, or against the pod after a kill at its limit; null without any
+ * @param laterCause the cause that a later version has saved, if this one does not know it
+ */
+public record Termination(
+        Instant time,
+        String namespace,
+        String pod,
+        String podUid,
+        TerminationCause cause,
+        List<EndedContainer> containers,
+        @Nullable OomIncident oom,
+        Lifecycle.@Nullable Disruption disruption,
+        @Nullable Shortage shortage,
+        List<Timeline> history,
+        @Nullable List<Measurements> before,
+        @Nullable List<String> memoryVolumes,
+        @Nullable String laterCause) {
+
+    /** For an OOM kill that has no record here. */
+    public static Termination of(OomIncident oom) {
+        return builder(oom.time(), TerminationCause.OOM)
+                .pod(oom.namespace(), oom.pod(), oom.podUid())
+                .oom(oom)
+                .build();
+    }
+
+    /** Older versions kept only the throttling and the contention. */
+    public List<Measurements> measurements() {
+        if (before != null) {
+            return before;
+        }
+        return containers.stream()
+                .map(each -> {
+                    Measurements.Throttling own = new Measurements.Throttling(null, each.throttledRatio(), null);
+                    Measurements.Cpu cpu = new Measurements.Cpu(null, own, null, null, null, each.contentionRatio());
+                    return new Measurements(each.container(), cpu, Measurements.Memory.UNKNOWN, null, null, null, null);
+                })
+                .toList();
+    }
+
+    /** The steady growth of this container's memory just before the end. */
+    public Optional<Trend> trendOf(String container) {
+        return measurements().stream()
+                .filter(each -> each.container().equals(container))
+                .findFirst()
+                .map(each -> each.memory().trend());
+    }
+
+    /** True for an end of this pod, or of an earlier one with its name. */
+    public boolean belongsTo(String uid, String podNamespace, String name) {
+        return podUid.equals(uid) || (pod.equals(name) && namespace.equals(podNamespace));
+    }
+
+    /** True if it ended this container, or belongs to the whole pod. */
+    public boolean concerns(String container) {
+        return containers.isEmpty()
+                || containers.stream().anyMatch(each -> each.container().equals(container));
+    }
+
+    /** True if nothing went wrong but that a container of a deleted pod was killed after its grace period. */
+    public boolean isSlowDeletion() {
+        return disruption == null && containers.stream().anyMatch(each -> each.gracePeriodSeconds() != null);
+    }
+
+    public boolean isCausedBy(OomIncident incident) {
+        return cause == TerminationCause.OOM
+                && oom != null
+                && oom.time().equals(incident.time())
+                && podUid.equals(incident.podUid())
+                && oom.containerId().equals(incident.containerId());
+    }
+
+    public static Builder builder(Instant time, TerminationCause cause) {
+        return new Builder(time, cause);
+    }
+
+    public static final class Builder {
+        private final Instant time;
+        private String namespace = "";
+        private String pod = "";
+        private String podUid = "";
+        private final TerminationCause cause;
+        private List<EndedContainer> containers = List.of();
+        private @Nullable OomIncident oom;
+        private Lifecycle.@Nullable Disruption disruption;
+        private @Nullable Shortage shortage;
+        private List<Timeline> history = List.of();
+        private @Nullable List<Measurements> before;
+        private @Nullable List<String> memoryVolumes;
+        private @Nullable String laterCause;
+
+        private Builder(Instant time, TerminationCause cause) {
+            this.time = time;
+            this.cause = cause;
+        }
+
+        public Builder pod(String namespace, String pod, String podUid) {
+            this.namespace = namespace;
+            this.pod = pod;
+            this.podUid = podUid;
+            return this;
+        }
+
+        public Builder containers(List<EndedContainer> value) {
+            containers = value;
+            return this;
+        }
+
+        public Builder oom(@Nullable OomIncident value) {
+            oom = value;
+            return this;
+        }
+
+        public Builder disruption(Lifecycle.@Nullable Disruption value) {
+            disruption = value;
+            return this;
+        }
+
+        public Builder shortage(@Nullable Shortage value) {
+            shortage = value;
+            return this;
+        }
+
+        public Builder history(List<Timeline> value) {
+            history = value;
+            return this;
+        }
+
+        public Builder measured(@Nullable List<Measurements> before, @Nullable List<String> memoryVolumes) {
+            this.before = before;
+            this.memoryVolumes = memoryVolumes;
+            return this;
+        }
+
+        public Builder laterCause(@Nullable String value) {
+            laterCause = value;
+            return this;
+        }
+
+        public Termination build() {
+            return new Termination(
+                    time,
+                    namespace,
+                    pod,
+                    podUid,
+                    cause,
+                    containers,
+                    oom,
+                    disruption,
+                    shortage,
+                    history,
+                    before,
+                    memoryVolumes,
+                    laterCause);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.kubepods.ends.termination;
+
+import io.kubepods.model.kubelet.Lifecycle;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** One exported counter, and the time at which it last rose. */
+public record TerminationCount(Key key, String podUid, long count, Instant last) {
+    /**
+     * The labels. They have no uid, so a count continues in the next pod of a StatefulSet.
+     *
+     * @param container "" for the evictions of a pod
+     * @param cause for the evictions of a pod: the resource that was short
+     */
+    public record Key(String namespace, String pod, String container, String cause, boolean throttled) {}
+
+    /**
+     * The counters that a termination raises. A container that has survived an OOM kill raises none. Neither does a slow end of a deleted pod,
+     * because each rollout would add series and look like a crash.
+     */
+    static List<Key> keys(Termination end) {
+        if (end.isSlowDeletion()) {
+            return List.of();
+        }
+        Lifecycle.Disruption disruption = end.disruption();
+        Stream<Key> containers = end.containers().stream()
+                .filter(EndedContainer::ended)
+                .map(each -> new Key(
+                        end.namespace(),
+                        end.pod(),
+                        each.container(),
+                        end.cause().label(),
+                        each.wasThrottled()));
+        Stream<Key> eviction = Stream.ofNullable(disruption == null ? null : disruption.resource())
+                .map(resource -> new Key(end.namespace(), end.pod(), "", resource, false));
+        return Stream.concat(containers, eviction).toList();
+    }
+}

@@ -1,0 +1,72 @@
+package io.kubepods.ends.termination;
+
+import io.kubepods.ends.oom.OomHistory;
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.measure.history.Timeline;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.MemoryReader;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.model.kubelet.PodSource;
+import java.time.Instant;
+import java.util.List;
+
+/** Connects the parts of this package for the sampler. */
+public final class Terminations {
+    private final WallClock clock = new WallClock();
+    private final TerminationLog log = new TerminationLog(clock);
+    private final Observations observations;
+    private final TerminationDetector detector;
+
+    public Terminations(NodeModel model, MemoryReader memories, PodSource pods) {
+        observations = new Observations(model, memories, pods, clock);
+        detector = new TerminationDetector(pods, observations, new Killers(model, observations, clock), log, clock);
+        model.findServicesWith(observations::serviceWorkingSets);
+    }
+
+    /** Call before the model forgets the cgroup. */
+    public void removed(Cgroup cgroup) {
+        observations.keep(cgroup);
+        log.scanned.cgroupRemoved(cgroup.name(), clock.now());
+    }
+
+    public void add(OomIncident oom) {
+        detector.add(oom);
+    }
+
+    /** Call after the OOM ledger's tick. */
+    public void tick(OomHistory ooms, long now, long wallMillis) {
+        clock.set(now, wallMillis);
+        detector.tick(ooms, now);
+    }
+
+    /** Call after the last tick. Returns the terminations that were not returned before. */
+    public List<Termination> finish(OomHistory ooms) {
+        detector.finish(ooms);
+        return drainNews();
+    }
+
+    /** Returns the terminations that were not returned before. */
+    public List<Termination> drainNews() {
+        return detector.drainNews();
+    }
+
+    /** The number of terminations that {@link #drainNews} has left out, because too many came in one tick. */
+    public long droppedNews() {
+        return detector.droppedNews();
+    }
+
+    /** The time of the last tick. */
+    public Instant now() {
+        return clock.now();
+    }
+
+    public TerminationLog log() {
+        return log;
+    }
+
+    /** The last ten minutes of a running container. */
+    public Timeline timeline(ContainerState container) {
+        return observations.timeline(container);
+    }
+}

@@ -1,5 +1,0 @@
-/** The last ten minutes of a cgroup, in rings of a fixed size: numbers in, series out. */
-@NullMarked
-package io.kubepods.history;
-
-import org.jspecify.annotations.NullMarked;

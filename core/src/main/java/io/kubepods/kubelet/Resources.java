@@ -1,6 +1,0 @@
-package io.kubepods.kubelet;
-
-/** {@code resources} of a container or pod, after the API server has added its defaults. */
-public record Resources(ResourceAmounts requests, ResourceAmounts limits) {
-    public static final Resources NONE = new Resources(ResourceAmounts.NONE, ResourceAmounts.NONE);
-}

@@ -1,9 +1,0 @@
-/**
- * The limits beside CPU and memory: open files, threads and /dev/shm. {@link io.kubepods.limits.Limits} has what is known about one container.
- *
- * <p>Objects with state are used by the thread that holds the sampler's lock.
- */
-@NullMarked
-package io.kubepods.limits;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,210 @@
+package io.kubepods.linux.cgroup;
+
+import io.kubepods.model.kubelet.QosClass;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The role of a cgroup, parsed from its directory name and its parent's role. Knows the levels of a kubepods tree as the kubelet's
+ * systemd and cgroupfs drivers name them (pkg/kubelet/cm/cgroup_manager_linux.go), and containers as containerd, CRI-O, cri-dockerd and
+ * Kata name them. A tree may have any depth and prefix: it begins at a directory called {@code kubepods}, {@code kubepods.slice} or
+ * {@code …-kubepods.slice}.
+ *
+ * @param qos the QoS class of a QoS slice, pod or container; null for others
+ * @param systemd true if the pod's directory has a systemd name ({@code .slice})
+ * @param podUid for pods and containers: the uid with dashes, or the 32 hex digits of a static pod
+ * @param runtime for containers: containerd, crio, docker, libpod, kata, or "" if the name does not contain it
+ * @param containerId for containers: 64 hex digits
+ */
+public record CgroupName(
+        Role role,
+        @Nullable QosClass qos,
+        boolean systemd,
+        @Nullable String podUid,
+        @Nullable String runtime,
+        @Nullable String containerId) {
+
+    private static final int SHORT_ID = 12;
+
+    /** What a cgroup is used for. */
+    public enum Role {
+        /** The root, or any other cgroup outside the kubepods trees. May contain one. */
+        OUTSIDE(true),
+        /** The root of a kubepods tree. Guaranteed pods are directly below it. */
+        KUBEPODS(true),
+        /** The burstable or the besteffort slice. */
+        QOS(true),
+        POD(true),
+        CONTAINER(true),
+        /** crun's second level: {@code container} below the scope, with the same limits and all the processes. */
+        INNER(false),
+        /** Used by the runtime itself: CRI-O's conmon, the empty directory of a removed sandbox, mounts, services. */
+        RUNTIME(false),
+        /** Inside a kubepods tree, with a name that is not recognised. */
+        UNKNOWN(false),
+        /** Created by a process inside a container, and part of that container. */
+        NESTED(false);
+
+        /** True if its children are listed. */
+        final boolean isListed;
+
+        Role(boolean isListed) {
+            this.isListed = isListed;
+        }
+
+        boolean isSlice() {
+            return this == KUBEPODS || this == QOS;
+        }
+
+        /** True if changes of its limits and children are watched. */
+        boolean isWatched() {
+            return this == INNER || (isListed && this != OUTSIDE);
+        }
+    }
+
+    static final CgroupName OUTSIDE = new CgroupName(Role.OUTSIDE, null, false, null, null, null);
+    private static final CgroupName KUBEPODS = new CgroupName(Role.KUBEPODS, null, false, null, null, null);
+    private static final CgroupName RUNTIME = new CgroupName(Role.RUNTIME, null, false, null, null, null);
+    static final CgroupName DROPPED_SANDBOX = new CgroupName(Role.RUNTIME, null, false, null, "crio", null);
+    private static final CgroupName UNKNOWN = new CgroupName(Role.UNKNOWN, null, false, null, null, null);
+    private static final CgroupName NESTED = new CgroupName(Role.NESTED, null, false, null, null, null);
+
+    private static final Pattern QOS_SLICE =
+            Pattern.compile("(?:(?:.+-)?kubepods-)?(burstable|besteffort)(?:\\.slice)?");
+    private static final Pattern POD = Pattern.compile("(?:(?:.+-)?kubepods(?:-(burstable|besteffort))?-)?"
+            + "pod([0-9a-f]{8}(?:[-_][0-9a-f]{4}){3}[-_][0-9a-f]{12}|[0-9a-f]{32})(?:\\.slice)?");
+    private static final Pattern CONTAINER =
+            Pattern.compile("(?:(cri-containerd|crio|docker|libpod|kata)[-_])?([0-9a-f]{64})(\\.scope)?");
+
+    /** Parses the name of a directory directly below this one. */
+    CgroupName child(String name) {
+        return switch (role) {
+            case OUTSIDE -> outside(name);
+            case KUBEPODS -> inKubepods(name);
+            case QOS -> pod(name, UNKNOWN);
+            case POD -> inPod(name);
+            case CONTAINER ->
+                name.equals("container")
+                        ? new CgroupName(Role.INNER, qos, systemd, podUid, runtime, containerId)
+                        : NESTED;
+            case INNER, NESTED -> NESTED;
+            case RUNTIME -> RUNTIME;
+            case UNKNOWN -> UNKNOWN;
+        };
+    }
+
+    /**
+     * Parses an absolute path, as in {@code /proc/PID/cgroup} or a kernel log line. It may begin with directories of the host or of another
+     * container.
+     */
+    public static CgroupName ofPath(String path) {
+        return walk(path, below -> true);
+    }
+
+    /**
+     * Finds the container that an absolute path belongs to, or else the pod, slice or tree. The path may lead to a cgroup below it, created
+     * by a process in the container or by the runtime.
+     */
+    public static CgroupName ownerOf(String path) {
+        return walk(path, below -> below.role.isListed || below.role == Role.INNER);
+    }
+
+    /** Parses the path from the root down, as long as {@code goesInto} accepts the next level. */
+    private static CgroupName walk(String path, Predicate<CgroupName> goesInto) {
+        CgroupName name = OUTSIDE;
+        String[] components = path.split("/", -1);
+        for (int i = 0; i < components.length; i++) {
+            String component = components[i];
+            if (!component.isEmpty() && !component.equals("..")) {
+                CgroupName below = name.child(component);
+                if (name.role == Role.KUBEPODS
+                        && below.role == Role.UNKNOWN
+                        && Stream.of(components).skip(i).anyMatch(CgroupName::isKubepods)) {
+                    below = OUTSIDE; // --cgroup-root=/kubepods/edge
+                }
+                if (!goesInto.test(below)) {
+                    return name;
+                }
+                name = below;
+            }
+        }
+        return name;
+    }
+
+    /** @param directory {@code burstable} or {@code besteffort} */
+    private static QosClass qosClass(String directory) {
+        return QosClass.valueOf(directory.toUpperCase(Locale.ROOT));
+    }
+
+    private static CgroupName outside(String name) {
+        if (isKubepods(name)) {
+            return KUBEPODS;
+        }
+        return name.indexOf(':') < 0 ? OUTSIDE : misplaced(name);
+    }
+
+    private static boolean isKubepods(String name) {
+        return name.equals("kubepods") || name.equals("kubepods.slice") || name.endsWith("-kubepods.slice");
+    }
+
+    private CgroupName inKubepods(String name) {
+        if (isKubepods(name)) {
+            return KUBEPODS; // --cgroup-root=/kubepods
+        }
+        Matcher matcher = QOS_SLICE.matcher(name);
+        return matcher.matches()
+                ? new CgroupName(Role.QOS, qosClass(matcher.group(1)), false, null, null, null)
+                : pod(name, UNKNOWN);
+    }
+
+    private CgroupName pod(String name, CgroupName otherwise) {
+        Matcher matcher = POD.matcher(name);
+        if (!matcher.matches()) {
+            return otherwise;
+        }
+        String inName = matcher.group(1);
+        QosClass ofPod = inName != null ? qosClass(inName) : qos != null ? qos : QosClass.GUARANTEED;
+        return new CgroupName(
+                Role.POD, ofPod, name.endsWith(".slice"), matcher.group(2).replace('_', '-'), null, null);
+    }
+
+    private CgroupName inPod(String name) {
+        if (name.startsWith("crio-conmon-") || name.endsWith(".mount") || name.endsWith(".service")) {
+            return RUNTIME;
+        }
+        Matcher matcher = CONTAINER.matcher(name);
+        if (!matcher.matches()) {
+            return UNKNOWN;
+        }
+        String prefix = matcher.group(1);
+        boolean droppedSandbox = systemd && "crio".equals(prefix) && matcher.group(3) == null;
+        return droppedSandbox ? DROPPED_SANDBOX : container(prefix, matcher.group(2));
+    }
+
+    private CgroupName container(@Nullable String prefix, String id) {
+        String byPrefix = prefix == null ? "" : prefix.equals("cri-containerd") ? "containerd" : prefix;
+        return new CgroupName(Role.CONTAINER, qos, systemd, podUid, byPrefix, id);
+    }
+
+    /**
+     * {@code SLICE:cri-containerd:ID}, one directory for pod and container. containerd creates it if the kubelet uses systemd and containerd
+     * is not configured to. It is outside the kubepods tree, and the pod's limits do not apply to it.
+     */
+    private static CgroupName misplaced(String name) {
+        String[] parts = name.split(":", -1);
+        CgroupName pod = OUTSIDE.pod(parts[0], OUTSIDE);
+        Matcher matcher = CONTAINER.matcher(parts[parts.length - 1]);
+        return parts.length == 3 && pod.role == Role.POD && matcher.matches()
+                ? pod.container(parts[1], matcher.group(2))
+                : OUTSIDE;
+    }
+
+    /** The first 12 digits of a container id, as runtimes show it. Used as the name until the API has named the container. */
+    public static String shortId(String containerId) {
+        return containerId.substring(0, Math.min(SHORT_ID, containerId.length()));
+    }
+}

@@ -1,0 +1,181 @@
+package io.kubepods.linux.cgroup;
+
+import io.kubepods.linux.kernel.KernelDirectory;
+import io.kubepods.linux.kernel.KernelFile;
+import io.kubepods.linux.kernel.PosixFiles;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values that were last read from a cgroup's interface files. Every field is {@link Value#ABSENT} if the file was never read, does
+ * not exist, or could not be read.
+ *
+ * <p>Reused for each read. Used by the thread that holds the sampler's lock.
+ */
+public final class CgroupSample {
+    private static final CgroupFile[] FILES = CgroupFile.values();
+
+    private final @Nullable InterfaceFile[] values = new @Nullable InterfaceFile[FILES.length];
+
+    /** The file object, which keeps the descriptor open between reads. */
+    KernelFile file(KernelDirectory directory, CgroupFile which) {
+        InterfaceFile value = value(which);
+        if (value.file == null) {
+            value.file = new KernelFile(directory, which.kernelName, which.use);
+        }
+        return value.file;
+    }
+
+    /** Created on first use, because most cgroups outside the kubepods trees are never read. */
+    InterfaceFile value(CgroupFile which) {
+        InterfaceFile value = values[which.ordinal()];
+        return value != null ? value : create(which);
+    }
+
+    /** A method of its own, so that {@link #value} is short enough to be inlined. */
+    private InterfaceFile create(CgroupFile which) {
+        InterfaceFile value = which.newParser();
+        values[which.ordinal()] = value;
+        return value;
+    }
+
+    /** True if the file was read, and no write was seen since. */
+    public boolean isKnown(CgroupFile which) {
+        return value(which).knownAt != InterfaceFile.NEVER;
+    }
+
+    /** Makes the next read include all limits, because one of them was written. */
+    void invalidateLimits() {
+        for (CgroupFile file : FILES) {
+            InterfaceFile value = values[file.ordinal()];
+            if (value != null && file.rereadWhen == CgroupFile.RereadWhen.WRITTEN) {
+                value.knownAt = InterfaceFile.NEVER;
+            }
+        }
+    }
+
+    /** Makes the next read include all files, because they may have been replaced or removed. */
+    void invalidateAll() {
+        for (InterfaceFile value : values) {
+            if (value != null) {
+                value.knownAt = InterfaceFile.NEVER;
+            }
+        }
+    }
+
+    /** Makes the next read include all files. Unlike after {@link #invalidateAll}, equal counters then count as unchanged. */
+    void expire() {
+        for (InterfaceFile value : values) {
+            if (value != null) {
+                value.isExpired = true;
+            }
+        }
+    }
+
+    /** True if the last read failed although the file exists. Then its value is unknown, not missing. */
+    public boolean isUnread(CgroupFile which) {
+        return value(which).isUnread;
+    }
+
+    void close(PosixFiles posix) {
+        for (InterfaceFile value : values) {
+            if (value != null && value.file != null) {
+                posix.close(value.file);
+            }
+        }
+    }
+
+    /**
+     * A value of cpu.stat. The kernel prints the number of periods as a C int, which becomes negative after 2^31 (6.8 years of 100 ms
+     * periods, 25 days of 1 ms). This method continues to 2^32 before the counter wraps to 0.
+     */
+    public long cpuStat(CpuStat key) {
+        long value = flatKeyed(CgroupFile.CPU_STAT, key);
+        return value < 0 && value >= Integer.MIN_VALUE ? value & 0xffff_ffffL : value;
+    }
+
+    /**
+     * cpu.stat.local: microseconds in which this cgroup had something to run while it or any ancestor was throttled; summed over CPUs.
+     */
+    public long stalledMicros() {
+        return flatKeyed(CgroupFile.CPU_STAT_LOCAL, CpuStat.THROTTLED_USEC);
+    }
+
+    public long memoryStat(MemoryStat key) {
+        return flatKeyed(CgroupFile.MEMORY_STAT, key);
+    }
+
+    /** memory.events: this cgroup and its descendants. */
+    public long memoryEvents(MemoryEvents key) {
+        return flatKeyed(CgroupFile.MEMORY_EVENTS, key);
+    }
+
+    /** memory.events.local: this cgroup alone. */
+    public long memoryEventsLocal(MemoryEvents key) {
+        return flatKeyed(CgroupFile.MEMORY_EVENTS_LOCAL, key);
+    }
+
+    public long swapEvents(SwapEvents key) {
+        return flatKeyed(CgroupFile.MEMORY_SWAP_EVENTS, key);
+    }
+
+    public long cgroupEvents(CgroupEvents key) {
+        return flatKeyed(CgroupFile.CGROUP_EVENTS, key);
+    }
+
+    public CpuMax cpuMax() {
+        return (CpuMax) value(CgroupFile.CPU_MAX);
+    }
+
+    /** @param file {@link CgroupFile#CPU_PRESSURE}, {@link CgroupFile#MEMORY_PRESSURE} or {@link CgroupFile#IO_PRESSURE} */
+    public Pressure pressure(CgroupFile file) {
+        return (Pressure) value(file);
+    }
+
+    public IoStat ioStat() {
+        return (IoStat) value(CgroupFile.IO_STAT);
+    }
+
+    /** @param file a file with a single value */
+    public long single(CgroupFile file) {
+        return ((SingleValue) value(file)).get();
+    }
+
+    /**
+     * The working set in bytes, as the kubelet computes it for eviction and {@code kubectl top} (from cAdvisor): memory.current minus
+     * inactive_file, at least 0. {@link Value#ABSENT} if either is absent.
+     */
+    public long workingSet() {
+        return workingSet(single(CgroupFile.MEMORY_CURRENT));
+    }
+
+    /** @param usage in bytes; the root cgroup has no memory.current, so that its usage is computed differently */
+    public long workingSet(long usage) {
+        long inactiveFile = memoryStat(MemoryStat.INACTIVE_FILE);
+        return usage == Value.ABSENT || inactiveFile == Value.ABSENT ? Value.ABSENT : Math.max(0, usage - inactiveFile);
+    }
+
+    /** Page cache that is neither mapped nor was used twice, in bytes; 0 if unknown. */
+    public long coldCache() {
+        long active = Math.max(0, memoryStat(MemoryStat.ACTIVE_FILE));
+        long shmem = Math.max(0, memoryStat(MemoryStat.SHMEM));
+        long inactive = Math.max(0, memoryStat(MemoryStat.INACTIVE_FILE));
+        // MADV_FREE puts anonymous pages on the inactive file list (folio_mark_lazyfree of mm/swap.c, 6.12).
+        // They stay there when they are reused.
+        long file = memoryStat(MemoryStat.FILE);
+        long inactiveCache = file == Value.ABSENT ? inactive : Math.min(inactive, file - shmem - active);
+        // Mapped pages stay inactive until reclaim looks at them. file_mapped includes an unknown part of shmem.
+        // So mapped files look unused beside tmpfs files and active cache. Refaults then raise the advice again.
+        long mapped = Math.max(0, memoryStat(MemoryStat.FILE_MAPPED));
+        return Math.max(0, inactiveCache - Math.max(0, mapped - Math.min(active, shmem)));
+    }
+
+    /** How often the cgroup or one below it has reached memory.max or memory.high. */
+    public long limitHits() {
+        return Math.max(0, memoryEvents(MemoryEvents.MAX)) + Math.max(0, memoryEvents(MemoryEvents.HIGH));
+    }
+
+    @SuppressWarnings("unchecked") // CgroupFile pairs every flat-keyed file with its own key type
+    private <K extends Enum<K>> long flatKeyed(CgroupFile file, K key) {
+        return ((FlatKeyed<K>) value(file)).get(key);
+    }
+}

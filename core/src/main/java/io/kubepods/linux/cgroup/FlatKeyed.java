@@ -1,0 +1,142 @@
+package io.kubepods.linux.cgroup;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Locale;
+
+/**
+ * A flat-keyed file: lines of {@code KEY VALUE} (Documentation/admin-guide/cgroup-v2.rst, "Format"). The keys are the
+ * names of an enum's constants in lower case. Other keys are skipped, because a newer kernel may add some anywhere.
+ *
+ * <p>A kernel always writes its keys in the same order, so a line is first compared with the key that followed the previous one in other
+ * cgroups.
+ */
+public final class FlatKeyed<K extends Enum<K>> extends InterfaceFile {
+    private static final int NOT_EXPECTED = -1;
+    /** Numbers with this many digits fit into a long. */
+    private static final int SAFE_DIGITS = 18;
+
+    private final Keys<K> keys;
+    private final long[] values;
+    private int unknownKeys;
+
+    public FlatKeyed(Keys<K> keys) {
+        this.keys = keys;
+        values = new long[keys.kept];
+        clear();
+    }
+
+    /** The value of a key, in the unit of the key's description; {@link Value#ABSENT} if the file did not have it. */
+    public long get(K key) {
+        return values[key.ordinal()];
+    }
+
+    @Override
+    long count() {
+        long count = 0;
+        for (long value : values) {
+            count += Math.max(0, value);
+        }
+        return count;
+    }
+
+    @Override
+    public void clear() {
+        Arrays.fill(values, Value.ABSENT);
+        unknownKeys = 0;
+    }
+
+    @Override
+    public int unknownKeys() {
+        return unknownKeys;
+    }
+
+    @Override
+    public boolean parse(byte[] text, int length) {
+        clear();
+        boolean wellFormed = true;
+        int before = -1;
+        for (int line = 0; line < length; ) {
+            int expected = keys.following[before + 1];
+            int nextLine = parseExpected(expected, text, line, length);
+            if (nextLine != NOT_EXPECTED) {
+                before = expected;
+                line = nextLine;
+                continue;
+            }
+            int end = endOfLine(text, line, length);
+            int keyEnd = endOfWord(text, line, end);
+            int key = find(keys.names, expected, text, line, keyEnd);
+            if (key >= 0) {
+                keys.following[before + 1] = key;
+                before = key;
+                // A line without a newline is incomplete: 12 may be the begin of 1234.
+                long value = end < length && keyEnd < end ? Value.parse(text, keyEnd + 1, end) : Value.ABSENT;
+                keep(key, value);
+                wellFormed &= value != Value.ABSENT;
+            } else if (keyEnd < end && keyEnd > line) {
+                unknownKeys++;
+            } else {
+                wellFormed = false;
+            }
+            line = end + 1;
+        }
+        return wellFormed;
+    }
+
+    /** Parses a line with this key and a number. Returns where the next line begins, or {@link #NOT_EXPECTED} if it is another line. */
+    private int parseExpected(int key, byte[] text, int line, int length) {
+        byte[] name = keys.names[key];
+        int first = line + name.length + 1;
+        if (first >= length || text[first - 1] != ' ') {
+            return NOT_EXPECTED;
+        }
+        for (int i = 0; i < name.length; i++) {
+            if (text[line + i] != name[i]) {
+                return NOT_EXPECTED;
+            }
+        }
+        long value = 0;
+        int at = first;
+        for (; at < length && text[at] >= '0' && text[at] <= '9'; at++) {
+            value = value * 10 + text[at] - '0';
+        }
+        int digits = at - first;
+        if (digits == 0 || digits > SAFE_DIGITS || at == length || text[at] != '\n') {
+            return NOT_EXPECTED;
+        }
+        keep(key, value);
+        return at + 1;
+    }
+
+    private void keep(int key, long value) {
+        if (key < values.length) {
+            values[key] = value;
+        }
+    }
+
+    /** The keys of one kind of file, shared by all cgroups. */
+    public static final class Keys<K extends Enum<K>> {
+        final byte[][] names;
+        /** The key that came last after each key; at index 0 the first key of the file. */
+        private final int[] following;
+        /** Only the values of the first keys are kept. */
+        private final int kept;
+
+        public Keys(Class<K> keys) {
+            this(keys, keys.getEnumConstants().length);
+        }
+
+        Keys(Class<K> keys, int kept) {
+            this.kept = kept;
+            K[] constants = keys.getEnumConstants();
+            names = new byte[constants.length][];
+            following = new int[constants.length + 1];
+            for (K constant : constants) {
+                names[constant.ordinal()] =
+                        constant.name().toLowerCase(Locale.ROOT).getBytes(StandardCharsets.US_ASCII);
+                following[constant.ordinal()] = constant.ordinal();
+            }
+        }
+    }
+}

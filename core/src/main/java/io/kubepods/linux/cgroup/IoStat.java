@@ -1,0 +1,135 @@
+package io.kubepods.linux.cgroup;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/**
+ * io.stat: what the cgroup and its descendants read from and wrote to each disk since boot (Documentation/admin-guide/cgroup-v2.rst, "IO
+ * Interface Files"; block/blk-cgroup.c).
+ *
+ * <pre>
+ * 8:0 rbytes=1459200 wbytes=314773504 rios=192 wios=353 dbytes=0 dios=0
+ * </pre>
+ *
+ * <p>The file is empty before the first access. The root cgroup also lists unused disks, without keys. Linux 5.15 does not end their
+ * lines: {@code 7:1 7:0 8:0 rbytes=…}. A disk that was removed while a program had it open is called {@code (unknown)} (mm/backing-dev.c,
+ * bdi_dev_name), and left out here.
+ */
+public final class IoStat extends InterfaceFile {
+    /** The keys in use. The kernel has more, depending on its version and the I/O controllers. */
+    public enum Key {
+        RBYTES,
+        WBYTES,
+        /** Completed reads. */
+        RIOS,
+        /** Completed writes. */
+        WIOS
+    }
+
+    private static final FlatKeyed.Keys<Key> KEYS = new FlatKeyed.Keys<>(Key.class);
+    private static final int KEY_COUNT = Key.values().length;
+    private static final int NO_DEVICE = -1;
+    private static final byte[] REMOVED = "(unknown)".getBytes(StandardCharsets.US_ASCII);
+    private static final int MINOR_BITS = 20;
+    private static final int MAX_MAJOR = (1 << 11) - 1; // 511 is the highest in use; keeps the device number positive
+
+    private int[] devices = {};
+    /** The values of each device, in the order of the keys. */
+    private long[] values = {};
+
+    private int size;
+
+    IoStat() {}
+
+    /** The number of disks that have values. */
+    public int size() {
+        return size;
+    }
+
+    /** The device number of a disk, from 0 to {@link #size()} - 1. */
+    public int device(int index) {
+        return devices[index];
+    }
+
+    /** A value of a disk, from 0 to {@link #size()} - 1. */
+    public long value(int index, Key key) {
+        return values[index * KEY_COUNT + key.ordinal()];
+    }
+
+    /** A value of the disk with this device number; {@link Value#ABSENT} if the cgroup never used it. */
+    public long get(int device, Key key) {
+        for (int i = 0; i < size; i++) {
+            if (devices[i] == device) {
+                return value(i, key);
+            }
+        }
+        return Value.ABSENT;
+    }
+
+    public static int major(int device) {
+        return device >> MINOR_BITS;
+    }
+
+    public static int minor(int device) {
+        return device & ((1 << MINOR_BITS) - 1);
+    }
+
+    /** Returns the device number, or a negative number if there is no such device. */
+    public static int device(long major, long minor) {
+        boolean isValid = major >= 0 && major <= MAX_MAJOR && minor >= 0 && minor < 1 << MINOR_BITS;
+        return isValid ? (int) (major << MINOR_BITS | minor) : NO_DEVICE;
+    }
+
+    @Override
+    public void clear() {
+        size = 0;
+    }
+
+    /** Each disk begins with a word without {@code =}, so a newline has the same meaning as a blank. */
+    @Override
+    public boolean parse(byte[] text, int length) {
+        clear();
+        boolean wellFormed = true;
+        int device = NO_DEVICE;
+        int nextKey = 0;
+        for (int word = 0; word < length; ) {
+            int end = word;
+            while (end < length && text[end] != ' ' && text[end] != '\n') {
+                end++;
+            }
+            int equals = indexOf('=', text, word, end);
+            if (end == length) {
+                return false; // an incomplete word: 12 may be the begin of 1234
+            } else if (end > word && equals == end) {
+                int colon = indexOf(':', text, word, end);
+                device = colon == end
+                        ? NO_DEVICE
+                        : device(Value.parse(text, word, colon), Value.parse(text, colon + 1, end));
+                wellFormed &= device != NO_DEVICE || Arrays.equals(text, word, end, REMOVED, 0, REMOVED.length);
+            } else if (end > word && device != NO_DEVICE) {
+                int key = find(KEYS.names, nextKey, text, word, equals);
+                if (key >= 0) {
+                    if (size == 0 || devices[size - 1] != device) {
+                        add(device);
+                    }
+                    nextKey = key + 1;
+                    long value = Value.parse(text, equals + 1, end);
+                    values[(size - 1) * KEY_COUNT + key] = value < 0 ? Value.ABSENT : value;
+                    wellFormed &= value >= 0;
+                }
+            }
+            word = end + 1;
+        }
+        return wellFormed;
+    }
+
+    private void add(int device) {
+        if (size == devices.length) {
+            devices = Arrays.copyOf(devices, size + 1);
+            values = Arrays.copyOf(values, (size + 1) * KEY_COUNT);
+        }
+        devices[size] = device;
+        Arrays.fill(values, size * KEY_COUNT, (size + 1) * KEY_COUNT, Value.ABSENT);
+        size++;
+    }
+}

@@ -1,0 +1,305 @@
+package io.kubepods.linux.kernel;
+
+import com.sun.jna.Memory;
+import com.sun.jna.Native;
+import com.sun.jna.Pointer;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Optional;
+
+/**
+ * Reads files and directories through the C library, with descriptors that stay open.
+ *
+ * <p>On an open descriptor, each {@code pread} at offset 0 returns the current content. That is four to ten times cheaper than opening the
+ * file again: a cpu.stat takes 0.7 instead of 3.3 µs, and nothing is allocated (JNA 5.19, JDK 17, kernel 6.18).
+ *
+ * <p>Each descriptor that was read costs 4.7 KB of kernel memory, charged to the agent's own memory limit, because the kernel keeps a page
+ * of text for it (10,000 open descriptors of a cpu.stat: Slab +47 MB). So the number of open files is limited by {@code RLIMIT_NOFILE} and
+ * {@link #KEPT_AT_MOST}. Files that are read in every tick have priority. The others are opened for each read.
+ *
+ * <p>Not thread-safe, because all reads share one buffer. Used by the thread that holds the sampler's lock.
+ */
+public final class PosixFiles implements KernelFiles, KernelDirectories {
+    /** The highest number of files that stay open: enough for 250 pods with four containers. They take about 48 MB of kernel memory. */
+    public static final int KEPT_AT_MOST = 10_240;
+
+    /** Descriptors reserved for sockets, jars and the runtime. */
+    private static final int RESERVED = 256;
+
+    private static final long UNKNOWN_LIMIT = 1_024;
+
+    /** A file stays open only after this many reads, because some are read only while a container is new. */
+    private static final int OPENED_BEFORE_KEPT = 6;
+
+    private static final int BUFFER = 64 * 1024;
+
+    private ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER).order(ByteOrder.nativeOrder());
+    private long address = Pointer.nativeValue(Native.getDirectBufferPointer(buffer));
+    private final byte[] entries = new byte[BUFFER];
+    private final ByteBuffer entryFields = ByteBuffer.wrap(entries).order(ByteOrder.nativeOrder());
+    private byte[] path = new byte[512];
+    private final int limit;
+    private final int filesAtMost;
+    private int kept;
+    private int keptFiles;
+
+    public PosixFiles() {
+        this(openFilesLimit());
+    }
+
+    /** @param openFiles the highest number of files that this process may have open */
+    PosixFiles(long openFiles) {
+        limit = (int) Math.max(0, Math.min(openFiles - RESERVED, Integer.MAX_VALUE));
+        filesAtMost = Math.min(limit / 2, KEPT_AT_MOST);
+    }
+
+    /** The soft limit of open files (RLIMIT_NOFILE). The JVM has raised it to the hard limit (-XX:+MaxFDLimit, the default). */
+    static long openFilesLimit() {
+        try (Memory rlimit = new Memory(16)) { // struct rlimit has two u64: the soft and the hard limit
+            boolean isKnown = Libc.getrlimit(Libc.RLIMIT_NOFILE, Pointer.nativeValue(rlimit)) == 0;
+            long soft = isKnown ? rlimit.getLong(0) : UNKNOWN_LIMIT;
+            return soft < 0 ? Long.MAX_VALUE : soft; // RLIM_INFINITY is all ones
+        }
+    }
+
+    /**
+     * Checks that the C library can be called.
+     *
+     * @return a message if it cannot; empty if it can
+     */
+    public static Optional<String> problem() {
+        try {
+            pageSize();
+            return Optional.empty();
+        } catch (LinkageError e) {
+            return Optional.of(
+                    "The C library cannot be called (" + e.getMessage() + "): JNA needs a directory that it may"
+                            + " write to and run code from (set -Djna.tmpdir=DIR), and a glibc of 2.30 or later.");
+        }
+    }
+
+    /** The size of a page of memory, in bytes. */
+    public static int pageSize() {
+        return Libc.getpagesize();
+    }
+
+    /** The number of files that are open now. */
+    public int keptFiles() {
+        return keptFiles;
+    }
+
+    /** The highest number of files that stay open. Beyond it, every read opens its file. */
+    public int keptFilesAtMost() {
+        return filesAtMost;
+    }
+
+    /** The number of directories that are open now. */
+    public int keptDirectories() {
+        return kept - keptFiles;
+    }
+
+    @Override
+    public int read(KernelFile file, long offset, byte[] into) {
+        boolean isNew = !file.isKept();
+        if (isNew) {
+            int descriptor = open(file.directory, file.name.terminated);
+            if (descriptor < 0) {
+                return descriptor;
+            }
+            file.descriptor = descriptor;
+            kept++;
+            keptFiles++;
+        }
+        int length = pread(file, offset, into);
+        // If the cgroup or process no longer exists, or the controller was switched off and on again, this descriptor
+        // will never work again, even if there is a new file at its path.
+        boolean isUseless = length == -Errno.ENODEV || length == -Errno.ESRCH;
+        boolean isLastPiece = file.use == KernelFile.Use.IN_PIECES && length <= 0;
+        if (isUseless || isLastPiece || (isNew && (length < 0 || !mayKeep(file)))) {
+            close(file);
+        }
+        return length;
+    }
+
+    /** Returns the file's inode without opening it, or the negative errno. */
+    public long inode(KernelFile file) {
+        return stat(file, Libc.STATX_INO, 32);
+    }
+
+    /** Returns the file's size without opening it, or the negative errno. */
+    public long size(KernelFile file) {
+        return stat(file, Libc.STATX_SIZE, 40);
+    }
+
+    /** @param offset of the field in struct statx */
+    private long stat(KernelFile file, int mask, int offset) {
+        KernelDirectory directory = file.directory;
+        int bound = bind(directory);
+        if (bound < 0) {
+            return bound;
+        }
+        int result = directory.isKept()
+                ? Libc.statx(directory.descriptor, file.name.terminated, 0, mask, address)
+                : Libc.statx(Libc.AT_FDCWD, joined(directory.path, file.name.terminated), 0, mask, address);
+        return result < 0 ? -Native.getLastError() : buffer.getLong(offset);
+    }
+
+    /** Returns the number of entries without "." and "..", or the negative errno. Stops soon after {@code max}. */
+    public long countEntries(KernelDirectory directory, long max) {
+        int descriptor = openAt(Libc.AT_FDCWD, directory.path);
+        if (descriptor < 0) {
+            return descriptor;
+        }
+        long count = -2;
+        long length = 0;
+        while (count <= max && (length = Libc.getdents64(descriptor, address, BUFFER)) > 0) {
+            for (int at = 0; at < length; at += buffer.getShort(at + 16) & 0xffff) {
+                count++;
+            }
+        }
+        long result = length < 0 ? -Native.getLastError() : Math.max(0, count);
+        Libc.close(descriptor);
+        return result;
+    }
+
+    @Override
+    public int list(KernelDirectory directory, Subdirectory each) {
+        int bound = bind(directory);
+        if (bound < 0) {
+            return bound;
+        }
+        if (directory.isKept()) {
+            Libc.lseek(directory.descriptor, 0, Libc.SEEK_SET);
+            return listEntries(directory.descriptor, each);
+        }
+        int descriptor = openAt(Libc.AT_FDCWD, directory.path);
+        if (descriptor < 0) {
+            return descriptor;
+        }
+        int result = listEntries(descriptor, each);
+        Libc.close(descriptor);
+        return result;
+    }
+
+    public void close(KernelFile file) {
+        if (file.isKept()) {
+            Libc.close(file.descriptor);
+            file.descriptor = KernelDirectory.CLOSED;
+            kept--;
+            keptFiles--;
+        }
+    }
+
+    public void close(KernelDirectory directory) {
+        if (directory.isKept()) {
+            Libc.close(directory.descriptor);
+            directory.descriptor = KernelDirectory.CLOSED;
+            kept--;
+        }
+    }
+
+    /** True if this open file may stay open. */
+    private boolean mayKeep(KernelFile file) {
+        file.opened++;
+        return switch (file.use) {
+            case EVERY_TICK -> kept <= limit && keptFiles <= filesAtMost;
+            case EVERY_SCRAPE ->
+                file.opened >= OPENED_BEFORE_KEPT && kept <= limit && keptFiles <= filesAtMost - filesAtMost / 8;
+            case RARELY -> false;
+            case IN_PIECES -> true;
+        };
+    }
+
+    private int open(KernelDirectory directory, byte[] name) {
+        int bound = bind(directory);
+        if (bound < 0) {
+            return bound;
+        }
+        return directory.isKept()
+                ? openAt(directory.descriptor, name)
+                : openAt(Libc.AT_FDCWD, joined(directory.path, name));
+    }
+
+    /** Opens a bound directory if there are descriptors left. Returns the negative errno if that fails. */
+    private int bind(KernelDirectory directory) {
+        if (directory.isBound && !directory.isKept() && kept < limit) {
+            int result = openAt(Libc.AT_FDCWD, directory.path);
+            if (result < 0) {
+                return result;
+            }
+            directory.descriptor = result;
+            kept++;
+        }
+        return 0;
+    }
+
+    static int openAt(int directory, byte[] terminated) {
+        int descriptor;
+        do {
+            descriptor = Libc.openat(directory, terminated, Libc.O_RDONLY | Libc.O_CLOEXEC | Libc.O_NONBLOCK);
+        } while (descriptor < 0 && Native.getLastError() == Errno.EINTR);
+        return descriptor < 0 ? -Native.getLastError() : descriptor;
+    }
+
+    private int pread(KernelFile file, long offset, byte[] into) {
+        int room = into.length;
+        if (room > buffer.capacity()) {
+            buffer = ByteBuffer.allocateDirect(room).order(ByteOrder.nativeOrder());
+            address = Pointer.nativeValue(Native.getDirectBufferPointer(buffer));
+        }
+        long length;
+        do {
+            length = Libc.pread(file.descriptor, address, room, offset);
+        } while (length < 0 && Native.getLastError() == Errno.EINTR);
+        if (length < 0) {
+            return -Native.getLastError();
+        }
+        if (length == room && file.use != KernelFile.Use.IN_PIECES) {
+            return -Errno.EFBIG;
+        }
+        buffer.get(0, into, 0, (int) length);
+        return (int) length;
+    }
+
+    /** Parses {@code struct linux_dirent64}: u64 inode, s64 offset, u16 record length, u8 type, then the terminated name. */
+    private int listEntries(int descriptor, Subdirectory each) {
+        final int typeDirectory = 4;
+        final int typeUnknown = 0;
+        final int nameOffset = 19;
+        while (true) {
+            long length = Libc.getdents64(descriptor, address, BUFFER);
+            if (length <= 0) {
+                return length == 0 ? 0 : -Native.getLastError();
+            }
+            buffer.get(0, entries, 0, (int) length);
+            for (int at = 0; at < length; ) {
+                int type = entries[at + 18];
+                int name = at + nameOffset;
+                if ((type == typeDirectory || type == typeUnknown) && !isDotOrDotDot(name)) {
+                    int end = name;
+                    while (entries[end] != 0) {
+                        end++;
+                    }
+                    each.found(entryFields.getLong(at), entries, name, end);
+                }
+                at += entryFields.getShort(at + 16) & 0xffff;
+            }
+        }
+    }
+
+    private boolean isDotOrDotDot(int name) {
+        return entries[name] == '.' && (entries[name + 1] == 0 || (entries[name + 1] == '.' && entries[name + 2] == 0));
+    }
+
+    /** The path of a file, terminated like its directory's path and its name. */
+    private byte[] joined(byte[] directory, byte[] name) {
+        int length = directory.length + name.length;
+        if (path.length < length) {
+            path = new byte[length * 2];
+        }
+        System.arraycopy(directory, 0, path, 0, directory.length);
+        path[directory.length - 1] = '/';
+        System.arraycopy(name, 0, path, directory.length, name.length);
+        return path;
+    }
+}

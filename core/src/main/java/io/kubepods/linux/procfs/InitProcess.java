@@ -1,0 +1,123 @@
+package io.kubepods.linux.procfs;
+
+import static io.kubepods.linux.procfs.ProcessStatus.NAME;
+
+import io.kubepods.linux.cgroup.InterfaceFile;
+import io.kubepods.linux.cgroup.SingleValue;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.linux.kernel.KernelDirectory;
+import io.kubepods.linux.kernel.KernelFile;
+import io.kubepods.linux.kernel.PosixFiles;
+import io.kubepods.linux.kernel.Recheck;
+import io.kubepods.linux.kernel.ValueReader;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * The first process of a container: its oom_score_adj, which the runtime has set, and its current oom_score
+ * (Documentation/filesystems/proc.rst, "Process-Specific Subdirectories"). {@link InitProcessReader} reads them.
+ */
+public final class InitProcess {
+    static final KernelFile.Name OOM_SCORE_ADJ = new KernelFile.Name("oom_score_adj");
+    private static final KernelFile.Name OOM_SCORE = new KernelFile.Name("oom_score");
+
+    private final int pid;
+    final long startTime;
+    final KernelDirectory directory;
+    final KernelFile adjustmentFile;
+    final KernelFile scoreFile;
+    final KernelFile statusFile;
+    final SingleValue adjustment = new SingleValue();
+    final SingleValue score = new SingleValue();
+
+    private String command;
+    final Recheck adjustmentCheck;
+    final Recheck limitsCheck;
+    final Recheck search;
+    /** True if the last two reads of oom_score_adj gave the same value. */
+    boolean isSettled;
+
+    long openFilesLimit = Value.ABSENT;
+
+    InitProcess(KernelDirectory directory, int pid, String command, long startTime) {
+        this.pid = pid;
+        adjustmentCheck = new Recheck(pid);
+        limitsCheck = new Recheck(pid);
+        search = new Recheck(pid);
+        this.command = command;
+        this.startTime = startTime;
+        this.directory = directory;
+        adjustmentFile = new KernelFile(directory, OOM_SCORE_ADJ, KernelFile.Use.RARELY);
+        scoreFile = new KernelFile(directory, OOM_SCORE, KernelFile.Use.EVERY_SCRAPE);
+        statusFile = new KernelFile(directory, InitProcessReader.STATUS, KernelFile.Use.EVERY_SCRAPE);
+    }
+
+    /** True for runc's and youki's own process in a new container ({@code runc:[2:INIT]}), which then becomes the container's program. */
+    public static boolean isOfRuntime(String command) {
+        return command.startsWith("runc:[") || command.startsWith("youki:[");
+    }
+
+    /** True if it is time to search its container again. The process may have moved to another cgroup. */
+    public boolean isSearchDue(long now) {
+        return search.isDue(Recheck.FIVE_MINUTES, now);
+    }
+
+    public boolean isSame(InitProcess other) {
+        return pid == other.pid && startTime == other.startTime;
+    }
+
+    /** Takes the name from the first line of /proc/PID/status. Allocates nothing for an unchanged ASCII name. */
+    void updateCommand(byte[] status, int length) {
+        int end = InterfaceFile.endOfLine(status, 0, length);
+        boolean isSame = end - NAME.length == command.length();
+        for (int i = 0; isSame && i < command.length(); i++) {
+            isSame = status[NAME.length + i] == command.charAt(i);
+        }
+        if (!isSame && end < length && InterfaceFile.startsWith(status, 0, end, NAME)) {
+            command = new String(status, NAME.length, end - NAME.length, StandardCharsets.UTF_8);
+        }
+    }
+
+    public int pid() {
+        return pid;
+    }
+
+    /** The process name, at most 15 bytes. The process can change it, and has the runtime's name until its first exec. */
+    public String command() {
+        return command;
+    }
+
+    /** -1000 to 1000; {@link Value#ABSENT} if it could not be read. */
+    public long oomScoreAdj() {
+        return adjustment.get();
+    }
+
+    /** 0 to about 2000; the process with the highest score is killed first. {@link Value#ABSENT} if it could not be read. */
+    public long oomScore() {
+        return score.get();
+    }
+
+    /** The soft limit of open files; {@link Value#ABSENT} if it was not read. */
+    public long openFilesLimit() {
+        return openFilesLimit;
+    }
+
+    /**
+     * True if the process has ended, or another one has its number now. An open directory belongs to this process and has no files after
+     * its end, so that there is nothing to check.
+     */
+    boolean isReplaced(ValueReader reader, long now) {
+        return !directory.isKept() && startTime != startTime(reader, directory, now);
+    }
+
+    /** Reads when a process started, in clock ticks since boot; {@link Value#ABSENT} if there is no such process. */
+    static long startTime(ValueReader reader, KernelDirectory process, long now) {
+        int length = reader.readText(new KernelFile(process, ProcessStat.FILE, KernelFile.Use.RARELY), 0, now);
+        return ProcessStat.number(reader.text(), length, ProcessStat.START_TIME);
+    }
+
+    public void close(PosixFiles files) {
+        files.close(directory);
+        files.close(scoreFile);
+        files.close(statusFile);
+    }
+}

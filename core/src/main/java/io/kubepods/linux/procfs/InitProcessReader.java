@@ -1,0 +1,293 @@
+package io.kubepods.linux.procfs;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.SingleValue;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.linux.kernel.KernelDirectories;
+import io.kubepods.linux.kernel.KernelDirectory;
+import io.kubepods.linux.kernel.KernelFile;
+import io.kubepods.linux.kernel.PosixFiles;
+import io.kubepods.linux.kernel.Recheck;
+import io.kubepods.linux.kernel.ValueReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the first process of a container in its cgroup, and reads its files.
+ *
+ * <p>The first process has number 1 in its pid namespace. If the containers of the pod share a namespace, there is no such process. Then
+ * it is the one whose parent is outside the container (the runtime's shim, or conmon); if there are several, the one that started first.
+ */
+public final class InitProcessReader {
+    /** The search for the first process ends after this many processes. In practice it is early in the list. */
+    private static final int MAX_SEARCHED = 1_024;
+
+    /** The badness of at most this many processes of a container is computed. */
+    private static final int MAX_COMPARED = 64;
+
+    /** The highest number of cgroups that are searched below a container without a process of its own. */
+    private static final int MAX_CGROUPS = 128;
+
+    private static final KernelFile.Name CGROUP_PROCS = new KernelFile.Name("cgroup.procs");
+    static final KernelFile.Name STATUS = new KernelFile.Name("status");
+
+    static final KernelFile.Name LIMITS = new KernelFile.Name("limits");
+    /** The soft limit in /proc/PID/limits (fs/proc/base.c). */
+    static final String OPEN_FILES = "Max open files #";
+
+    /** The order in which processes are preferred. A container inside the container also has a process number 1, in a deeper namespace. */
+    private static final Comparator<Candidate> FIRST = Comparator.comparing((Candidate each) -> !each.status.isInit())
+            .thenComparingInt(each -> each.status.namespaces())
+            .thenComparingLong(each -> each.startTime);
+
+    private record Candidate(int pid, ProcessStatus status, long startTime) {}
+
+    private final long pageSize = PosixFiles.pageSize();
+    private final ValueReader reader;
+    private final KernelDirectories directories;
+    private final Path procfs;
+    private final ProcessIds pids = new ProcessIds();
+    private final ProcessMemory memory = new ProcessMemory();
+    private final SingleValue adjustment = new SingleValue();
+    private final LabelledNumbers openFilesLimit = new LabelledNumbers(OPEN_FILES);
+    private boolean hidden;
+    private boolean isPart;
+    private int capped;
+    private long found = Value.ABSENT;
+
+    public InitProcessReader(ValueReader reader, KernelDirectories directories, Path procfs) {
+        this.reader = reader;
+        this.directories = directories;
+        this.procfs = procfs;
+    }
+
+    /** True if a cgroup listed all its processes as 0, because this agent has its own pid namespace. */
+    public boolean areHidden() {
+        return hidden;
+    }
+
+    /** The number of containers with more processes or cgroups than were read, since {@link #beginSample}. */
+    public int cappedContainers() {
+        return capped;
+    }
+
+    /**
+     * Reads oom_score_adj and oom_score of a process.
+     *
+     * @return false if it has ended, even if another process has its number now
+     */
+    public boolean read(InitProcess process, long now) {
+        long before = process.score.get();
+        if (process.isReplaced(reader, now) || ValueReader.isGone(reader.read(process.scoreFile, process.score, now))) {
+            return false;
+        }
+        boolean isUnchanged = process.isSettled && process.score.get() == before;
+        // The kernel may compute the same score for two neighbouring adjustments.
+        boolean isDue = process.adjustmentCheck.isDue(Recheck.MINUTE, now);
+        if (isUnchanged && !isDue) {
+            return true;
+        }
+        long known = process.oomScoreAdj();
+        int result = reader.read(process.adjustmentFile, process.adjustment, now);
+        process.isSettled = known != Value.ABSENT && process.oomScoreAdj() == known;
+        return !ValueReader.isGone(result);
+    }
+
+    /** Reads the process's limit of open files, once a minute. Many programs raise it after their start. */
+    public void readLimits(InitProcess process, long now) {
+        if (process.limitsCheck.isDue(Recheck.MINUTE, now)) {
+            KernelFile file = new KernelFile(process.directory, LIMITS, KernelFile.Use.RARELY);
+            int length = reader.readText(file, 0, now);
+            boolean isKnown = openFilesLimit.parse(reader.text(), Math.max(0, length));
+            if (length > 0 && !isKnown) { // empty if the process has just ended
+                reader.countMalformed(file, now);
+            }
+            process.openFilesLimit = openFilesLimit.get(0);
+        }
+    }
+
+    /** The number of processes that {@link #worst} has found; {@link Value#ABSENT} if it could not read all. */
+    public long found() {
+        return found;
+    }
+
+    /**
+     * Computes the highest OOM badness of a container's processes, for at least the first 64. Also updates the name of the first one.
+     *
+     * @param init the first process, as it was just read
+     * @param cgroup the cgroup that contains the processes
+     * @param threads the number of threads in the container; if the first process has as many, it is the only one
+     * @param totalPages the node's memory and swap in pages
+     * @return see {@link ProcessMemory#badness}
+     */
+    public long worst(InitProcess init, Cgroup cgroup, long threads, long totalPages, long now) {
+        found = Value.ABSENT;
+        int length = reader.read(init.statusFile, memory, now);
+        if (length <= 0) {
+            return Value.ABSENT;
+        }
+        init.updateCommand(reader.text(), length);
+        long worst = ProcessMemory.badness(memory.usedBytes(), init.oomScoreAdj(), totalPages, pageSize);
+        if (threads >= 0 && threads == memory.threads()) {
+            found = 1;
+            return worst;
+        }
+        if (readPids(cgroup, now)) {
+            found = isPart ? Value.ABSENT : pids.size();
+            capped += isPart || pids.size() > MAX_COMPARED ? 1 : 0;
+            for (int i = 0; i < Math.min(pids.size(), MAX_COMPARED); i++) {
+                if (pids.get(i) != init.pid()) {
+                    worst = Math.max(worst, badness(pids.get(i), totalPages, now));
+                }
+            }
+        }
+        return worst;
+    }
+
+    /** Computes the badness of a process, which may have ended by now. */
+    private long badness(int pid, long totalPages, long now) {
+        KernelDirectory directory = directory(pid);
+        if (reader.read(new KernelFile(directory, STATUS, KernelFile.Use.RARELY), memory, now) <= 0) {
+            return Value.ABSENT;
+        }
+        reader.read(new KernelFile(directory, InitProcess.OOM_SCORE_ADJ, KernelFile.Use.RARELY), adjustment, now);
+        return ProcessMemory.badness(memory.usedBytes(), adjustment.get(), totalPages, pageSize);
+    }
+
+    private KernelDirectory directory(int pid) {
+        return new KernelDirectory(procfs.resolve(Integer.toString(pid)));
+    }
+
+    /** True if the process is in the cgroup, and no other one. Then {@link #find} would find it again. */
+    public boolean isAlone(InitProcess process, Cgroup cgroup, long now) {
+        pids.clear();
+        return readPids(cgroup.directory(), now) && pids.size() == 1 && pids.get(0) == process.pid();
+    }
+
+    /** True if one of the cgroup's own processes has this oom_score_adj. */
+    public boolean hasProcessWith(long oomScoreAdj, Cgroup cgroup, long now) {
+        pids.clear();
+        readPids(cgroup.directory(), now);
+        for (int i = 0; i < Math.min(pids.size(), MAX_SEARCHED); i++) {
+            reader.read(
+                    new KernelFile(directory(pids.get(i)), InitProcess.OOM_SCORE_ADJ, KernelFile.Use.RARELY),
+                    adjustment,
+                    now);
+            if (adjustment.get() == oomScoreAdj) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Searches the first 64 processes of a container. The result has no name and no open files. */
+    public @Nullable InitProcess findAny(Cgroup cgroup, Predicate<InitProcess> isWanted, long now) {
+        readPids(cgroup, now);
+        for (int i = 0; i < Math.min(pids.size(), MAX_COMPARED); i++) {
+            KernelDirectory directory = directory(pids.get(i));
+            InitProcess process =
+                    new InitProcess(directory, pids.get(i), "", InitProcess.startTime(reader, directory, now));
+            if (process.startTime != Value.ABSENT && isWanted.test(process)) {
+                return process;
+            }
+        }
+        return null;
+    }
+
+    /** Reads a process's status. It is incomplete if there is no such process or it cannot be read. */
+    private ProcessStatus readStatus(KernelDirectory process, long now) {
+        int length = reader.readText(new KernelFile(process, STATUS, KernelFile.Use.RARELY), 0, now);
+        return ProcessStatus.parse(reader.text(), Math.max(0, length));
+    }
+
+    /** Resets {@link #areHidden} and {@link #cappedContainers}. Call before all containers are read. */
+    public void beginSample() {
+        hidden = false;
+        capped = 0;
+    }
+
+    /** Finds the first process of a container; null if the cgroup has no visible process. */
+    public @Nullable InitProcess find(Cgroup cgroup, long now) {
+        if (!readPids(cgroup, now)) {
+            return null;
+        }
+        Candidate best = null;
+        for (int i = 0; i < Math.min(pids.size(), MAX_SEARCHED); i++) {
+            KernelDirectory directory = directory(pids.get(i));
+            ProcessStatus status = readStatus(directory, now);
+            if (status.isComplete() && (status.isInit() || !pids.contains(status.parentPid()))) {
+                Candidate each = new Candidate(pids.get(i), status, InitProcess.startTime(reader, directory, now));
+                if (each.startTime != Value.ABSENT && (best == null || FIRST.compare(each, best) < 0)) {
+                    best = each;
+                }
+            }
+        }
+        if (best == null) { // otherwise worst() counts the container
+            capped += isPart || pids.size() > MAX_SEARCHED ? 1 : 0;
+            return null;
+        }
+        KernelDirectory directory = KernelDirectory.bound(procfs.resolve(Integer.toString(best.pid)));
+        InitProcess first = new InitProcess(directory, best.pid, best.status.name(), best.startTime);
+        first.search.done(now);
+        return first;
+    }
+
+    /** The result is valid until the next call of any method. */
+    ProcessIds list(Cgroup cgroup, long now) {
+        readPids(cgroup, now);
+        return pids;
+    }
+
+    /** Reads the processes of the cgroup. If it has none (systemd in a container), reads those of its descendants. */
+    private boolean readPids(Cgroup cgroup, long now) {
+        pids.clear();
+        isPart = false;
+        if (!readPids(cgroup.directory(), now)) {
+            return false;
+        }
+        if (pids.size() == 0 && !pids.isOutsideOurNamespace()) {
+            List<KernelDirectory> below = below(cgroup.directory());
+            isPart = below.size() == MAX_CGROUPS;
+            for (int i = 1; i < below.size() && pids.size() < MAX_SEARCHED; i++) {
+                readPids(below.get(i), now); // skips a cgroup that was deleted meanwhile
+            }
+        }
+        hidden |= pids.size() == 0 && pids.isOutsideOurNamespace();
+        return true;
+    }
+
+    /** The directory and its descendants, nearest first, at most {@link #MAX_CGROUPS}. */
+    private List<KernelDirectory> below(KernelDirectory top) {
+        List<KernelDirectory> found = new ArrayList<>();
+        found.add(top);
+        for (int i = 0; i < found.size() && found.size() < MAX_CGROUPS; i++) {
+            KernelDirectory above = found.get(i);
+            directories.list(above, (inode, names, from, to) -> {
+                if (found.size() < MAX_CGROUPS) {
+                    found.add(above.passing(new String(names, from, to - from, StandardCharsets.UTF_8)));
+                }
+            });
+        }
+        return found;
+    }
+
+    private boolean readPids(KernelDirectory directory, long now) {
+        KernelFile file = new KernelFile(directory, CGROUP_PROCS, KernelFile.Use.IN_PIECES);
+        long offset = 0;
+        int length;
+        while ((length = reader.readText(file, offset, now)) > 0) {
+            pids.parse(reader.text(), length);
+            offset += length;
+        }
+        boolean wellFormed = pids.end();
+        if (length == 0 && !wellFormed) {
+            reader.countMalformed(file, now);
+        }
+        return length == 0;
+    }
+}

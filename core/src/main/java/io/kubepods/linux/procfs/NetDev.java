@@ -1,0 +1,189 @@
+package io.kubepods.linux.procfs;
+
+import io.kubepods.linux.cgroup.InterfaceFile;
+import io.kubepods.linux.cgroup.Value;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The network interfaces in /proc/PID/net/dev (net/core/net-procfs.c, Linux 6.12), without those that cAdvisor leaves out.
+ *
+ * <pre>
+ * Inter-|   Receive                                                |  Transmit
+ *  face |bytes    packets errs drop fifo frame compressed multicast|bytes    packets errs drop fifo colls carrier compressed
+ *   eth0:  116840    1131    0    0    0     0          0         0   105282    1023    0    0    0     0       0          0
+ * </pre>
+ *
+ * <p>The kernel returns the file in pieces of about 4 KiB, which end with a line.
+ */
+public final class NetDev {
+    /** The counters that are kept, with their column. */
+    public enum Counter {
+        RECEIVED_BYTES(0),
+        RECEIVED_PACKETS(1),
+        RECEIVE_ERRORS(2),
+        RECEIVE_DROPS(3),
+        SENT_BYTES(8),
+        SENT_PACKETS(9),
+        SEND_ERRORS(10),
+        SEND_DROPS(11);
+
+        private final int column;
+
+        Counter(int column) {
+            this.column = column;
+        }
+    }
+
+    private static final Counter[] COUNTERS = Counter.values();
+    private static final int COLUMNS = 16;
+    private static final int LONGEST_LINE = 512;
+
+    /** cAdvisor leaves out interfaces whose names begin like this: loopback, and the node's ends of containers' interfaces. */
+    private static final String[] LEFT_OUT = {"lo", "veth", "docker", "nerdctl"};
+
+    public static final class Interface {
+        private final String name;
+        private final byte[] nameBytes;
+        private final long[] counters = new long[COUNTERS.length];
+        private boolean isSeen;
+
+        private Interface(String name, byte[] nameBytes) {
+            this.name = name;
+            this.nameBytes = nameBytes;
+        }
+
+        public String name() {
+            return name;
+        }
+
+        public long get(Counter counter) {
+            return counters[counter.ordinal()];
+        }
+    }
+
+    private final int most;
+    private final List<Interface> known = new ArrayList<>(1);
+    private final long[] columns = new long[COLUMNS];
+    private List<Interface> interfaces = List.of();
+
+    /** @param most how many interfaces are kept, because a pod can create any number */
+    NetDev(int most) {
+        this.most = most;
+    }
+
+    /** So much of the file is worth reading. */
+    int longest() {
+        return most * LONGEST_LINE;
+    }
+
+    /** The interfaces of the last text. A new list if there is another interface, or one less. */
+    public List<Interface> interfaces() {
+        return interfaces;
+    }
+
+    /** Call before the first piece. */
+    void begin() {
+        for (int i = 0; i < known.size(); i++) {
+            known.get(i).isSeen = false;
+        }
+    }
+
+    /** Parses a piece. Returns false if a line is malformed; its interface is left out. */
+    boolean parse(byte[] text, int length) {
+        boolean wellFormed = true;
+        int next = 0;
+        for (int line = 0; line < length; ) {
+            int end = InterfaceFile.endOfLine(text, line, length);
+            int from = InterfaceFile.skipBlanks(text, line, end);
+            int colon = InterfaceFile.indexOf(':', text, from, end);
+            if (colon < end) { // the two headers have none
+                if (end == length || colon == from || !parseColumns(text, colon + 1, end)) {
+                    wellFormed = false;
+                } else if (!isLeftOut(text, from, colon)) {
+                    next = keep(next, text, from, colon);
+                }
+            }
+            line = end + 1;
+        }
+        return wellFormed;
+    }
+
+    /** Call after the last piece. Returns true if {@link #interfaces} is a new list. */
+    boolean end() {
+        boolean isNew = known.removeIf(each -> !each.isSeen) || known.size() > interfaces.size();
+        if (isNew) {
+            interfaces = List.copyOf(known);
+        }
+        return isNew;
+    }
+
+    private boolean parseColumns(byte[] text, int from, int end) {
+        int at = InterfaceFile.skipBlanks(text, from, end);
+        int count = 0;
+        for (; at < end && count < COLUMNS; count++) {
+            int to = InterfaceFile.endOfWord(text, at, end);
+            columns[count] = Value.parse(text, at, to);
+            if (columns[count] < 0) {
+                return false;
+            }
+            at = InterfaceFile.skipBlanks(text, to, end);
+        }
+        return count == COLUMNS && at == end;
+    }
+
+    private static boolean isLeftOut(byte[] text, int from, int to) {
+        for (String prefix : LEFT_OUT) {
+            int end = Math.min(to, from + prefix.length());
+            int at = from;
+            while (at < end && (text[at] | 0x20) == prefix.charAt(at - from)) { // in lower case
+                at++;
+            }
+            if (at == from + prefix.length()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Stores the columns of an interface. One that was created or removed between two pieces can make the kernel list another one twice. Then
+     * the first counts.
+     *
+     * @param expected the interface's index if nothing has changed
+     * @return the expected index of the next one
+     */
+    private int keep(int expected, byte[] text, int from, int to) {
+        int count = known.size();
+        for (int i = 0, at = expected; i < count; i++, at++) {
+            if (at >= count) {
+                at -= count;
+            }
+            Interface each = known.get(at);
+            if (Arrays.equals(each.nameBytes, 0, each.nameBytes.length, text, from, to)) {
+                if (!each.isSeen) {
+                    store(each);
+                }
+                return at + 1;
+            }
+        }
+        if (count < most) {
+            String name = new String(text, from, to - from, StandardCharsets.UTF_8);
+            if (name.indexOf('\uFFFD') < 0) { // otherwise two interfaces could have the same label
+                Interface found = new Interface(name, Arrays.copyOfRange(text, from, to));
+                known.add(found);
+                store(found);
+            }
+        }
+        return known.size();
+    }
+
+    private void store(Interface each) {
+        each.isSeen = true;
+        for (Counter counter : COUNTERS) {
+            each.counters[counter.ordinal()] = columns[counter.column];
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package io.kubepods.linux.procfs;
+
+import io.kubepods.linux.kernel.Errno;
+import io.kubepods.linux.kernel.KernelDirectory;
+import io.kubepods.linux.kernel.KernelFile;
+import io.kubepods.linux.kernel.KernelFile.Use;
+import io.kubepods.linux.kernel.PosixFiles;
+import io.kubepods.linux.kernel.Recheck;
+import io.kubepods.linux.kernel.ValueReader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the files in /proc/PID/net, which describe the network namespace of the process. Every user may read them.
+ *
+ * <p>The kernel creates these files anew for each namespace (proc_net_ns_init in fs/proc/proc_net.c), so the inode of one of them identifies
+ * the namespace. The link /proc/PID/ns/net does that too, but reading it takes CAP_SYS_PTRACE.
+ *
+ * <p>No file stays open, because that would keep the network namespace of a deleted pod, with its interfaces.
+ */
+public final class NetworkReader {
+    /** Many network plugins create one for each pod. */
+    private static final int MOST_INTERFACES_OF_NODE = 4_096;
+
+    private final PosixFiles posix;
+    private final ValueReader reader;
+    private final KernelDirectory firstProcess;
+    private final KernelFile dev;
+    private final KernelFile snmp;
+    private final KernelFile netstat;
+    private final KernelFile sockstat;
+    private final KernelFile sockstat6;
+    private final NetDev node = new NetDev(MOST_INTERFACES_OF_NODE);
+
+    /** The inode of the node's own net/dev; negative if it is unknown. */
+    private long nodesInode = -Errno.ENOENT;
+
+    private boolean hasIpv6;
+
+    public NetworkReader(PosixFiles posix, ValueReader reader, Path procfs) {
+        this.posix = posix;
+        this.reader = reader;
+        firstProcess = new KernelDirectory(procfs.resolve("1"));
+        dev = new KernelFile(firstProcess, new KernelFile.Name("net/dev"), Use.IN_PIECES);
+        snmp = file("net/snmp");
+        netstat = file("net/netstat");
+        sockstat = file("net/sockstat");
+        sockstat6 = file("net/sockstat6");
+    }
+
+    private KernelFile file(String name) {
+        return new KernelFile(firstProcess, new KernelFile.Name(name), Use.RARELY);
+    }
+
+    /**
+     * Finds the node's own network namespace. Call before the pods are read.
+     *
+     * @param isVisible false if process 1 is not the node's, because this agent has its own pid namespace
+     */
+    public void findNode(boolean isVisible) {
+        nodesInode = isVisible ? posix.inode(dev.in(firstProcess)) : -Errno.ENOENT;
+        hasIpv6 = posix.inode(sockstat6.in(firstProcess)) != -Errno.ENOENT;
+    }
+
+    /** Reads the node's own interfaces. Returns true if {@link #nodesInterfaces} is a new list. */
+    public boolean readNodesInterfaces(long now) {
+        return readInterfaces(node, nodesInode > 0 ? firstProcess : null, now);
+    }
+
+    public List<NetDev.Interface> nodesInterfaces() {
+        return node.interfaces();
+    }
+
+    /**
+     * Reads the interfaces of a pod.
+     *
+     * @param process in the pod's network namespace; null if there is none. If it is in the node's, the pod has no interfaces of its own.
+     * @return true if {@link NetworkNamespace#interfaces} is a new list
+     */
+    public boolean readInterfaces(NetworkNamespace pod, @Nullable InitProcess process, long now) {
+        return readInterfaces(
+                pod.devices, process != null && hasOwnNetwork(process, now) ? process.directory : null, now);
+    }
+
+    private boolean readInterfaces(NetDev devices, @Nullable KernelDirectory process, long now) {
+        devices.begin();
+        if (process == null) {
+            return devices.end();
+        }
+        KernelFile file = dev.in(process);
+        int length = 0;
+        try {
+            long offset = 0;
+            while (offset < devices.longest() && (length = reader.readText(file, offset, now)) > 0) {
+                if (!devices.parse(reader.text(), length)) {
+                    reader.countMalformed(file, now);
+                }
+                offset += length;
+            }
+        } finally {
+            posix.close(file);
+        }
+        if (length < 0) {
+            devices.begin(); // a part of the interfaces is none
+        }
+        return devices.end();
+    }
+
+    /**
+     * Reads the counters of a pod's connections and sockets, at most about once a minute. See {@link #readInterfaces} for the process.
+     */
+    public void readConnections(NetworkNamespace pod, @Nullable InitProcess process, long now) {
+        if (process != null && pod.areConnectionsKnown(process, now)) {
+            return;
+        }
+        if (process == null || !hasOwnNetwork(process, now)) {
+            pod.clearConnections();
+            return;
+        }
+        boolean isComplete = read(snmp, process, pod.tcp, now);
+        isComplete &= read(netstat, process, pod.listening, now);
+        isComplete &= read(sockstat, process, pod.sockets, now);
+        if (hasIpv6) {
+            isComplete &= read(sockstat6, process, pod.sockets6, now);
+        } else {
+            pod.sockets6.fill(0);
+        }
+        if (isComplete) {
+            pod.connectionsWereRead(process, now);
+        }
+    }
+
+    /**
+     * Finds a process in the pod's network. The first process may be in an empty network of its own, as gVisor's gofer is.
+     *
+     * @param mayBeOutside true if the first process may use the node's network although the pod does not, as Kata's shim does
+     * @param others searches the pod's other processes
+     */
+    public InitProcess member(
+            NetworkNamespace pod,
+            InitProcess first,
+            boolean mayBeOutside,
+            Supplier<@Nullable InitProcess> others,
+            long now) {
+        InitProcess member = pod.member;
+        if (pod.search.isDue(Recheck.FIVE_MINUTES, now)
+                || member == null
+                || pod.foundFor != first
+                || (member != first && member.isReplaced(reader, now))) {
+            boolean isFirst = hasOwnNetwork(first, now) ? isConnected(first, now) : !mayBeOutside;
+            member = isFirst ? first : others.get();
+            pod.member = member;
+            pod.foundFor = first;
+        }
+        return member == null ? first : member;
+    }
+
+    /** True if the process has a pod's network. An empty one has interfaces too: tunnel drivers add tunl0 and others to each namespace. */
+    public boolean isConnected(InitProcess process, long now) {
+        NetworkNamespace probe = new NetworkNamespace();
+        readInterfaces(probe, process, now);
+        return probe.interfaces().stream()
+                .anyMatch(each -> each.name().equals("eth0")
+                        || each.get(NetDev.Counter.RECEIVED_PACKETS) + each.get(NetDev.Counter.SENT_PACKETS) > 0);
+    }
+
+    /** Returns false if the file cannot be read, so that it is tried again in the next scrape. */
+    private boolean read(KernelFile file, InitProcess process, ValueReader.Values counters, long now) {
+        return reader.read(file.in(process.directory), counters, now) >= 0;
+    }
+
+    /** False if the process has ended or uses the node's network, or if that is unknown. */
+    private boolean hasOwnNetwork(InitProcess process, long now) {
+        if (nodesInode < 0 || process.isReplaced(reader, now)) {
+            return false;
+        }
+        long inode = posix.inode(dev.in(process.directory));
+        reader.countUnlessGone(dev, inode, now);
+        return inode > 0 && inode != nodesInode;
+    }
+}

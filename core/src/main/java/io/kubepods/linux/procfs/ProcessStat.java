@@ -1,0 +1,57 @@
+package io.kubepods.linux.procfs;
+
+import io.kubepods.linux.cgroup.InterfaceFile;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.linux.kernel.KernelFile;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Parses the stat file of a process or thread (Documentation/filesystems/proc.rst, table 1-4). The fields are counted from the last closing
+ * parenthesis, because the name may contain some.
+ *
+ * <pre>
+ * 4712 (GC Thread#0) S 4690 4711 4711 0 -1 4194368 3021 0 0 0 5210 33 0 0 20 0 25 0 88123 …
+ * </pre>
+ */
+final class ProcessStat {
+    static final KernelFile.Name FILE = new KernelFile.Name("stat");
+
+    /** The numbers of fields. All three are in clock ticks. */
+    static final int USER_TIME = 14;
+
+    static final int SYSTEM_TIME = 15;
+    static final int START_TIME = 22;
+
+    private static final int FIRST_AFTER_NAME = 3;
+
+    private ProcessStat() {}
+
+    /** Returns {@link Value#ABSENT} if the text lacks the field, or may end inside it. */
+    static long number(byte[] text, int length, int field) {
+        int nameEnd = nameEnd(text, length);
+        if (nameEnd < 0) {
+            return Value.ABSENT;
+        }
+        int at = nameEnd + 2;
+        for (int each = FIRST_AFTER_NAME; each < field; each++) {
+            at = InterfaceFile.endOfWord(text, at, length) + 1;
+        }
+        int end = InterfaceFile.endOfWord(text, at, length);
+        return end < length ? Value.parse(text, at, end) : Value.ABSENT;
+    }
+
+    /** Returns "" if the text has no name. */
+    static String name(byte[] text, int length) {
+        int start = InterfaceFile.endOfWord(text, 0, length) + 2;
+        int end = nameEnd(text, length);
+        return end < start ? "" : new String(text, start, end - start, StandardCharsets.ISO_8859_1);
+    }
+
+    private static int nameEnd(byte[] text, int length) {
+        int at = length - 1;
+        while (at >= 0 && text[at] != ')') {
+            at--;
+        }
+        return at;
+    }
+}

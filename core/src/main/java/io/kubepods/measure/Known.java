@@ -1,0 +1,26 @@
+package io.kubepods.measure;
+
+import io.kubepods.linux.cgroup.Value;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the read path's markers for unknown values to null. */
+public final class Known {
+    private Known() {}
+
+    /** Bytes or a count; null also for "no limit". */
+    public static @Nullable Long amount(long value) {
+        return value >= 0 && value != Value.MAX ? value : null;
+    }
+
+    public static @Nullable Double number(double value) {
+        return Double.isNaN(value) ? null : value;
+    }
+
+    public static @Nullable Integer positive(int value) {
+        return value > 0 ? value : null;
+    }
+
+    public static @Nullable String text(String value) {
+        return value.isEmpty() ? null : value;
+    }
+}

@@ -1,0 +1,34 @@
+package io.kubepods.measure.audit;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CpuMax;
+import io.kubepods.linux.procfs.InitProcess;
+import io.kubepods.model.kubelet.Pod;
+import org.jspecify.annotations.Nullable;
+
+/** The state of a container that the {@link Auditor} reads. */
+public interface AuditedContainer {
+    Audit audit();
+
+    AuditedPod pod();
+
+    Cgroup cgroup();
+
+    String name();
+
+    Pod.@Nullable Container container();
+
+    boolean isNamed();
+
+    boolean isCurrent();
+
+    @Nullable
+    InitProcess init();
+
+    CpuMax cpuMax();
+
+    long limit(CgroupFile file);
+
+    long oomGroup();
+}

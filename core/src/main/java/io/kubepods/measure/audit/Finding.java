@@ -1,0 +1,24 @@
+package io.kubepods.measure.audit;
+
+import java.util.Locale;
+
+/** A problem in a container's spec or in its kernel files that has a cost and that the owner can fix. */
+public enum Finding {
+    ONLY_CPU_MISSING_FROM_GUARANTEED,
+    SIDECAR_DEMOTES_POD,
+    MEMORY_LIMIT_IN_MEGABYTES,
+    CPU_LIMIT_BELOW_10M,
+    FRACTIONAL_CPU_LIMIT,
+    OOM_GROUP_RESET,
+    STALE_MEMORY_QOS,
+    MEMORY_PROTECTION_BROKEN,
+    MEMORY_MIN_EQUALS_MAX,
+    LIMIT_FAR_ABOVE_REQUEST;
+
+    private final String label = name().toLowerCase(Locale.ROOT);
+
+    /** The name in metrics and in core/README.md. */
+    public String label() {
+        return label;
+    }
+}

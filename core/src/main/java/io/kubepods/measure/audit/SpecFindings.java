@@ -1,0 +1,101 @@
+package io.kubepods.measure.audit;
+
+import io.kubepods.model.kubelet.ContainerSpec;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.QosClass;
+import io.kubepods.model.kubelet.ResourceAmounts;
+import java.util.EnumSet;
+import java.util.Set;
+
+/** Finds problems in a container's spec that do not depend on the node. */
+public final class SpecFindings {
+    private static final long MEGA = 1_000_000;
+    private static final long MEBI = 1L << 20;
+    private static final long THOUSAND = 1_000;
+
+    /** Smaller numbers of megabytes are not taken for mistyped mebibytes, even if they are powers of two. */
+    private static final long MIN_ROUND_MEGABYTES = 64;
+
+    private static final long LEAST_MILLIS = 10;
+    private static final long MILLIS_PER_CORE = 1_000;
+
+    private SpecFindings() {}
+
+    /** @param container a container of the pod. Nothing is found for an ephemeral one, which has no resources. */
+    public static Set<Finding> of(PodSpec pod, ContainerSpec container) {
+        Set<Finding> found = EnumSet.noneOf(Finding.class);
+        if (pod.resize().isUnderWay()) {
+            return found; // requests are still the old ones, limits are already the new ones
+        }
+        long millis = container.limits().cpuMillis();
+        if (millis > 0 && millis < LEAST_MILLIS) {
+            found.add(Finding.CPU_LIMIT_BELOW_10M);
+        }
+        if (millis > MILLIS_PER_CORE && millis % MILLIS_PER_CORE != 0) {
+            found.add(Finding.FRACTIONAL_CPU_LIMIT);
+        }
+        if (isInMegabytes(container)) {
+            found.add(Finding.MEMORY_LIMIT_IN_MEGABYTES);
+        }
+        boolean isOfPod = pod.allContainers().anyMatch(container::equals); // an ephemeral container is not
+        if (isOfPod && pod.resources() == null && QosClass.computed(pod) == QosClass.BURSTABLE) {
+            if (demotes(pod, container)) {
+                found.add(Finding.SIDECAR_DEMOTES_POD);
+            } else if (lacksCpuOnly(pod, container)) {
+                found.add(Finding.ONLY_CPU_MISSING_FROM_GUARANTEED);
+            }
+        }
+        return found;
+    }
+
+    /** True if the limit is in megabytes but mebibytes were probably meant: the number is typical for them, or the request uses them. */
+    private static boolean isInMegabytes(ContainerSpec container) {
+        long limit = container.limits().memoryBytes();
+        long request = container.requests().memoryBytes();
+        if (limit <= 0 || limit % MEGA != 0 || limit % MEBI == 0) {
+            return false;
+        }
+        boolean isAskedInMebibytes = request > 0 && request % MEBI == 0;
+        return isRound(limit) || isRound(request) || isAskedInMebibytes;
+    }
+
+    /** True for 128M, 192M, 512M: a power of two, or three times one. False for 8G, which may be meant as it is. */
+    private static boolean isRound(long bytes) {
+        long mega = bytes / MEGA;
+        long odd = mega >> Long.numberOfTrailingZeros(mega);
+        return bytes % MEGA == 0 && mega >= MIN_ROUND_MEGABYTES && mega % THOUSAND != 0 && (odd == 1 || odd == 3);
+    }
+
+    /** True if only this container keeps the pod from being Guaranteed. The first container does not count as a sidecar. */
+    private static boolean demotes(PodSpec pod, ContainerSpec container) {
+        return !container.equals(pod.containers().get(0))
+                && !isGuaranteed(container)
+                && pod.allContainers().allMatch(other -> other.equals(container) || isGuaranteed(other));
+    }
+
+    /** True if the pod is not Guaranteed only because this container, and perhaps others, have no CPU request and limit. */
+    private static boolean lacksCpuOnly(PodSpec pod, ContainerSpec container) {
+        return saysNothingOfCpu(container)
+                && pod.allContainers()
+                        .allMatch(each ->
+                                equal(each, false, true) && (saysNothingOfCpu(each) || equal(each, true, false)));
+    }
+
+    private static boolean saysNothingOfCpu(ContainerSpec container) {
+        return !container.resources().requests().hasCpu()
+                && !container.resources().limits().hasCpu();
+    }
+
+    private static boolean isGuaranteed(ContainerSpec container) {
+        return equal(container, true, true);
+    }
+
+    /** True if the container has limits and its requests equal them. A missing request defaults to the limit. */
+    private static boolean equal(ContainerSpec container, boolean cpu, boolean memory) {
+        ResourceAmounts limits = container.resources().limits();
+        ResourceAmounts requests = limits.replacedBy(container.resources().requests());
+        return (!cpu || limits.hasCpu())
+                && (!memory || limits.hasMemory())
+                && requests.only(cpu, memory).sameAs(limits.only(cpu, memory));
+    }
+}

@@ -1,0 +1,43 @@
+package io.kubepods.measure.history;
+
+/** The working set of a cgroup: every value of the last minute, and before that the highest of each ten seconds. */
+public final class MemoryHistory {
+    private static final long SECOND = 1_000_000_000L;
+    private static final int SPAN = 10;
+
+    private final Ring seconds = new Ring();
+    private final Ring spans = new Ring();
+    private final long origin;
+
+    /** @param now {@link System#nanoTime()} of a tick */
+    public MemoryHistory(long now) {
+        origin = now;
+    }
+
+    public void add(long nanos, long bytes) {
+        long second = Math.round((double) (nanos - origin) / SECOND);
+        seconds.add(second, (float) bytes);
+        spans.add(Math.floorDiv(second, SPAN), (float) bytes);
+    }
+
+    /** Adds a lower bound, unless the values of that time were higher anyway. */
+    public void addIfHigher(long nanos, long bytes) {
+        Series known = before(nanos);
+        if (known.size() > 0 && bytes > known.values()[known.indexOfLastPeak()]) {
+            add(nanos, bytes);
+        }
+    }
+
+    /** In bytes. */
+    public Series before(long endNanos) {
+        Series.Builder series = new Series.Builder(endNanos);
+        long firstSecond = seconds.oldest() + Math.floorMod(-seconds.oldest(), SPAN);
+        for (long span = spans.oldest(); span * SPAN < firstSecond; span++) {
+            series.add(origin + (span * SPAN + SPAN - 1) * SECOND, spans.get(span));
+        }
+        for (long second = firstSecond; second < firstSecond + Ring.SLOTS; second++) {
+            series.add(origin + second * SECOND, seconds.get(second));
+        }
+        return series.build();
+    }
+}

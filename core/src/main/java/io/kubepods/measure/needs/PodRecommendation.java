@@ -1,0 +1,22 @@
+package io.kubepods.measure.needs;
+
+import io.kubepods.model.kubelet.Quantities;
+import io.kubepods.model.kubelet.Workload;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The recommendations for the containers of one pod, and what they mean for the scheduler.
+ *
+ * @param observed the shortest time of its containers, without init containers that end
+ * @param neededRequests of the whole pod. A container without a known need counts with its request.
+ * @param addedRequests how much more the pod requests with the recommended values
+ */
+public record PodRecommendation(
+        String namespace,
+        String pod,
+        Workload workload,
+        List<Recommendation> containers,
+        Duration observed,
+        Quantities neededRequests,
+        Quantities addedRequests) {}

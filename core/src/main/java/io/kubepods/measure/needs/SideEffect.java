@@ -1,0 +1,22 @@
+package io.kubepods.measure.needs;
+
+import io.kubepods.linux.procfs.AdaptiveRuntime;
+import io.kubepods.model.kubelet.QosClass;
+
+/** Something else that changes with the recommended values. */
+public sealed interface SideEffect {
+    /** The pod is BestEffort, so all values are optional. */
+    record BecomesBurstable() implements SideEffect {}
+
+    /**
+     * The alternative to a higher CPU limit, and its cost.
+     *
+     * @param memoryBytes the memory request and limit; negative if there is no limit
+     */
+    record WithoutCpuLimit(long memoryBytes, QosClass from, QosClass to, int oomScoreAdjFrom, int oomScoreAdjTo)
+            implements SideEffect {}
+
+    record RuntimeAdapts(AdaptiveRuntime runtime) implements SideEffect {}
+
+    record PodNeedsMore(ResourceSetting setting) implements SideEffect {}
+}

@@ -1,0 +1,29 @@
+package io.kubepods.measure.node;
+
+import java.util.Set;
+
+/** Files that are read only for the scrapes and reports that show them. No count, history or recommendation may depend on them. */
+public enum Extra {
+    /** The memory of the containers' processes, for the order of OOM kills. */
+    PROCESSES,
+    /** cpu.pressure and io.pressure of containers. Contention has its own reads. */
+    PRESSURE,
+    SWAP_EVENTS,
+    /** memory.stat of sandboxes, for the memory that belongs to no container. */
+    SANDBOX_MEMORY,
+    /** CPU and memory usage of the root, system services, slices and sandboxes. */
+    USAGE_OF_OTHER_CGROUPS,
+    /** All files of these cgroups, the pods' peaks and swap, and the containers' limits of open files. */
+    ALL_OF_OTHER_CGROUPS,
+    /** io.stat of all cgroups except those of pods. */
+    DISKS,
+    DISKS_OF_PODS,
+    INTERFACES,
+    /** The pods' TCP connections and sockets. */
+    CONNECTIONS,
+    /** Open files, refused threads and /dev/shm. */
+    LIMITS;
+
+    /** What the node's page and the commands show. */
+    public static final Set<Extra> OF_REPORTS = Set.of(PROCESSES, PRESSURE, SANDBOX_MEMORY);
+}

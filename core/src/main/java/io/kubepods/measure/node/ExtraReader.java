@@ -1,0 +1,133 @@
+package io.kubepods.measure.node;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.procfs.InitProcess;
+import io.kubepods.linux.procfs.InitProcessReader;
+import java.util.List;
+
+/** Reads the files of cgroups that an {@link Extra} names. */
+final class ExtraReader {
+    private static final CgroupFile[] ALL = NodeReader.allExcept(CgroupFile.IO_STAT);
+    private static final CgroupFile[] DISKS = {CgroupFile.IO_STAT};
+    private static final CgroupFile[] PRESSURE = {CgroupFile.CPU_PRESSURE, CgroupFile.IO_PRESSURE};
+    private static final CgroupFile[] IO_PRESSURE = {CgroupFile.IO_PRESSURE};
+    private static final CgroupFile[] SWAP_EVENTS = {CgroupFile.MEMORY_SWAP_EVENTS};
+    private static final CgroupFile[] MEMORY = {CgroupFile.MEMORY_STAT};
+    private static final CgroupFile[] CPU = {CgroupFile.CPU_STAT};
+    private static final CgroupFile[] REST_OF_PODS = {CgroupFile.MEMORY_PEAK, CgroupFile.MEMORY_SWAP_CURRENT};
+    private static final CgroupFile[] USAGE = {
+        CgroupFile.CPU_STAT,
+        CgroupFile.CPU_MAX,
+        CgroupFile.MEMORY_CURRENT,
+        CgroupFile.MEMORY_STAT,
+        CgroupFile.MEMORY_SWAP_CURRENT
+    };
+
+    /** The files that the root cgroup has for the whole machine. */
+    private static final CgroupFile[] OF_MACHINE = {
+        CgroupFile.CPU_STAT, CgroupFile.CPU_PRESSURE, CgroupFile.MEMORY_PRESSURE, CgroupFile.IO_PRESSURE
+    };
+
+    private final NodeModel model;
+    private final NodeMemory memory;
+    private final CgroupReader reader;
+    private final SystemCgroups system;
+
+    ExtraReader(NodeModel model, NodeMemory memory, CgroupReader reader, SystemCgroups system) {
+        this.model = model;
+        this.memory = memory;
+        this.reader = reader;
+        this.system = system;
+    }
+
+    void pressure(long now) {
+        readContainers(PRESSURE, now);
+    }
+
+    void ioPressureWithoutHistory(List<ContainerState> containers, long now) {
+        for (ContainerState container : containers) {
+            WaitsReader.Track track = container.waits;
+            if (!container.isSandbox() && (track == null || !track.hasHistory())) {
+                reader.read(container.cgroup(), IO_PRESSURE, now);
+            }
+        }
+    }
+
+    /** Parents first: a file is skipped if the parent's counters have not risen. */
+    void swapEvents(long now) {
+        read(model.slices(), SWAP_EVENTS, now);
+        readPods(SWAP_EVENTS, now);
+        readContainers(SWAP_EVENTS, now);
+    }
+
+    void sandboxMemory(long now) {
+        sandboxMemory(model.containers(), now);
+    }
+
+    void sandboxMemory(List<ContainerState> containers, long now) {
+        for (ContainerState container : containers) {
+            if (container.isOnlyPause()) {
+                reader.readIfOld(container.cgroup(), MEMORY, now);
+            } else if (container.isSandbox()) {
+                reader.read(container.cgroup(), MEMORY, now);
+            }
+        }
+    }
+
+    void usageOfOthers(long now) {
+        readOthers(USAGE, CPU, now);
+    }
+
+    void allOfOthers(InitProcessReader processes, long now) {
+        readOthers(ALL, OF_MACHINE, now);
+        readPods(REST_OF_PODS, now);
+        for (ContainerState container : model.containers()) {
+            InitProcess init = container.init;
+            if (init != null) {
+                processes.readLimits(init, now);
+            }
+        }
+    }
+
+    void disks(long now) {
+        reader.read(memory.root(), DISKS, now);
+        read(model.shownSystemCgroups(), DISKS, now);
+        read(model.slices(), DISKS, now);
+        model.containers().forEach(container -> reader.read(container.cgroup(), DISKS, now));
+    }
+
+    void disksOfPods(long now) {
+        readPods(DISKS, now);
+    }
+
+    private void readOthers(CgroupFile[] files, CgroupFile[] ofMachine, long now) {
+        read(model.slices(), files, now);
+        reader.read(memory.root(), memory.isMachineRoot() ? ofMachine : files, now);
+        model.setSystemCgroups(system.select(now));
+        read(model.shownSystemCgroups(), files, now);
+        for (ContainerState sandbox : model.shownSandboxes()) {
+            sandbox.read(reader, files, now);
+            sandbox.readThrottling();
+        }
+    }
+
+    private void readPods(CgroupFile[] files, long now) {
+        model.pods().forEach(pod -> read(pod.cgroups, files, now));
+    }
+
+    private void readContainers(CgroupFile[] files, long now) {
+        for (ContainerState container : model.containers()) {
+            if (!container.isSandbox()) {
+                reader.read(container.cgroup(), files, now);
+            }
+        }
+    }
+
+    private void read(List<Cgroup> cgroups, CgroupFile[] files, long now) {
+        for (int i = 0; i < cgroups.size(); i++) {
+            reader.read(cgroups.get(i), files, now);
+        }
+    }
+}

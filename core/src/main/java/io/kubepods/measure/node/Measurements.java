@@ -1,0 +1,302 @@
+package io.kubepods.measure.node;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.linux.cgroup.CpuMax;
+import io.kubepods.linux.cgroup.MemoryStat;
+import io.kubepods.linux.cgroup.Pressure;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.Known;
+import io.kubepods.measure.growth.Forecast;
+import io.kubepods.measure.growth.Trend;
+import io.kubepods.measure.host.Host;
+import io.kubepods.measure.limits.Limits;
+import io.kubepods.measure.needs.Waits;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.runtime.RuntimeFacts;
+import java.util.Comparator;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The numbers of one container, now or just before its end. Null means unknown. Shares are from 0 to 1, and cover about a minute. The state file
+ * stores these records, so a new component must be nullable.
+ *
+ * @param ioWait the share of the time in which all its tasks waited for I/O
+ */
+public record Measurements(
+        String container,
+        Cpu cpu,
+        Memory memory,
+        @Nullable Double ioWait,
+        @Nullable Host host,
+        @Nullable Limits limits,
+        @Nullable RuntimeFacts runtime) {
+    /** Throttling in the last half minute says more about an end than the whole minute. */
+    private static final long BEFORE_END_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /**
+     * @param own null if it has no CPU limit of its own
+     * @param pods null if the pod has no CPU limit that the container could reach before its own
+     * @param waitSeconds how long these limits have held it back, summed over CPUs
+     * @param burstsOfHour the ticks of the last hour in which most periods were throttled, without its start
+     * @param contention the share of the time in which it waited for CPUs that others used
+     */
+    public record Cpu(
+            @Nullable Double cores,
+            @Nullable Throttling own,
+            @Nullable Throttling pods,
+            @Nullable Double waitSeconds,
+            @Nullable Integer burstsOfHour,
+            @Nullable Double contention) {
+        public static final Cpu UNKNOWN = new Cpu(null, null, null, null, null, null);
+
+        /** The share of periods in which either limit held it back. */
+        public @Nullable Double throttled() {
+            return Stream.concat(Stream.ofNullable(own), Stream.ofNullable(pods))
+                    .flatMap(limit -> Stream.ofNullable(limit.share()))
+                    .max(Comparator.naturalOrder())
+                    .orElse(null);
+        }
+    }
+
+    /**
+     * What one CPU limit did.
+     *
+     * @param share of the periods; null if there were too few
+     * @param worst the share in the worst tick
+     */
+    public record Throttling(
+            @Nullable Double limitCores,
+            @Nullable Double share,
+            @Nullable Double worst) {}
+
+    /**
+     * @param limitBytes null also if it has none
+     * @param activeFileBytes the page cache that is part of the working set
+     * @param reclaimableSlabBytes caches of the kernel, such as dentries. They are part of the working set and of kernelBytes.
+     * @param cacheBytes all page cache, without shmem
+     * @param waiting the share of the time in which all its tasks waited for memory
+     * @param reclaim null also if it has neither reached a limit nor waited for memory
+     * @param trend null also if its memory does not grow steadily
+     * @param forecast null also before an end
+     * @param historySeconds for how long its growth has been watched
+     */
+    public record Memory(
+            @Nullable Long workingSetBytes,
+            @Nullable Long limitBytes,
+            @Nullable Long activeFileBytes,
+            @Nullable Long reclaimableSlabBytes,
+            @Nullable Long usageBytes,
+            @Nullable Long anonBytes,
+            @Nullable Long shmemBytes,
+            @Nullable Long cacheBytes,
+            @Nullable Long kernelBytes,
+            @Nullable Double waiting,
+            @Nullable Reclaim reclaim,
+            Reclaim.@Nullable Lately lately,
+            @Nullable Trend trend,
+            @Nullable Forecast forecast,
+            @Nullable Long historySeconds) {
+        public static final Memory UNKNOWN = builder().build();
+
+        static Builder builder() {
+            return new Builder();
+        }
+
+        static final class Builder {
+            private @Nullable Long workingSetBytes;
+            private @Nullable Long limitBytes;
+            private @Nullable Long activeFileBytes;
+            private @Nullable Long reclaimableSlabBytes;
+            private @Nullable Long usageBytes;
+            private @Nullable Long anonBytes;
+            private @Nullable Long shmemBytes;
+            private @Nullable Long cacheBytes;
+            private @Nullable Long kernelBytes;
+            private @Nullable Double waiting;
+            private @Nullable Reclaim reclaim;
+            private Reclaim.@Nullable Lately lately;
+            private @Nullable Trend trend;
+            private @Nullable Forecast forecast;
+            private @Nullable Long historySeconds;
+
+            private Builder() {}
+
+            Builder limitBytes(@Nullable Long value) {
+                limitBytes = value;
+                return this;
+            }
+
+            Builder amounts(CgroupSample sample) {
+                long file = sample.memoryStat(MemoryStat.FILE);
+                long shmem = sample.memoryStat(MemoryStat.SHMEM);
+                workingSetBytes = Known.amount(sample.workingSet());
+                activeFileBytes = Known.amount(sample.memoryStat(MemoryStat.ACTIVE_FILE));
+                reclaimableSlabBytes = Known.amount(sample.memoryStat(MemoryStat.SLAB_RECLAIMABLE));
+                usageBytes = Known.amount(sample.single(CgroupFile.MEMORY_CURRENT));
+                anonBytes = Known.amount(sample.memoryStat(MemoryStat.ANON));
+                shmemBytes = Known.amount(shmem);
+                cacheBytes = file < 0 ? null : Math.max(0, file - Math.max(0, shmem));
+                kernelBytes = Known.amount(sample.memoryStat(MemoryStat.KERNEL));
+                return this;
+            }
+
+            Builder waiting(@Nullable Double value) {
+                waiting = value;
+                return this;
+            }
+
+            Builder reclaim(@Nullable Reclaim reclaim, Reclaim.@Nullable Lately lately) {
+                this.reclaim = reclaim;
+                this.lately = lately;
+                return this;
+            }
+
+            Builder growth(@Nullable Trend trend, @Nullable Forecast forecast, @Nullable Long historySeconds) {
+                this.trend = trend;
+                this.forecast = forecast;
+                this.historySeconds = historySeconds;
+                return this;
+            }
+
+            Memory build() {
+                return new Memory(
+                        workingSetBytes,
+                        limitBytes,
+                        activeFileBytes,
+                        reclaimableSlabBytes,
+                        usageBytes,
+                        anonBytes,
+                        shmemBytes,
+                        cacheBytes,
+                        kernelBytes,
+                        waiting,
+                        reclaim,
+                        lately,
+                        trend,
+                        forecast,
+                        historySeconds);
+            }
+        }
+    }
+
+    public static Measurements unknown(String container) {
+        return new Measurements(container, Cpu.UNKNOWN, Memory.UNKNOWN, null, null, null, null);
+    }
+
+    public Limits limitsOrUnknown() {
+        return limits == null ? Limits.UNKNOWN : limits;
+    }
+
+    /** The API may name a container only after its end. */
+    public Measurements named(String name) {
+        return new Measurements(name, cpu, memory, ioWait, host, limits, runtime);
+    }
+
+    public Measurements on(Host machine) {
+        return new Measurements(container, cpu, memory, ioWait, machine, limits, runtime);
+    }
+
+    public Measurements with(@Nullable RuntimeFacts other) {
+        return new Measurements(container, cpu, memory, ioWait, host, limits, other);
+    }
+
+    public RuntimeFacts runtimeOrUnknown() {
+        return runtime == null ? RuntimeFacts.UNKNOWN : runtime;
+    }
+
+    /** Its parts are null if they are unknown. */
+    public Host onHost() {
+        return host == null ? Host.UNKNOWN : host;
+    }
+
+    /** Call after a sample. */
+    public static Measurements of(ContainerState container) {
+        CgroupSample sample = container.cgroup().sample();
+        Memory memory = limitAndWaiting(container)
+                .amounts(sample)
+                .reclaim(Reclaim.of(container), Reclaim.lately(container))
+                .growth(
+                        container.trend(),
+                        container.forecast(),
+                        container.floor == null ? null : container.floor.seconds())
+                .build();
+        Cpu cpu = cpu(container, container.throttle().ratio(), container.podThrottleRatio());
+        Long threads = Known.amount(sample.single(CgroupFile.PIDS_CURRENT));
+        Long threadLimit = Known.amount(container.limit(CgroupFile.PIDS_MAX));
+        return new Measurements(
+                container.name(),
+                cpu,
+                memory,
+                waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE),
+                null,
+                container.limits == null ? null : container.limits.current(threads, threadLimit),
+                container.runtimeFacts());
+    }
+
+    /** Leaves out the amounts of memory, because the last sample may be minutes old. */
+    public static Measurements beforeEnd(ContainerState container, long now) {
+        long since = now - BEFORE_END_NANOS;
+        double byPod =
+                container.podThrottleRatio() > 0 ? container.pod().throttle().ratioSince(since) : Double.NaN;
+        Trend trend = container.floor == null ? null : container.floor.trendBeforeEnd();
+        return new Measurements(
+                container.name(),
+                cpu(container, container.throttle().ratioSince(since), byPod),
+                limitAndWaiting(container)
+                        .reclaim(Reclaim.of(container), null)
+                        .growth(trend, null, null)
+                        .build(),
+                waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE),
+                null,
+                container.limits == null ? null : container.limits.beforeEnd(now),
+                container.runtimeFacts());
+    }
+
+    private static Memory.Builder limitAndWaiting(ContainerState container) {
+        return Memory.builder()
+                .limitBytes(Known.amount(container.limit(CgroupFile.MEMORY_MAX)))
+                .waiting(waiting(container, Waits.Counter.MEMORY_WAIT, CgroupFile.MEMORY_PRESSURE));
+    }
+
+    private static Cpu cpu(ContainerState container, double byOwnQuota, double byPodsQuota) {
+        Throttling own =
+                throttling(container.cpuMax(), byOwnQuota, container.throttle().worst());
+        Cgroup podCgroup = container.pod().cgroup();
+        Throttling pods = podCgroup == null || !container.pod().isCpuLimitShared()
+                ? null
+                : throttling(podCgroup.sample().cpuMax(), byPodsQuota, container.podThrottleWorst());
+        PodSpec spec = container.pod().spec();
+        // The kubelet gives a container without a limit the pod's quota.
+        if (spec.podLevel().limits().hasCpu()
+                && !spec.container(container.name()).resources().limits().hasCpu()) {
+            pods = pods == null || byOwnQuota > byPodsQuota || Double.isNaN(byPodsQuota) ? own : pods;
+            own = null;
+        }
+        double cores = container.history().coresLastMinute();
+        return new Cpu(
+                Known.number(Double.isNaN(cores) ? container.history().coresNow() : cores),
+                own,
+                pods,
+                container.throttle().throttledMicros() / 1e6,
+                container.bursts.get(),
+                Known.number(container.contention()));
+    }
+
+    private static @Nullable Throttling throttling(CpuMax quota, double share, double worst) {
+        return quota.hasQuota() ? new Throttling(quota.cores(), Known.number(share), Known.number(worst)) : null;
+    }
+
+    /** Without a history, as in a command that runs once, this is the kernel's own average. */
+    private static @Nullable Double waiting(ContainerState container, Waits.Counter counter, CgroupFile file) {
+        WaitsReader.Track track = container.waits;
+        if (track != null && track.hasHistory()) {
+            return Known.number(track.waits.minute().share(counter));
+        }
+        Pressure pressure = container.cgroup().sample().pressure(file);
+        return pressure.fullMicros() == Value.ABSENT ? null : pressure.fullLastMinute();
+    }
+}

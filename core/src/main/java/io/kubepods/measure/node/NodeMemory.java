@@ -1,0 +1,143 @@
+package io.kubepods.measure.node;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.cgroup.MemoryStat;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.linux.kernel.PosixFiles;
+import io.kubepods.linux.kernel.ValueReader;
+import io.kubepods.linux.procfs.MemInfo;
+import io.kubepods.model.kubelet.Memory;
+import io.kubepods.model.kubelet.NodeStatus;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The memory of the whole machine.
+ */
+public final class NodeMemory {
+    private static final CgroupFile[] ROOT_FILES = {CgroupFile.MEMORY_STAT, CgroupFile.MEMORY_CURRENT};
+
+    private final MemInfo memInfo;
+    private final Cgroup root;
+    private NodeStatus node = NodeStatus.UNKNOWN;
+    /** The root of the kubelet's tree; null if there is none yet. */
+    private @Nullable Cgroup kubepods;
+
+    private long usedBySystem = Value.ABSENT;
+
+    NodeMemory(Path procfs, Cgroup root) {
+        memInfo = new MemInfo(procfs);
+        this.root = root;
+    }
+
+    void read(ValueReader values, CgroupReader reader, long now) {
+        memInfo.read(values, now);
+        reader.read(root, ROOT_FILES, now);
+    }
+
+    /** Processes killed by the OOM killer since boot, in any cgroup; {@link Value#ABSENT} if unknown. */
+    public long oomKills() {
+        return memInfo.oomKills();
+    }
+
+    /** Call after both root cgroups were read, because {@link #usedBySystem} is their difference. */
+    void update(NodeStatus status, @Nullable Cgroup ownTree) {
+        node = status;
+        kubepods = ownTree;
+        long all = root.sample().memoryStat(MemoryStat.ANON);
+        long ofPods = kubepods == null ? Value.ABSENT : kubepods.sample().memoryStat(MemoryStat.ANON);
+        usedBySystem = all < 0 || ofPods < 0 ? Value.ABSENT : Math.max(0, all - ofPods);
+    }
+
+    /** The memory limit of all pods together. */
+    public long limit() {
+        return kubepods == null ? Value.ABSENT : kubepods.sample().single(CgroupFile.MEMORY_MAX);
+    }
+
+    /** The memory that the kubelet reserves for everything outside of pods, in bytes; negative if unknown. */
+    public long reserved() {
+        return Memory.reserved(node, total(), limit(), evictionThreshold());
+    }
+
+    /** The anonymous memory of everything outside of pods, in bytes; {@link Value#ABSENT} if unknown. */
+    public long usedBySystem() {
+        return usedBySystem;
+    }
+
+    /** The memory left until the kubelet evicts pods, in bytes; 0 if eviction is due, negative if unknown or never. */
+    public long untilEviction() {
+        long workingSet = kubepods == null ? Value.ABSENT : kubepods.sample().workingSet();
+        return Memory.untilEviction(node, evictionThreshold(), evictionAvailable(), limit(), workingSet);
+    }
+
+    /** The kubelet evicts pods if memory.available falls below this, in bytes; 0 for never, negative if unknown. */
+    public long evictionThreshold() {
+        return Memory.evictionThreshold(node, total(), limit());
+    }
+
+    /** The root cgroup, or the root of this agent's cgroup namespace. */
+    public Cgroup root() {
+        return root;
+    }
+
+    /** MemTotal in bytes; {@link Value#ABSENT} if unknown. */
+    public long total() {
+        return memInfo.total();
+    }
+
+    /** SwapTotal in bytes; {@link Value#ABSENT} if unknown. */
+    public long swap() {
+        return memInfo.swap();
+    }
+
+    /** False for the root of a cgroup namespace, which has the files of an ordinary cgroup. */
+    boolean isMachineRoot() {
+        return root.sample().single(CgroupFile.MEMORY_CURRENT) == Value.ABSENT;
+    }
+
+    /** The swap that the root cgroup uses, in bytes (rootStatsFromMeminfo of opencontainers/cgroups, fs2/memory.go). */
+    public long swapUsage() {
+        return isMachineRoot() ? memInfo.swapUsed() : root.sample().single(CgroupFile.MEMORY_SWAP_CURRENT);
+    }
+
+    /** Memory and swap in pages, as the OOM killer counts them; 0 if unknown. */
+    long totalPages() {
+        return (Math.max(0, total()) + Math.max(0, swap())) / PosixFiles.pageSize();
+    }
+
+    /** MemAvailable in bytes: the kernel's estimate of the memory that new processes could use. */
+    public long available() {
+        return memInfo.available();
+    }
+
+    /**
+     * The memory that the root cgroup uses, in bytes, as cAdvisor computes it. The machine's root has no memory.current, so its usage is
+     * the anonymous memory and page cache in memory.stat. The root of a cgroup namespace, as in kind, has the file.
+     */
+    public long usage() {
+        long current = root.sample().single(CgroupFile.MEMORY_CURRENT);
+        if (current != Value.ABSENT) {
+            return current;
+        }
+        long anon = root.sample().memoryStat(MemoryStat.ANON);
+        long file = root.sample().memoryStat(MemoryStat.FILE);
+        return anon < 0 || file < 0 ? Value.ABSENT : anon + file;
+    }
+
+    /**
+     * memory.available in bytes, which the kubelet compares with its eviction threshold (pkg/kubelet/server/stats/helper.go; cAdvisor
+     * 0.56 for the root cgroup of v2). It does not include the kernel's own memory, so it may look healthy while MemAvailable is low.
+     * {@link Value#ABSENT} if unknown, for example in a cgroup namespace that is not the kubelet's.
+     */
+    public long evictionAvailable() {
+        long workingSet = root.sample().workingSet(usage());
+        boolean isKnown = total() >= 0 && workingSet >= 0 && (isMachineRoot() || kubepods != null);
+        return isKnown ? Math.max(0, Memory.evictionCapacity(node, total()) - workingSet) : Value.ABSENT;
+    }
+
+    void close(PosixFiles files) {
+        memInfo.close(files);
+    }
+}

@@ -1,0 +1,399 @@
+package io.kubepods.measure.node;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupName;
+import io.kubepods.linux.procfs.BlockDevices;
+import io.kubepods.measure.CheckFailures;
+import io.kubepods.measure.audit.Audit.Verdict;
+import io.kubepods.measure.audit.Auditor;
+import io.kubepods.measure.audit.EnforcedFile;
+import io.kubepods.measure.audit.NodeFacts;
+import io.kubepods.measure.host.Host;
+import io.kubepods.measure.host.HostReader;
+import io.kubepods.measure.host.OomHandlers;
+import io.kubepods.measure.storage.DiskSpace;
+import io.kubepods.model.kubelet.NodeStatus;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodResources;
+import io.kubepods.model.kubelet.PodSource;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.QosClass;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The current pods, containers and slices of this node, with their names from the API.
+ */
+public final class NodeModel {
+    private final Map<String, PodState> pods = new LinkedHashMap<>();
+    /** The same pods as a list, which a tick can walk without allocating an iterator. */
+    private final List<PodState> podList = new ArrayList<>();
+
+    private final List<ContainerState> containers = new ArrayList<>();
+    private final Slices slices = new Slices();
+    private List<Cgroup> shownSystemCgroups = List.of();
+    private final ShownPods shown = new ShownPods(podList, containers);
+
+    private List<InterfaceState> shownInterfaces = List.of();
+    private final BlockDevices disks;
+    private final Auditor auditor;
+    private final HostReader host;
+    private List<NodeState> node;
+    private long generation = -1;
+    /** Pods with {@link PodState#needsRename}, also deleted ones. */
+    private final List<PodState> outdated = new ArrayList<>();
+
+    private boolean haveSlicesChanged = true;
+    private boolean isNodeOutdated;
+    private NodeStatus status = NodeStatus.UNKNOWN;
+    private String podsProblem = "";
+    private DiskSpace diskSpace = DiskSpace.OFF;
+    private Supplier<Map<String, Long>> services = Map::of;
+
+    public final CheckFailures checkFailures = new CheckFailures();
+
+    NodeModel(String kernel, int pageSize, NodeMemory memory, BlockDevices disks, Auditor auditor, HostReader host) {
+        this.host = host;
+        this.disks = disks;
+        this.auditor = auditor;
+        node = List.of(new NodeState(
+                "", kernel, pageSize, auditor.cpuWeightConversion(), NodeStatus.UNKNOWN, memory, PodResources.NONE));
+    }
+
+    /** All existing containers, including sandboxes. */
+    public List<ContainerState> containers() {
+        return containers;
+    }
+
+    public List<PodState> pods() {
+        return podList;
+    }
+
+    public @Nullable PodState findPod(String uid) {
+        return pods.get(uid);
+    }
+
+    /** The pod to which a cgroup belongs; null for a slice, and outside the pods. */
+    public @Nullable PodState podOf(Cgroup cgroup) {
+        String uid = cgroup.name().podUid();
+        return uid == null ? null : pods.get(uid);
+    }
+
+    /** The container whose own cgroup this is; null if there is none. */
+    public @Nullable ContainerState containerOf(@Nullable Cgroup cgroup) {
+        PodState pod = cgroup == null ? null : podOf(cgroup);
+        return pod == null ? null : pod.newest(container -> container.cgroup() == cgroup);
+    }
+
+    /** The roots of kubepods trees and their QoS slices. */
+    public List<Cgroup> slices() {
+        return slices.all();
+    }
+
+    /** The pods to export. If two have the same namespace and name, only the newer one. */
+    public List<PodState> shownPods() {
+        return shown.pods();
+    }
+
+    /**
+     * The containers to export, without sandboxes. If two have the same namespace, pod and name, only that of the newer pod. If both
+     * belong to one pod (the old cgroup of a restarted container still exists), only the current or newer one.
+     */
+    public List<ContainerState> shownContainers() {
+        return shown.containers();
+    }
+
+    public List<ContainerState> shownContainersOf(PodState pod) {
+        return pod.containers.stream().filter(ContainerState::isShown).toList();
+    }
+
+    /** The newest sandbox of each exported pod. */
+    public List<ContainerState> shownSandboxes() {
+        return shown.sandboxes();
+    }
+
+    public List<SliceState> shownSlices() {
+        return slices.shown();
+    }
+
+    /** The network interfaces of the node and of the exported pods that the API has named. */
+    public List<InterfaceState> shownInterfaces() {
+        return shownInterfaces;
+    }
+
+    void setInterfaces(List<InterfaceState> interfaces) {
+        shownInterfaces = interfaces;
+    }
+
+    /** Cgroups outside the kubepods trees: {@code /system.slice}, {@code /system.slice/kubelet.service}, … */
+    public List<Cgroup> shownSystemCgroups() {
+        return shownSystemCgroups;
+    }
+
+    /** The last known working set of each system service, by the path of its cgroup. */
+    public Map<String, Long> serviceWorkingSets() {
+        return services.get();
+    }
+
+    public DiskSpace diskSpace() {
+        return diskSpace;
+    }
+
+    public void setDiskSpace(DiskSpace latest) {
+        diskSpace = latest;
+        shownPods().forEach(pod -> pod.diskSpace = latest);
+    }
+
+    public void findServicesWith(Supplier<Map<String, Long>> workingSets) {
+        services = workingSets;
+    }
+
+    void setSystemCgroups(List<Cgroup> cgroups) {
+        shownSystemCgroups = cgroups;
+    }
+
+    /**
+     * Updates everything that depends on all pods: the order of eviction, and the comparison of the kernel's files with the specs.
+     *
+     * @param source also has pods without a cgroup
+     * @param now {@link System#nanoTime()}
+     */
+    public void settlePods(PodSource source, long now) {
+        podsProblem = source.problem();
+        Rankings.rankForEviction(pods);
+        NodeState state = node().get(0);
+        state.memory().update(state.status(), slices.ownTree());
+        audit(state, withoutCgroup(source), now);
+        if (!state.cpuWeightConversion().equals(auditor.cpuWeightConversion())) {
+            updateNodeState();
+        }
+    }
+
+    private void audit(NodeState state, long pendingMillis, long now) {
+        NodeMemory memory = state.memory();
+        NodeFacts facts = new NodeFacts(
+                status.config(), status.kubeletMinor(), memory.total(), memory.swap(), state.pageSize(), false);
+        auditor.checkPods(podList, facts, state.totals().limits().memoryBytes(), now);
+        Cgroup kubepods = slices.ownTree();
+        for (SliceState slice : slices.shown()) {
+            Cgroup cgroup = slice.cgroup();
+            if (cgroup == kubepods || (cgroup.parent() == kubepods && cgroup.role() == CgroupName.Role.QOS)) {
+                auditor.checkSlice(slice.audit(), cgroup, status, podList, pendingMillis, now);
+            }
+        }
+    }
+
+    /** True if a file of a pod or container differs from the spec and was read only once. A second read decides. */
+    public boolean isUnsettled() {
+        return Stream.concat(
+                        shownPods().stream().map(PodState::audit),
+                        shownContainers().stream().map(ContainerState::audit))
+                .anyMatch(audit ->
+                        Stream.of(EnforcedFile.values()).anyMatch(file -> audit.verdict(file) == Verdict.DIFFERS));
+    }
+
+    /** CPU requests of the Burstable pods that have no cgroup yet, in thousandths of a core; -1 if unknown. */
+    private long withoutCgroup(PodSource source) {
+        long millis = 0;
+        for (Pod pod : source.all()) {
+            PodSpec spec = pod.info().spec();
+            if ((spec.isKnown() || spec.isTooLarge())
+                    && !spec.terminating()
+                    && QosClass.of(spec) == QosClass.BURSTABLE
+                    && !pods.containsKey(pod.uid())) {
+                if (spec.isTooLarge()) {
+                    return -1;
+                }
+                millis += Math.max(0, pod.info().resources().requests().cpuMillis());
+            }
+        }
+        return millis;
+    }
+
+    /** What the machine does to this container now. */
+    public Host hostOf(ContainerState container) {
+        return host.of(container.cgroup(), container.pod().cgroup(), user -> {
+            PodState pod = podOf(user);
+            return pod == null ? user.path() : pod.toString();
+        });
+    }
+
+    public OomHandlers oomHandlers() {
+        return host.oomHandlers();
+    }
+
+    /** The names of the machine's disks by device number: {@code sda}. */
+    public Map<Integer, String> diskNames() {
+        return disks.names();
+    }
+
+    /** Why pods may have no names, in a sentence; "" if there is no known reason. */
+    public String podsProblem() {
+        return podsProblem;
+    }
+
+    /** The node itself, as a list of one. */
+    public List<NodeState> node() {
+        if (isNodeOutdated) {
+            updateNodeState();
+        }
+        return node;
+    }
+
+    /** The number of containers that the API has not named, without sandboxes. */
+    public int unnamed() {
+        int unnamed = 0;
+        for (ContainerState container : shownContainers()) {
+            unnamed += container.isNamed() ? 0 : 1;
+        }
+        return unnamed;
+    }
+
+    /** The number of pods whose cgroup is not in the directory of their QoS class. */
+    public int podsQosMismatched() {
+        int mismatched = 0;
+        for (int i = 0; i < podList.size(); i++) {
+            mismatched += podList.get(i).isQosMismatched() ? 1 : 0;
+        }
+        return mismatched;
+    }
+
+    /** Adds a cgroup. Returns the container if the cgroup is one. */
+    @Nullable
+    ContainerState add(Cgroup cgroup) {
+        ContainerState container = null;
+        switch (cgroup.role()) {
+            case KUBEPODS, QOS -> haveSlicesChanged = slices.all().add(cgroup);
+            case POD -> pod(cgroup).cgroups.add(cgroup);
+            case CONTAINER -> {
+                container = new ContainerState(pod(cgroup), cgroup);
+                container.pod().containers.add(container);
+                containers.add(container);
+            }
+            case INNER -> setInner(cgroup, cgroup);
+            default -> {}
+        }
+        invalidateNames(podOf(cgroup));
+        return container;
+    }
+
+    void remove(Cgroup cgroup) {
+        invalidateNames(podOf(cgroup));
+        switch (cgroup.role()) {
+            case KUBEPODS, QOS -> haveSlicesChanged |= slices.all().remove(cgroup);
+            case POD -> {
+                PodState pod = pod(cgroup);
+                pod.cgroups.remove(cgroup);
+                forgetIfEmpty(pod);
+            }
+            case CONTAINER -> {
+                PodState pod = pod(cgroup);
+                ContainerState container = containerOf(cgroup);
+                pod.containers.remove(container);
+                containers.remove(container);
+                forgetIfEmpty(pod);
+            }
+            case INNER -> setInner(cgroup, null);
+            default -> {}
+        }
+    }
+
+    private void setInner(Cgroup changed, @Nullable Cgroup inner) {
+        ContainerState container = containerOf(changed.parent());
+        if (container != null && (inner != null || container.inner() == changed)) {
+            container.setInner(inner);
+        }
+    }
+
+    private PodState pod(Cgroup cgroup) {
+        String uid = Objects.requireNonNull(cgroup.name().podUid());
+        PodState pod = pods.get(uid);
+        if (pod == null) {
+            pod = new PodState(uid);
+            pods.put(uid, pod);
+            podList.add(pod);
+        }
+        return pod;
+    }
+
+    private void forgetIfEmpty(PodState pod) {
+        if (pod.isEmpty()) {
+            pods.remove(pod.uid());
+            podList.remove(pod);
+        }
+    }
+
+    /** Call if a container was recognised as a sandbox, or as none. Names and exported containers are then updated. */
+    void invalidateNames(@Nullable PodState pod) {
+        if (pod != null && !pod.needsRename) {
+            pod.needsRename = true;
+            outdated.add(pod);
+        }
+    }
+
+    /** True if cgroups or the API's pods have changed since the last {@link #rename}. */
+    public boolean mayNeedNames(PodSource source) {
+        return haveSlicesChanged || !outdated.isEmpty() || source.generation() != generation;
+    }
+
+    /**
+     * Looks up the names of the pods whose cgroups or descriptions have changed, and decides which of them are exported.
+     *
+     * @return the pods that have changed, also those whose last cgroup was deleted
+     */
+    public List<PodState> rename(PodSource source) {
+        long latest = source.generation();
+        Set<String> uids = source.changedSince(generation);
+        generation = latest;
+        Set<PodState> candidates = new LinkedHashSet<>(outdated);
+        outdated.clear();
+        for (String uid : uids == null ? pods.keySet() : uids) {
+            if (pods.containsKey(uid)) {
+                candidates.add(pods.get(uid));
+            }
+        }
+        List<PodState> changed = new ArrayList<>();
+        for (PodState pod : candidates) {
+            if (pod.rename(source)) {
+                shown.update(pod, changed);
+            }
+        }
+        if (haveSlicesChanged || !changed.isEmpty()) {
+            haveSlicesChanged = false;
+            slices.update(this::isNamed);
+        }
+        status = source.node();
+        isNodeOutdated = true;
+        return changed;
+    }
+
+    private void updateNodeState() {
+        isNodeOutdated = false;
+
+        NodeState before = node.get(0);
+        NodeState now = new NodeState(
+                slices.cgroupDriver(),
+                before.kernel(),
+                before.pageSize(),
+                auditor.cpuWeightConversion(),
+                status,
+                before.memory(),
+                NodeState.totals(podList));
+        if (!now.equals(before)) {
+            node = List.of(now);
+        }
+    }
+
+    private boolean isNamed(String podUid) {
+        PodState pod = pods.get(podUid);
+        return pod != null && pod.pod() != null;
+    }
+}

@@ -1,0 +1,352 @@
+package io.kubepods.measure.node;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupEvents;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.linux.cgroup.CpuMax;
+import io.kubepods.linux.cgroup.CpuStat;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.linux.procfs.InitProcess;
+import io.kubepods.linux.procfs.NetworkNamespace;
+import io.kubepods.measure.audit.Audit;
+import io.kubepods.measure.audit.AuditedPod;
+import io.kubepods.measure.audit.Auditor;
+import io.kubepods.measure.needs.PodRecommendation;
+import io.kubepods.measure.needs.Recommendation;
+import io.kubepods.measure.storage.DiskSpace;
+import io.kubepods.measure.storage.PodDisk;
+import io.kubepods.measure.throttling.ThrottleWindow;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodSource;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.QosClass;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One existing pod: its cgroup, its containers and its name. If the container runtime ignores the kubelet's cgroup driver, the
+ * containers are elsewhere in the tree, and the pod may have no cgroup of its own.
+ */
+public final class PodState implements AuditedPod {
+    final List<Cgroup> cgroups = new ArrayList<>(1);
+    final List<ContainerState> containers = new ArrayList<>();
+    private final String uid;
+    private final ThrottleWindow throttle = new ThrottleWindow();
+    private final NetworkNamespace network = new NetworkNamespace();
+    private @Nullable Cgroup throttledCgroup;
+    private @Nullable Pod pod;
+
+    int ticksSeen;
+
+    private final Audit audit = new Audit(Auditor.CONFIRMED_AFTER_NANOS);
+
+    /** systemd rounds a container's quota up to the next 10m, but not always the pod's. 1e-6 covers rounding errors of the sum. */
+    private static final double ROUNDED_UP_CORES = 0.01 + 1e-6;
+
+    int evictionRank;
+    DiskSpace diskSpace = DiskSpace.OFF;
+
+    /** The next three belong to {@link ShownPods}. */
+    @Nullable
+    String shownAs;
+
+    boolean isShown;
+    int revision;
+
+    /** True if a cgroup was created or deleted, or a sandbox was recognised, since {@link #rename}. */
+    boolean needsRename;
+
+    /** See {@link EventsReader}. */
+    boolean hasUnsettledEvents;
+
+    private @Nullable PodRecommendation recommendation;
+
+    PodState(String uid) {
+        this.uid = uid;
+    }
+
+    /** The uid in the cgroup's name, with dashes. For a static pod this is a hash. */
+    public String uid() {
+        return uid;
+    }
+
+    /** A number that changes whenever the pod's description, its cgroups or its exported containers may have changed. */
+    public int revision() {
+        return revision;
+    }
+
+    /** The namespace; "" if the API has not named the pod yet. */
+    public String namespace() {
+        return pod == null ? "" : pod.namespace();
+    }
+
+    /** The name, or the uid if the API has not named the pod yet. */
+    public String name() {
+        return pod == null ? uid : pod.name();
+    }
+
+    /** The QoS class in the pod's status; "" if it has none. */
+    public String qosOfStatus() {
+        return pod == null ? "" : pod.info().qosClass();
+    }
+
+    /** The QoS class of its cgroup's place in the tree; "" if it has none. */
+    public String qosOfDirectory() {
+        Cgroup cgroup = cgroup();
+        QosClass qos = cgroup == null ? null : cgroup.name().qos();
+        return qos == null ? "" : qos.apiName();
+    }
+
+    /** The QoS class in the pod's status; without a status, the class of its directory. */
+    public String qosClass() {
+        return qosOfStatus().isEmpty() ? qosOfDirectory() : qosOfStatus();
+    }
+
+    /**
+     * True if the QoS class in the status differs from the class of the cgroup's directory. The kubelet computes both from the spec,
+     * so a difference means that the pod's limits and its eviction rank are not those that the API shows.
+     */
+    public boolean isQosMismatched() {
+        return !qosOfDirectory().isEmpty() && !qosOfDirectory().equals(qosClass());
+    }
+
+    /** The pod as the API describes it, or described it last; null if the API has not named it yet. */
+    @Override
+    public @Nullable Pod pod() {
+        return pod;
+    }
+
+    /** Its requests and limits; {@link PodSpec#NONE} if unknown. */
+    @Override
+    public PodSpec spec() {
+        return pod == null ? PodSpec.NONE : pod.info().spec();
+    }
+
+    /** The pod's cgroup; null if only its containers have been found. */
+    @Override
+    public @Nullable Cgroup cgroup() {
+        Cgroup best = null;
+        for (int i = 0; i < cgroups.size(); i++) {
+            Cgroup cgroup = cgroups.get(i);
+            if (best == null || isBetter(cgroup, best)) {
+                best = cgroup;
+            }
+        }
+        return best;
+    }
+
+    /** Prefers a cgroup with processes, then the newest. A change of the cgroup driver leaves empty ones behind. */
+    private static boolean isBetter(Cgroup a, Cgroup b) {
+        boolean aLives = a.sample().cgroupEvents(CgroupEvents.POPULATED) == 1;
+        boolean bLives = b.sample().cgroupEvents(CgroupEvents.POPULATED) == 1;
+        return aLives == bLives ? a.id() > b.id() : aLives;
+    }
+
+    /** The counters of its network. They are absent if it uses the node's. */
+    public NetworkNamespace network() {
+        return network;
+    }
+
+    /** The empty cgroups of ended containers look like sandboxes too. So one with processes comes first, then one that never had any (CRI-O). */
+    @Nullable
+    ContainerState sandbox() {
+        ContainerState found = newest(each -> each.isSandbox() && !each.cgroup().isEmpty());
+        if (found == null) {
+            found = newest(each -> each.isSandbox() && each.cgroup().sample().cpuStat(CpuStat.USAGE_USEC) == 0);
+        }
+        return found != null || droppedSandbox() != null ? found : newest(ContainerState::isSandbox);
+    }
+
+    /** The empty directory that CRI-O creates instead of a sandbox's scope (drop_infra_ctr); null if there is none. */
+    public @Nullable Cgroup droppedSandbox() {
+        Cgroup cgroup = cgroup();
+        return cgroup == null ? null : cgroup.droppedSandbox();
+    }
+
+    /**
+     * A process in the pod's network namespace: that of the newest sandbox. If it has none, that of the newest container that was created
+     * after it, because an older one may belong to the network of an earlier sandbox.
+     *
+     * @return null if no process can be seen
+     */
+    @Nullable
+    InitProcess networkProcess() {
+        ContainerState sandbox = sandbox();
+        ContainerState other = newest(each -> !each.isSandbox() && each.init() != null && each.isNamed());
+        if (sandbox != null && sandbox.init() != null) {
+            return sandbox.init();
+        }
+        if (other == null
+                || (sandbox != null && sandbox.cgroup().id() > other.cgroup().id())) {
+            return null;
+        }
+        return other.init();
+    }
+
+    @Nullable
+    ContainerState newest(Predicate<ContainerState> which) {
+        ContainerState newest = null;
+        for (int i = 0; i < containers.size(); i++) {
+            ContainerState container = containers.get(i);
+            if (which.test(container)
+                    && (newest == null
+                            || container.cgroup().id() > newest.cgroup().id())) {
+                newest = container;
+            }
+        }
+        return newest;
+    }
+
+    /** Time for which the pod's own quota has throttled it, in microseconds; {@link Value#ABSENT} without a quota. */
+    long throttledMicros() {
+        Cgroup cgroup = cgroup();
+        return cgroup == null || !hasQuota() ? Value.ABSENT : cgroup.sample().cpuStat(CpuStat.THROTTLED_USEC);
+    }
+
+    @Override
+    public List<ContainerState> containers() {
+        return containers;
+    }
+
+    @Override
+    public boolean hasQuota() {
+        Cgroup cgroup = cgroup();
+        return cgroup != null && cgroup.sample().cpuMax().hasQuota();
+    }
+
+    /**
+     * True if the CPU limits of its containers add up to more than its own, or a container has none. Then the pod's limit can throttle
+     * a container that stays within its own.
+     */
+    public boolean isCpuLimitShared() {
+        Cgroup cgroup = cgroup();
+        if (cgroup == null || !hasQuota()) {
+            return false;
+        }
+        double rest = cgroup.sample().cpuMax().cores();
+        for (int i = 0; i < containers.size(); i++) {
+            ContainerState container = containers.get(i);
+            boolean hasEnded = container.cgroup().isEmpty() && !(container.isNamed() && container.isCurrent());
+            if (container.isSandbox() || container.isStarting() || hasEnded) {
+                continue;
+            }
+            CpuMax own = container.cpuMax();
+            if (own.quotaMicros() == Value.ABSENT) {
+                return false;
+            }
+            rest -= own.hasQuota() ? own.cores() - ROUNDED_UP_CORES : Double.POSITIVE_INFINITY;
+        }
+        return rest < 0;
+    }
+
+    /** The order in which the kubelet would evict pods if memory ran short now: 1 is first, 0 is never. */
+    public int evictionRank() {
+        return evictionRank;
+    }
+
+    /** Its ephemeral storage as the kubelet measures it; {@link Value#ABSENT} if unknown. */
+    public long storageBytes() {
+        PodDisk disk = diskSpace.pods().get(uid);
+        return disk == null ? Value.ABSENT : disk.bytes();
+    }
+
+    /** {@link Value#ABSENT} unless the use is known and the kubelet enforces a limit. */
+    public long storageLimit() {
+        PodDisk disk = diskSpace.pods().get(uid);
+        return disk == null || disk.spec().limit() == 0 || !diskSpace.enforcesLimitsOf(disk)
+                ? Value.ABSENT
+                : disk.spec().limit();
+    }
+
+    /** Compares the files of its cgroup with the spec. */
+    @Override
+    public Audit audit() {
+        return audit;
+    }
+
+    /** The recommendations for its containers, also for those that do not run now. */
+    public List<Recommendation> recommendations() {
+        return recommendation == null
+                ? List.of()
+                : recommendation.containers().stream()
+                        .filter(each -> !each.isOfShortRuns())
+                        .toList();
+    }
+
+    public void setRecommendation(@Nullable PodRecommendation recommendation) {
+        this.recommendation = recommendation;
+    }
+
+    public ThrottleWindow throttle() {
+        return throttle;
+    }
+
+    /** True if its own quota had a period in the last minute. */
+    boolean hasPeriods() {
+        Cgroup cgroup = cgroup();
+        return cgroup != null && throttle.isActive(cgroup.sample().cpuStat(CpuStat.NR_PERIODS));
+    }
+
+    /** Adds the values of a tick. They are not compared with those of another cgroup. In a new one, the counters started at zero. */
+    void tick(Cgroup cgroup, long now, long tickBefore) {
+        if (cgroup != throttledCgroup) {
+            long start = throttledCgroup == null && cgroup.isSeenFromBirth() ? 0 : Value.ABSENT;
+            throttle.tick(tickBefore, start, start, start, 0, 0);
+            throttledCgroup = cgroup;
+        }
+        ticksSeen++;
+        CgroupSample sample = cgroup.sample();
+        throttle.tick(
+                now,
+                sample.cpuStat(CpuStat.NR_PERIODS),
+                sample.cpuStat(CpuStat.NR_THROTTLED),
+                sample.cpuStat(CpuStat.THROTTLED_USEC),
+                sample.cpuMax().periodMicros(),
+                0);
+    }
+
+    /** Reads files of its cgroups, and then of its containers'. Skips those that are known to be unchanged. */
+    void read(CgroupReader reader, CgroupFile[] files, long now) {
+        for (int i = 0; i < cgroups.size(); i++) {
+            reader.read(cgroups.get(i), files, now);
+        }
+        for (int i = 0; i < containers.size(); i++) {
+            containers.get(i).read(reader, files, now);
+        }
+    }
+
+    boolean nothingRuns() {
+        return pod != null && pod.info().nothingRuns();
+    }
+
+    boolean isEmpty() {
+        return cgroups.isEmpty() && containers.isEmpty();
+    }
+
+    /** Looks up the names of the pod and its containers again. Returns true if anything has changed. */
+    boolean rename(PodSource source) {
+        Pod found = source.find(uid);
+        // A pod deleted from the API keeps its name as long as its cgroup exists.
+        Pod named = found != null || pod == null ? found : pod.ending();
+        boolean changed = needsRename || !Objects.equals(named, pod);
+        needsRename = false;
+        pod = named;
+        for (ContainerState container : containers) {
+            changed |= container.rename();
+        }
+        for (ContainerState container : containers) { // needs the names of all containers
+            changed |= container.sandbox.update();
+        }
+        return changed;
+    }
+
+    @Override
+    public String toString() {
+        return namespace() + "/" + name();
+    }
+}

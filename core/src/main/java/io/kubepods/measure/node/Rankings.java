@@ -1,0 +1,81 @@
+package io.kubepods.measure.node;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupEvents;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.model.kubelet.EvictionOrder;
+import io.kubepods.model.kubelet.EvictionOrder.Candidate;
+import io.kubepods.model.kubelet.Pod;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The order in which the kubelet would evict this node's pods now, and in which the kernel would kill its containers.
+ */
+final class Rankings {
+    private static final Comparator<ContainerState> WORST_FIRST = Comparator.<ContainerState>comparingLong(
+                    container -> container.badness)
+            .thenComparingLong(container -> container.cgroup().id())
+            .reversed();
+
+    private Rankings() {}
+
+    /** Ranks the pods, given by uid, that the API has named. The requests of the others are unknown. */
+    static void rankForEviction(Map<String, PodState> pods) {
+        List<Candidate> candidates = new ArrayList<>();
+        for (PodState pod : pods.values()) {
+            pod.evictionRank = 0;
+            Pod named = pod.pod();
+            Cgroup cgroup = pod.cgroup();
+            if (named != null
+                    && cgroup != null
+                    && !named.info().hasEnded()
+                    && !pod.spec().isTooLarge()) {
+                candidates.add(new Candidate(
+                        pod.uid(),
+                        hasStats(pod) ? cgroup.sample().workingSet() : Value.ABSENT,
+                        EvictionOrder.memoryRequest(pod.spec()),
+                        pod.spec().priority()));
+            }
+        }
+        int rank = 1;
+        for (Candidate victim : EvictionOrder.of(candidates)) {
+            PodState pod = pods.get(victim.uid());
+            if (pod != null) {
+                pod.evictionRank = rank++;
+            }
+        }
+    }
+
+    /**
+     * The kubelet has no stats for a pod without a running container, and evicts such pods first (listPodStatsPartiallyFromCRI and
+     * removeTerminatedContainers of pkg/kubelet/stats/cri_stats_provider.go; seen with 1.34).
+     */
+    private static boolean hasStats(PodState pod) {
+        return !pod.nothingRuns()
+                || pod.newest(each ->
+                                !each.isSandbox() && each.cgroup().sample().cgroupEvents(CgroupEvents.POPULATED) == 1)
+                        != null;
+    }
+
+    /**
+     * Ranks the containers by the badness of their worst process. Sandboxes and containers without a process have no rank. If a pid
+     * namespace hides the node's processes nothing is ranked, because the agent sees only its own.
+     */
+    static void rankForOom(List<ContainerState> containers, boolean processesAreHidden) {
+        List<ContainerState> ranked = new ArrayList<>(containers.size());
+        for (int i = 0; i < containers.size(); i++) {
+            ContainerState container = containers.get(i);
+            container.oomRank = 0;
+            if (!processesAreHidden && container.badness != Value.ABSENT && !container.isSandbox()) {
+                ranked.add(container);
+            }
+        }
+        ranked.sort(WORST_FIRST);
+        for (int i = 0; i < ranked.size(); i++) {
+            ranked.get(i).oomRank = i + 1;
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.kubepods.measure.node;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.linux.cgroup.MemoryEvents;
+import io.kubepods.linux.cgroup.MemoryStat;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.Known;
+import io.kubepods.measure.needs.Waits;
+import io.kubepods.measure.needs.Waits.Counter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What made the kernel take memory from a container, and what that cost. The state file stores these records.
+ *
+ * @param rates null if the container was not watched long enough
+ */
+public record Reclaim(Amounts amounts, Hits hits, @Nullable Rates rates) {
+    /**
+     * In bytes, from the last time at which it was short of memory. A limit is null also if there is none.
+     *
+     * @param cache the page cache that the kernel can free
+     * @param high memory.high of the container or of its pod
+     */
+    public record Amounts(
+            @Nullable Long usage,
+            @Nullable Long cache,
+            @Nullable Long limit,
+            @Nullable Long podLimit,
+            @Nullable Long high) {}
+
+    /**
+     * How often each limit was reached: in the time of {@link Rates}, or else since its cgroup was created.
+     *
+     * @param slices the limit of all pods, or of its QoS class
+     * @param inner limits that the container has set on cgroups inside it
+     */
+    public record Hits(long own, long pod, long slices, long inner, long high) {}
+
+    /**
+     * Sums of about the last minute.
+     *
+     * @param refaultedBytes page cache that was read again after it had been reclaimed
+     */
+    public record Rates(double seconds, long reclaimedBytes, long refaultedBytes, long swappedInBytes) {}
+
+    /**
+     * The same for about five minutes.
+     *
+     * @param waiting the share of that time in which all its tasks waited for memory
+     */
+    public record Lately(double waiting, Reclaim reclaim) {}
+
+    /** Returns null if the container was not short of memory. */
+    static @Nullable Reclaim of(ContainerState container) {
+        WaitsReader.Track track = container.waits;
+        if (track == null || !track.hasHistory()) {
+            return ofLastSample(container);
+        }
+        return of(track, track.waits.minute());
+    }
+
+    /** Returns null if the container has not waited for memory. */
+    static @Nullable Lately lately(ContainerState container) {
+        WaitsReader.Track track = container.waits;
+        if (track == null) {
+            return null;
+        }
+        double waiting = track.waits.fiveMinutes().share(Counter.MEMORY_WAIT);
+        Reclaim reclaim = waiting > 0 ? of(track, track.waits.fiveMinutes()) : null;
+        return reclaim == null ? null : new Lately(waiting, reclaim);
+    }
+
+    private static @Nullable Reclaim of(WaitsReader.Track track, Waits.Window waits) {
+        Hits hits = new Hits(
+                waits.sum(Counter.OWN_LIMIT),
+                waits.sum(Counter.POD_LIMIT),
+                waits.sum(Counter.SLICE_LIMIT),
+                waits.sum(Counter.INNER_LIMIT),
+                waits.sum(Counter.HIGH));
+        if (hits.own + hits.pod + hits.inner + hits.high + waits.sum(Counter.MEMORY_WAIT) == 0) {
+            return null;
+        }
+        return new Reclaim(
+                amounts(track.usageBytes, track.cacheBytes, track.limitBytes, track.podLimitBytes, track.highBytes),
+                hits,
+                new Rates(
+                        waits.seconds(),
+                        waits.sum(Counter.RECLAIMED),
+                        waits.sum(Counter.REFAULTED),
+                        waits.sum(Counter.SWAPPED_IN)));
+    }
+
+    private static @Nullable Reclaim ofLastSample(ContainerState container) {
+        CgroupSample sample = container.cgroup().sample();
+        Cgroup pod = container.pod().cgroup();
+        long own = Math.max(0, container.localEvents(MemoryEvents.MAX));
+        Hits hits = new Hits(
+                own,
+                WaitsReader.localEvents(pod, MemoryEvents.MAX),
+                0,
+                Math.max(own, sample.memoryEvents(MemoryEvents.MAX)) - own,
+                Math.max(0, sample.memoryEvents(MemoryEvents.HIGH)) + WaitsReader.localEvents(pod, MemoryEvents.HIGH));
+        double waiting = sample.pressure(CgroupFile.MEMORY_PRESSURE).fullLastMinute();
+        if (hits.own + hits.pod + hits.inner + hits.high == 0 && waiting == 0) {
+            return null;
+        }
+        Amounts amounts = amounts(
+                sample.single(CgroupFile.MEMORY_CURRENT),
+                cache(sample),
+                container.limit(CgroupFile.MEMORY_MAX),
+                podLimit(container, CgroupFile.MEMORY_MAX),
+                high(container));
+        return new Reclaim(amounts, hits, null);
+    }
+
+    private static Amounts amounts(long usage, long cache, long limit, long podLimit, long high) {
+        return new Amounts(
+                Known.amount(usage),
+                Known.amount(cache),
+                Known.amount(limit),
+                Known.amount(podLimit),
+                Known.amount(high));
+    }
+
+    static long cache(CgroupSample sample) {
+        long active = sample.memoryStat(MemoryStat.ACTIVE_FILE);
+        long inactive = sample.memoryStat(MemoryStat.INACTIVE_FILE);
+        return active < 0 || inactive < 0 ? Value.ABSENT : active + inactive;
+    }
+
+    static long high(ContainerState container) {
+        long own = container.limit(CgroupFile.MEMORY_HIGH);
+        return Value.isNumber(own) ? own : podLimit(container, CgroupFile.MEMORY_HIGH);
+    }
+
+    static long podLimit(ContainerState container, CgroupFile file) {
+        Cgroup pod = container.pod().cgroup();
+        return pod == null ? Value.ABSENT : pod.sample().single(file);
+    }
+}

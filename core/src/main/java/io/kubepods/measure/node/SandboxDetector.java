@@ -1,0 +1,110 @@
+package io.kubepods.measure.node;
+
+import io.kubepods.linux.procfs.InitProcess;
+import java.util.function.Predicate;
+
+/**
+ * Tells a pod's sandbox (pause) container from its other containers. The API does not list sandboxes.
+ *
+ * <p>A sandbox runs one process called pause (called pod on OpenShift), or is a virtual machine. In gVisor it runs the whole pod in a
+ * process called exe, because runsc starts it from /proc/self/exe. CRI-O usually needs no process for it and leaves an empty cgroup.
+ */
+final class SandboxDetector {
+    private final ContainerState container;
+    private boolean isSandbox;
+    private boolean isStarting;
+    private boolean isEmptySandbox;
+    /** True if the container was once older than every named container of its pod, and had no process that could be seen. */
+    private boolean wasOldest;
+
+    SandboxDetector(ContainerState container) {
+        this.container = container;
+    }
+
+    boolean isSandbox() {
+        return isSandbox;
+    }
+
+    boolean isStarting() {
+        return isStarting;
+    }
+
+    /** Decides again, after the names of all containers of the pod were looked up. Returns true if the result has changed. */
+    boolean update() {
+        boolean wasSandbox = isSandbox;
+        boolean wasStarting = isStarting;
+        boolean wasEmpty = isEmptySandbox;
+        wasOldest |= !container.isNamed() && container.init() == null && isOlderThanAllNamed();
+        isSandbox = !container.isNamed() && looksLikeSandbox();
+        isStarting = !container.isNamed() && runsRuntime();
+        isEmptySandbox = isSandbox && container.cgroup().isEmpty();
+        return isSandbox != wasSandbox || isStarting != wasStarting || isEmptySandbox != wasEmpty;
+    }
+
+    /** True if the files read since {@link #update} lead to the same result. */
+    boolean isUpToDate() {
+        return container.isNamed()
+                || (isSandbox == looksLikeSandbox()
+                        && isStarting == runsRuntime()
+                        && isEmptySandbox == (isSandbox && container.cgroup().isEmpty()));
+    }
+
+    private boolean runsRuntime() {
+        InitProcess init = container.init();
+        String command = init == null ? "" : init.command();
+        return InitProcess.isOfRuntime(command) || command.equals("crun");
+    }
+
+    private boolean looksLikeSandbox() {
+        if ("kata".equals(container.cgroup().name().runtime())) {
+            return true;
+        }
+        if (container.init() != null) {
+            return isPause(container) && !hasOlder(other -> !other.isNamed() && isPause(other));
+        }
+        if (container.pod().pod() == null) {
+            return false;
+        }
+        boolean isEmpty = container.cgroup().isEmpty();
+        return (isCrio(container) && isEmpty) || isSandboxByAge();
+    }
+
+    /**
+     * Decides by age if there is no process to look at: the sandbox is created before the containers. It is still recognised while the
+     * other containers are deleted and not yet created again. If the API says that none of them is running, the oldest container is the
+     * sandbox, except with CRI-O, which may not have created a cgroup for the sandbox.
+     */
+    private boolean isSandboxByAge() {
+        return isOlderThanAllNamed()
+                || (wasOldest && !hasOlder(ContainerState::isNamed))
+                || (container.pod().nothingRuns() && !isCrio(container) && !hasOlder(other -> true));
+    }
+
+    private static boolean isCrio(ContainerState container) {
+        return "crio".equals(container.cgroup().name().runtime());
+    }
+
+    /** True if the first process is one that sandboxes run. An ordinary container may run one too. */
+    private static boolean isPause(ContainerState container) {
+        InitProcess init = container.init();
+        return init != null
+                && (init.command().equals("pause")
+                        || init.command().equals("exe")
+                        || init.command().startsWith("runsc")
+                        || (isCrio(container) && init.command().equals("pod")));
+    }
+
+    /** False if the API has named no container of the pod. */
+    private boolean isOlderThanAllNamed() {
+        return container.pod().newest(ContainerState::isNamed) != null && !hasOlder(ContainerState::isNamed);
+    }
+
+    private boolean hasOlder(Predicate<ContainerState> which) {
+        for (ContainerState other : container.pod().containers) {
+            if (other.cgroup().id() < container.cgroup().id() && which.test(other)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,125 @@
+package io.kubepods.measure.node;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which pods and containers are exported, so that no two series have the same labels. A change affects only the pods of one name.
+ * The lists are made when they are first needed after a change.
+ */
+final class ShownPods {
+    private static final Comparator<PodState> BY_AGE = Comparator.comparingLong(ShownPods::id);
+
+    /** The last is exported. If two pods share a name, it is that of the exported pod, so that their values are never mixed. */
+    private static final Comparator<ContainerState> BY_USE = Comparator.comparing(ContainerState::pod, BY_AGE)
+            .thenComparing(ContainerState::isCurrent)
+            .thenComparingLong(container -> container.cgroup().id());
+
+    private final List<PodState> allPods;
+    private final List<ContainerState> allContainers;
+
+    /** By {@code namespace/name}. */
+    private final Map<String, List<PodState>> byName = new HashMap<>();
+
+    private @Nullable List<PodState> pods;
+    private @Nullable List<ContainerState> containers;
+    private @Nullable List<ContainerState> sandboxes;
+
+    /** The lists are the model's own. */
+    ShownPods(List<PodState> allPods, List<ContainerState> allContainers) {
+        this.allPods = allPods;
+        this.allContainers = allContainers;
+    }
+
+    List<PodState> pods() {
+        if (pods == null) {
+            pods = allPods.stream().filter(pod -> pod.isShown).toList();
+        }
+        return pods;
+    }
+
+    List<ContainerState> containers() {
+        if (containers == null) {
+            containers = allContainers.stream().filter(ContainerState::isShown).toList();
+        }
+        return containers;
+    }
+
+    List<ContainerState> sandboxes() {
+        if (sandboxes == null) {
+            sandboxes = pods().stream()
+                    .flatMap(pod -> Stream.ofNullable(pod.sandbox()))
+                    .toList();
+        }
+        return sandboxes;
+    }
+
+    /**
+     * Call after a pod's names or cgroups have changed, also after its last cgroup was deleted.
+     *
+     * @param changed gets this pod and the others of its name
+     */
+    void update(PodState pod, List<PodState> changed) {
+        String before = pod.shownAs;
+        String name = pod.isEmpty() ? null : pod.toString();
+        if (!Objects.equals(before, name)) {
+            pod.shownAs = name;
+            if (before != null) {
+                List<PodState> others = withName(before);
+                others.remove(pod);
+                choose(others, changed);
+                byName.remove(before, List.of());
+            }
+            if (name != null) {
+                withName(name).add(pod);
+            }
+        }
+        if (name == null) {
+            changed.add(pod);
+        } else {
+            choose(withName(name), changed);
+        }
+        pods = null;
+        containers = null;
+        sandboxes = null;
+    }
+
+    private List<PodState> withName(String name) {
+        return byName.computeIfAbsent(name, unused -> new ArrayList<>(1));
+    }
+
+    private static void choose(List<PodState> sameName, List<PodState> changed) {
+        PodState newest = null;
+        Map<String, ContainerState> containers = new HashMap<>();
+        for (PodState pod : sameName) {
+            if (pod.cgroup() != null && (newest == null || id(pod) > id(newest))) {
+                newest = pod;
+            }
+            for (ContainerState container : pod.containers) {
+                container.isShown = false;
+                if (!container.isSandbox() && !container.isStarting()) {
+                    containers.merge(container.name(), container, BinaryOperator.maxBy(BY_USE));
+                }
+            }
+        }
+        for (PodState pod : sameName) {
+            pod.isShown = pod == newest;
+            pod.revision++;
+        }
+        containers.values().forEach(container -> container.isShown = true);
+        changed.addAll(sameName);
+    }
+
+    private static long id(PodState pod) {
+        Cgroup cgroup = pod.cgroup();
+        return cgroup == null ? 0 : cgroup.id();
+    }
+}

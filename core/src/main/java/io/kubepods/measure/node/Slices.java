@@ -1,0 +1,108 @@
+package io.kubepods.measure.node;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupName;
+import io.kubepods.measure.audit.Audit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The roots of kubepods trees and their QoS slices. One tree belongs to this node; slices of other trees are labelled with their
+ * path.
+ */
+final class Slices {
+    /** A difference counts as drift after this time. The kubelet writes the files of the slices every minute. */
+    private static final long CONFIRMED_AFTER_NANOS = 90_000_000_000L;
+
+    private final List<Cgroup> all = new ArrayList<>();
+    private @Nullable Cgroup ownTree;
+    private final IdentityHashMap<Cgroup, Audit> audits = new IdentityHashMap<>();
+    private List<SliceState> shown = List.of();
+
+    List<Cgroup> all() {
+        return all;
+    }
+
+    List<SliceState> shown() {
+        return shown;
+    }
+
+    /** The root of this node's tree; null if there is none yet. */
+    @Nullable
+    Cgroup ownTree() {
+        return ownTree;
+    }
+
+    /** The kubelet's systemd driver ends each directory name with {@code .slice}. */
+    String cgroupDriver() {
+        return ownTree == null ? "" : ownTree.path().endsWith(".slice") ? "systemd" : "cgroupfs";
+    }
+
+    /**
+     * Decides which tree is this node's, and the label of each slice. Call after a cgroup was created or deleted, or a pod was named.
+     *
+     * @param isNamed true for the uid of a pod that the API knows
+     */
+    void update(Predicate<String> isNamed) {
+        ownTree = findOwnTree(isNamed);
+        audits.keySet().retainAll(all);
+        Map<String, SliceState> byLabel = new LinkedHashMap<>();
+        for (Cgroup slice : all) {
+            boolean own = slice == ownTree || slice.parent() == ownTree;
+            String label = own ? label(slice) : slice.path();
+            label = byLabel.containsKey(label) ? slice.path() : label;
+            Audit audit = audits.computeIfAbsent(slice, key -> new Audit(CONFIRMED_AFTER_NANOS));
+            byLabel.put(label, new SliceState(slice, label, audit));
+        }
+        List<SliceState> now = List.copyOf(byLabel.values());
+        shown = now.equals(shown) ? shown : now;
+    }
+
+    /**
+     * Finds the tree with the most containers of pods that the API knows, because a kind cluster in a privileged pod creates a tree of its
+     * own at the root. If several are equal, as before any pod is named, the current tree stays as long as it has containers. Otherwise it
+     * is the tree with the most containers, because a change of the cgroup driver leaves an empty one behind, and then the one closest to
+     * the root.
+     */
+    private @Nullable Cgroup findOwnTree(Predicate<String> isNamed) {
+        Comparator<Cgroup> byNamed = Comparator.comparingInt(tree -> containersBelow(tree, isNamed));
+        Comparator<Cgroup> byContainers = Comparator.comparingInt(tree -> containersBelow(tree, uid -> true));
+        return all.stream()
+                .filter(slice -> slice.role() == CgroupName.Role.KUBEPODS)
+                .min(byNamed.reversed()
+                        .thenComparing(tree -> tree != ownTree || containersBelow(tree, uid -> true) == 0)
+                        .thenComparing(byContainers.reversed())
+                        .thenComparing(tree -> tree.path().split("/", -1).length)
+                        .thenComparing(Cgroup::path))
+                .orElse(null);
+    }
+
+    /** Leaves out empty containers, and trees inside this one. */
+    private static int containersBelow(Cgroup cgroup, Predicate<String> ofPod) {
+        if (cgroup.role() == CgroupName.Role.CONTAINER) {
+            return !cgroup.isEmpty()
+                            && ofPod.test(Objects.requireNonNull(cgroup.name().podUid()))
+                    ? 1
+                    : 0;
+        }
+        int count = 0;
+        for (Cgroup child : cgroup.children()) {
+            count += child.role() == CgroupName.Role.KUBEPODS ? 0 : containersBelow(child, ofPod);
+        }
+        return count;
+    }
+
+    private static String label(Cgroup slice) {
+        return slice.role() == CgroupName.Role.KUBEPODS
+                ? "kubepods"
+                : Objects.requireNonNull(slice.name().qos()).name().toLowerCase(Locale.ROOT);
+    }
+}

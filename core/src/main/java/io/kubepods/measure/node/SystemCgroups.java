@@ -1,0 +1,151 @@
+package io.kubepods.measure.node;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupName;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.cgroup.CpuStat;
+import io.kubepods.linux.cgroup.FlatKeyed;
+import io.kubepods.linux.kernel.KernelFile;
+import io.kubepods.linux.kernel.Recheck;
+import io.kubepods.linux.kernel.ValueReader;
+import io.kubepods.linux.procfs.InitProcessReader;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Selects the cgroups outside of the kubepods trees to export: the top level, such as {@code /system.slice}, and the services of the kubelet and
+ * the container runtime. The kubelet exports its own cgroup, whatever its name, and those in its settings runtimeCgroups and systemCgroups.
+ */
+final class SystemCgroups {
+    /** A privileged pod can create any number. */
+    private static final int MOST = 32;
+
+    /** The kubelet gives this to its own process (KubeletOOMScoreAdj of pkg/kubelet/qos/policy.go), also as a part of another program. */
+    private static final int KUBELET_OOM_SCORE_ADJ = -999;
+
+    /** If the kubelet is not found, it is assumed to be one of so many services with the most CPU time. */
+    private static final int BUSIEST = 4;
+
+    private static final Pattern USUAL_KUBELET =
+            Pattern.compile("/[^/]+/(kubelet|k3s|k3s-agent|rke2-server|rke2-agent)(\\.service)?");
+    private static final Pattern USUAL_RUNTIME =
+            Pattern.compile("/[^/]+/(containerd|crio|docker|cri-docker|runtime)(\\.service)?");
+    private static final KernelFile.Name CPU_STAT = new KernelFile.Name(CgroupFile.CPU_STAT.fileName());
+
+    /** In the order of preference. */
+    private enum Kind {
+        KUBELET,
+        RUNTIME,
+        TOP_LEVEL,
+        OTHER
+    }
+
+    private static final class Service {
+        final Cgroup cgroup;
+        final Kind byName;
+        final Recheck recheck;
+        Kind kind;
+        int reads;
+        boolean isEmpty;
+        long cpuMicros;
+
+        Service(Cgroup cgroup) {
+            this.cgroup = cgroup;
+            byName = kindOf(cgroup.path());
+            kind = byName;
+            recheck = new Recheck(cgroup.id());
+        }
+    }
+
+    private final ValueReader values;
+    private final CgroupReader cgroups;
+    private final InitProcessReader processes;
+    private final FlatKeyed<CpuStat> cpuStat = new FlatKeyed<>(new FlatKeyed.Keys<>(CpuStat.class));
+    private final Map<Cgroup, Service> all = new LinkedHashMap<>();
+    private List<Cgroup> selected = List.of();
+
+    SystemCgroups(ValueReader values, CgroupReader cgroups, InitProcessReader processes) {
+        this.values = values;
+        this.cgroups = cgroups;
+        this.processes = processes;
+    }
+
+    private static Kind kindOf(String path) {
+        if (path.lastIndexOf('/') == 0) {
+            return Kind.TOP_LEVEL;
+        }
+        if (USUAL_KUBELET.matcher(path).matches()) {
+            return Kind.KUBELET;
+        }
+        return USUAL_RUNTIME.matcher(path).matches() ? Kind.RUNTIME : Kind.OTHER;
+    }
+
+    void add(Cgroup cgroup) {
+        if (cgroup.role() == CgroupName.Role.OUTSIDE && !cgroup.path().endsWith(".mount")) {
+            all.put(cgroup, new Service(cgroup));
+        }
+    }
+
+    void remove(Cgroup cgroup) {
+        all.remove(cgroup);
+    }
+
+    /** Returns the same list as before if the selection is unchanged. */
+    List<Cgroup> select(long now) {
+        boolean hasKubelet = false;
+        for (Service service : all.values()) {
+            // A new service may not have started its kubelet yet.
+            if (service.recheck.isDue(service.reads < 2 ? Recheck.MINUTE : Recheck.FIVE_MINUTES, now)) {
+                read(service, now);
+            }
+            hasKubelet |= service.kind == Kind.KUBELET && !service.isEmpty;
+        }
+        Stream<Service> known = all.values().stream()
+                .filter(each -> each.kind != Kind.OTHER && !containsTree(each.cgroup))
+                .sorted(Comparator.comparing((Service each) -> each.isEmpty).thenComparing(each -> each.kind));
+        Set<Cgroup> chosen = Stream.concat(hasKubelet ? Stream.empty() : busiest(), known)
+                .limit(MOST)
+                .map(each -> each.cgroup)
+                .collect(Collectors.toSet());
+        if (chosen.size() != selected.size() || !chosen.containsAll(selected)) {
+            selected = all.keySet().stream().filter(chosen::contains).toList();
+        }
+        return selected;
+    }
+
+    private void read(Service service, long now) {
+        Cgroup cgroup = service.cgroup;
+        service.reads++;
+        service.isEmpty = cgroups.isEmpty(cgroup.directory());
+        service.kind = service.byName;
+        service.cpuMicros = 0;
+        if (service.isEmpty || service.byName == Kind.KUBELET || service.byName == Kind.RUNTIME) {
+            return;
+        }
+        if (processes.hasProcessWith(KUBELET_OOM_SCORE_ADJ, cgroup, now)) {
+            service.kind = Kind.KUBELET;
+        } else if (service.byName == Kind.OTHER && cgroup.children().isEmpty()) {
+            values.read(new KernelFile(cgroup.directory(), CPU_STAT, KernelFile.Use.RARELY), cpuStat, now);
+            service.cpuMicros = cpuStat.get(CpuStat.USAGE_USEC);
+        }
+    }
+
+    private Stream<Service> busiest() {
+        return all.values().stream()
+                .filter(each -> each.cpuMicros > 0)
+                .sorted(Comparator.comparingLong(each -> -each.cpuMicros))
+                .limit(BUSIEST);
+    }
+
+    /** True for the kubelet's cgroup root, whose values include the pods'. */
+    private static boolean containsTree(Cgroup cgroup) {
+        return cgroup.children().stream().anyMatch(child -> child.role() == CgroupName.Role.KUBEPODS);
+    }
+}

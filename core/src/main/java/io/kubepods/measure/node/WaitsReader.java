@@ -1,0 +1,288 @@
+package io.kubepods.measure.node;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupName;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.linux.cgroup.CpuStat;
+import io.kubepods.linux.cgroup.MemoryEvents;
+import io.kubepods.linux.cgroup.MemoryStat;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.linux.kernel.PosixFiles;
+import io.kubepods.linux.kernel.Recheck;
+import io.kubepods.measure.needs.Waits;
+import io.kubepods.measure.needs.Waits.Counter;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Updates the {@link Waits} of all containers every ten seconds. A pressure file is read only if the container has run and its slice has
+ * waited. memory.stat is read only if the container has waited for memory or has reached a limit.
+ */
+final class WaitsReader {
+    /** Slightly less than ten seconds, because ticks are never exactly on time. */
+    private static final long INTERVAL_NANOS = 9_500_000_000L;
+
+    /**
+     * A slice's pressure is an average of its busy CPUs (collect_percpu_times of kernel/sched/psi.c). With 50 of them, a container's wait of
+     * a second adds only this much. After a smaller rise, its containers are read within a minute.
+     */
+    private static final long MIN_SLICE_WAIT_MICROS = 20_000;
+
+    /** 1 % of an interval. */
+    private static final long MIN_MEMORY_WAIT_MICROS = 100_000;
+
+    private static final double SOME_IO_WAIT = 0.05;
+
+    private static final CgroupFile[] MEMORY_PRESSURE = {CgroupFile.MEMORY_PRESSURE};
+    private static final CgroupFile[] IO_PRESSURE = {CgroupFile.IO_PRESSURE};
+    private static final CgroupFile[] LOCAL_EVENTS = {CgroupFile.MEMORY_EVENTS_LOCAL};
+    private static final CgroupFile[] LIMITS = {CgroupFile.MEMORY_MAX, CgroupFile.MEMORY_HIGH};
+
+    private final NodeModel model;
+    private final CgroupReader reader;
+    private final MemoryReader memories;
+    private final long pageSize = PosixFiles.pageSize();
+    private final CgroupSample own = new CgroupSample();
+    private final List<Slice> slices = new ArrayList<>();
+    private boolean hasBegun;
+    private long now;
+
+    /** The counters of a slice. Its hits include those of the slices above, whose limits hold for it too. */
+    private static final class Slice {
+        final Cgroup cgroup;
+        long memoryWait;
+        long ioWait;
+        long hits;
+
+        Slice(Cgroup cgroup) {
+            this.cgroup = cgroup;
+        }
+    }
+
+    /** The last read of one pressure file of a container. */
+    private static final class LastRead {
+        boolean exists;
+        long time;
+        long someMicros;
+        long ofSlice;
+        long usageMicros;
+        boolean hadRisen;
+    }
+
+    /** What is kept of one container. The amounts are from the last interval in which it was short of memory. */
+    static final class Track {
+        final Waits waits;
+        long usageBytes = Value.ABSENT;
+        long cacheBytes = Value.ABSENT;
+        long limitBytes = Value.ABSENT;
+        long podLimitBytes = Value.ABSENT;
+        long highBytes = Value.ABSENT;
+
+        private final LastRead memory = new LastRead();
+        private final LastRead io = new LastRead();
+
+        private Track(boolean isSeenFromBirth, long now) {
+            waits = new Waits(isSeenFromBirth, now);
+        }
+
+        boolean hasHistory() {
+            return waits.minute().seconds() > 0;
+        }
+    }
+
+    WaitsReader(NodeModel model, CgroupReader reader, MemoryReader memories) {
+        this.model = model;
+        this.reader = reader;
+        this.memories = memories;
+    }
+
+    /** @param lastTick the container was created after it, if it is seen from its birth */
+    void add(ContainerState container, long lastTick) {
+        Cgroup pod = container.pod().cgroup();
+        boolean isNew = hasBegun && container.cgroup().isSeenFromBirth();
+        Track track = new Track(isNew, lastTick);
+        if (isNew) { // what its pod and its slice have counted so far is not its own
+            Slice slice = sliceOf(container);
+            if (pod != null && pod.sample().limitHits() > 0) {
+                reader.read(pod, LOCAL_EVENTS, lastTick);
+            }
+            track.waits.start(Counter.POD_LIMIT, localEvents(pod, MemoryEvents.MAX));
+            track.waits.start(Counter.HIGH, localEvents(pod, MemoryEvents.HIGH));
+            track.waits.start(Counter.SLICE_LIMIT, slice == null ? Value.ABSENT : readHits(slice.cgroup, lastTick));
+        }
+        container.waits = track;
+    }
+
+    /** Call after memory.events was read. */
+    void tick(long time) {
+        if (hasBegun && time - now < INTERVAL_NANOS) {
+            return;
+        }
+        hasBegun = true;
+        now = time;
+        readSlices();
+        List<ContainerState> containers = model.containers();
+        for (int i = 0; i < containers.size(); i++) {
+            ContainerState container = containers.get(i);
+            if (container.waits != null && !container.isSandbox()) {
+                read(container, container.waits);
+            }
+        }
+    }
+
+    /** True if a container has waited for I/O in more than half of the time that makes it a problem. */
+    boolean doesAnyWaitForIo() {
+        List<ContainerState> containers = model.containers();
+        for (int i = 0; i < containers.size(); i++) {
+            Track track = containers.get(i).waits;
+            if (track != null && track.waits.minute().share(Counter.IO_WAIT) >= SOME_IO_WAIT) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void readSlices() {
+        List<Cgroup> all = model.slices();
+        while (slices.size() > all.size()) {
+            slices.remove(slices.size() - 1);
+        }
+        for (int i = 0; i < all.size(); i++) {
+            Cgroup cgroup = all.get(i);
+            if (i == slices.size()) {
+                slices.add(new Slice(cgroup));
+            } else if (slices.get(i).cgroup != cgroup) {
+                slices.set(i, new Slice(cgroup));
+            }
+            Slice slice = slices.get(i);
+            slice.memoryWait = readSome(cgroup, MEMORY_PRESSURE);
+            slice.ioWait = readSome(cgroup, IO_PRESSURE);
+            slice.hits = readHits(cgroup, now);
+        }
+    }
+
+    private long readHits(Cgroup slice, long time) {
+        reader.read(slice, LOCAL_EVENTS, time);
+        Cgroup above = slice.role() == CgroupName.Role.QOS ? slice.parent() : null;
+        return localEvents(slice, MemoryEvents.MAX) + (above == null ? 0 : readHits(above, time));
+    }
+
+    private long readSome(Cgroup cgroup, CgroupFile[] pressure) {
+        reader.readInto(own, cgroup, pressure, now);
+        return own.pressure(pressure[0]).someMicros();
+    }
+
+    /** Returns null if the runtime has put the container outside the kubelet's tree. */
+    private @Nullable Slice sliceOf(ContainerState container) {
+        Cgroup pod = container.cgroup().parent();
+        for (int i = 0; pod != null && i < slices.size(); i++) {
+            if (slices.get(i).cgroup == pod.parent()) {
+                return slices.get(i);
+            }
+        }
+        return null;
+    }
+
+    private void read(ContainerState container, Track track) {
+        Waits waits = track.waits;
+        Cgroup cgroup = container.cgroup();
+        Slice slice = sliceOf(container);
+        waits.next(now);
+        if (mayHaveWaited(cgroup, track.io, slice == null ? Value.ABSENT : slice.ioWait, IO_PRESSURE)) {
+            waits.set(Counter.IO_WAIT, own.pressure(CgroupFile.IO_PRESSURE).fullMicros());
+        }
+        long waited = 0;
+        if (mayHaveWaited(cgroup, track.memory, slice == null ? Value.ABSENT : slice.memoryWait, MEMORY_PRESSURE)) {
+            waited = waits.set(
+                    Counter.MEMORY_WAIT,
+                    own.pressure(CgroupFile.MEMORY_PRESSURE).fullMicros());
+        }
+        waits.set(Counter.SLICE_LIMIT, slice == null ? Value.ABSENT : slice.hits);
+        if (recordHits(container, waits) > 0 || waited >= MIN_MEMORY_WAIT_MICROS) {
+            readMemory(container, track);
+        } else {
+            waits.set(Counter.RECLAIMED, Value.ABSENT);
+            waits.set(Counter.REFAULTED, Value.ABSENT);
+            waits.set(Counter.SWAPPED_IN, Value.ABSENT);
+        }
+    }
+
+    /** Reads the pressure file into {@link #own} if it may have changed, and returns true then. */
+    private boolean mayHaveWaited(Cgroup cgroup, LastRead last, long ofSlice, CgroupFile[] pressure) {
+        long usage = cgroup.sample().cpuStat(CpuStat.USAGE_USEC);
+        if (last.exists && !isDue(last, ofSlice, usage)) {
+            return false;
+        }
+        long some = readSome(cgroup, pressure);
+        last.hadRisen = some > last.someMicros;
+        last.exists = true;
+        last.time = now;
+        last.someMicros = some;
+        last.ofSlice = ofSlice;
+        last.usageMicros = usage;
+        return true;
+    }
+
+    private boolean isDue(LastRead last, long ofSlice, long usage) {
+        long age = now - last.time;
+        if (age >= Recheck.FIVE_MINUTES) {
+            return true;
+        }
+        // A task must run before it can begin to wait.
+        boolean mayWait = last.someMicros != Value.ABSENT && (usage != last.usageMicros || last.hadRisen);
+        if (ofSlice == Value.ABSENT) {
+            return mayWait;
+        }
+        long rise = ofSlice - last.ofSlice;
+        return mayWait && rise != 0 && (rise >= MIN_SLICE_WAIT_MICROS || age >= Recheck.MINUTE);
+    }
+
+    /** Returns how often the container or its pod has reached a limit in this interval. */
+    private long recordHits(ContainerState container, Waits waits) {
+        Cgroup pod = container.pod().cgroup();
+        CgroupSample sample = container.cgroup().sample();
+        if (pod != null && pod.sample().limitHits() > 0) {
+            reader.readLocalEvents(pod, now);
+        }
+        long all = Math.max(0, sample.memoryEvents(MemoryEvents.MAX));
+        if (all > 0) {
+            reader.readLocalEvents(container.cgroup(), now);
+            if (container.inner() != null) {
+                reader.readLocalEvents(container.inner(), now);
+            }
+        }
+        long ofItsOwn = Math.max(0, container.localEvents(MemoryEvents.MAX));
+        long high = Math.max(0, sample.memoryEvents(MemoryEvents.HIGH)) + localEvents(pod, MemoryEvents.HIGH);
+        return waits.set(Counter.OWN_LIMIT, ofItsOwn)
+                + waits.set(Counter.INNER_LIMIT, Math.max(0, all - ofItsOwn))
+                + waits.set(Counter.POD_LIMIT, localEvents(pod, MemoryEvents.MAX))
+                + waits.set(Counter.HIGH, high);
+    }
+
+    static long localEvents(@Nullable Cgroup cgroup, MemoryEvents key) {
+        return cgroup == null ? 0 : Math.max(0, cgroup.sample().memoryEventsLocal(key));
+    }
+
+    private void readMemory(ContainerState container, Track track) {
+        if (!memories.readInto(own, container, now)) {
+            return;
+        }
+        track.waits.set(Counter.RECLAIMED, bytes(MemoryStat.PGSTEAL));
+        track.waits.set(
+                Counter.REFAULTED, bytes(MemoryStat.WORKINGSET_REFAULT_FILE) + bytes(MemoryStat.WORKINGSET_REFAULT));
+        track.waits.set(Counter.SWAPPED_IN, bytes(MemoryStat.WORKINGSET_REFAULT_ANON));
+        track.usageBytes = own.single(CgroupFile.MEMORY_CURRENT);
+        track.cacheBytes = Reclaim.cache(own);
+        container.pod().read(reader, LIMITS, now);
+        track.limitBytes = container.limit(CgroupFile.MEMORY_MAX);
+        track.podLimitBytes = Reclaim.podLimit(container, CgroupFile.MEMORY_MAX);
+        track.highBytes = Reclaim.high(container);
+    }
+
+    private long bytes(MemoryStat pages) {
+        return pageSize * Math.max(0, own.memoryStat(pages));
+    }
+}

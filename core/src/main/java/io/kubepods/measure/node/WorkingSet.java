@@ -1,0 +1,152 @@
+package io.kubepods.measure.node;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.linux.cgroup.MemoryEvents;
+import io.kubepods.linux.cgroup.MemoryStat;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.LimitUse;
+import io.kubepods.measure.growth.FloorHistories;
+import io.kubepods.measure.growth.FloorHistory;
+import io.kubepods.measure.history.MemoryHistory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records the working set of one container, pod or system service. It needs a value every second if it is new, growing or near its limit, and
+ * otherwise every ten seconds. {@link MemoryReader} reads the files.
+ */
+final class WorkingSet {
+    private static final long SECOND = 1_000_000_000L;
+
+    /** Both are slightly shorter than a second and ten seconds, because ticks are never exactly on time. */
+    static final long ALERT_INTERVAL_NANOS = SECOND * 9 / 10;
+
+    static final long CALM_INTERVAL_NANOS = SECOND * 95 / 10;
+
+    /** How long a cgroup is read every second after it has grown. */
+    private static final long ALERT_NANOS = 15 * SECOND;
+
+    private static final long MAX_STAT_AGE_NANOS = 60 * SECOND;
+    private static final long MIN_CHANGE_BYTES = 1 << 20;
+
+    final Cgroup cgroup;
+    final @Nullable ContainerState container;
+    final MemoryHistory history;
+
+    /** True if {@link MemoryNeeds} may be due before the next value. */
+    boolean mayNeedSample;
+
+    private final FloorHistories floors;
+    private long kills = Value.ABSENT;
+
+    private long dueAt;
+    private long alertUntil;
+
+    /** The working set that growth is measured from. */
+    private long baseline = Value.MAX;
+
+    /** The next four are from the last read of memory.stat. */
+    private long statTime;
+
+    private long statUsage;
+    private long otherCache;
+    private long inactiveFile = Value.ABSENT;
+
+    WorkingSet(Cgroup cgroup, @Nullable ContainerState container, FloorHistories floors, long now) {
+        this.floors = floors;
+        this.cgroup = cgroup;
+        this.container = container;
+        history = new MemoryHistory(now);
+        dueAt = now;
+        alertUntil = now;
+        if (cgroup.isSeenFromBirth()) {
+            history.add(now - SECOND, 0);
+            alertUntil += ALERT_NANOS;
+        }
+    }
+
+    boolean isDue(long now) {
+        return now - dueAt >= 0;
+    }
+
+    /** True if the page cache may have changed too much since the last read of memory.stat. */
+    boolean needsStat(long usage, long now) {
+        long change = minChange(usage);
+        // At the limit, a program can replace the page cache without a change of the usage.
+        boolean mayHideGrowth = inactiveFile > change && isNearLimit(usage);
+        return inactiveFile == Value.ABSENT
+                || mayHideGrowth
+                || Math.abs(usage - statUsage) > change
+                || now - statTime > MAX_STAT_AGE_NANOS;
+    }
+
+    boolean mayWaitForStat(long now) {
+        return inactiveFile != Value.ABSENT && now - statTime < CALM_INTERVAL_NANOS;
+    }
+
+    /** Adds memory.current and memory.stat, which were read now. */
+    void add(CgroupSample sample, long now) {
+        statTime = now;
+        statUsage = sample.single(CgroupFile.MEMORY_CURRENT);
+        otherCache = Math.max(0, sample.memoryStat(MemoryStat.ACTIVE_FILE))
+                + Math.max(0, sample.memoryStat(MemoryStat.SLAB_RECLAIMABLE));
+        if (container != null && container.limits != null) {
+            container.limits.addMemory(sample, now);
+        }
+        inactiveFile = statUsage == Value.ABSENT ? Value.ABSENT : sample.memoryStat(MemoryStat.INACTIVE_FILE);
+        if (inactiveFile == Value.ABSENT) {
+            skip(now);
+        } else {
+            addUsage(statUsage, now);
+        }
+    }
+
+    /** Adds memory.current alone. */
+    void addUsage(long usage, long now) {
+        long workingSet = Math.max(0, usage - inactiveFile);
+        history.add(now, workingSet);
+        if (container != null) {
+            container.observer().memory().between(now, workingSet, workingSet - otherCache);
+            addFloor(container, workingSet - otherCache, now);
+        }
+        boolean hasGrown = workingSet - minChange(usage) > baseline;
+        baseline = hasGrown ? workingSet : Math.min(baseline, workingSet);
+        if (hasGrown || (container != null && isNearLimit(workingSet))) {
+            alertUntil = now + ALERT_NANOS;
+        }
+        skip(now);
+    }
+
+    private void addFloor(ContainerState of, long unreclaimable, long now) {
+        if (of.isSandbox()) {
+            of.floor = null;
+            return;
+        }
+        FloorHistory floor = of.floor == null ? floors.open(of.id(), now) : of.floor;
+        of.floor = floor;
+        long killsNow = cgroup.sample().memoryEvents(MemoryEvents.OOM_KILL);
+        if (kills != Value.ABSENT && killsNow > kills) {
+            floor.startAgain();
+        }
+        kills = Math.max(kills, killsNow);
+        floor.add(now, unreclaimable);
+    }
+
+    /** Sets the time of the next value. */
+    void skip(long now) {
+        if (alertUntil - now <= 0) {
+            dueAt = now + CALM_INTERVAL_NANOS;
+        } else if (isDue(now) || dueAt - now > ALERT_INTERVAL_NANOS) { // a scrape must not make the next tick skip it
+            dueAt = now + ALERT_INTERVAL_NANOS;
+        }
+    }
+
+    private static long minChange(long usage) {
+        return Math.max(MIN_CHANGE_BYTES, usage / 50);
+    }
+
+    private boolean isNearLimit(long bytes) {
+        return LimitUse.isNear(LimitUse.share(bytes, cgroup.sample().single(CgroupFile.MEMORY_MAX)));
+    }
+}

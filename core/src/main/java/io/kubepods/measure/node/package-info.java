@@ -1,0 +1,8 @@
+/**
+ * The current state of this node: its pods and containers, their values, ranks and findings. All of it is used by the thread that holds
+ * the sampler's lock.
+ */
+@NullMarked
+package io.kubepods.measure.node;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Disk space of the node and its pods as the kubelet measures it, and how fast it grows. */
+@NullMarked
+package io.kubepods.measure.storage;
+
+import org.jspecify.annotations.NullMarked;

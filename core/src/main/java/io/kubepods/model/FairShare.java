@@ -1,0 +1,60 @@
+package io.kubepods.model;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * The rule for all bounded lists: the namespace with the most entries loses its oldest. So every namespace keeps its newest entry, as long as
+ * the list has room for one of each.
+ */
+public final class FairShare<T> {
+    /** The namespace, and then the groups inside it. */
+    private final List<Function<T, ?>> levels;
+
+    private FairShare(List<Function<T, ?>> levels) {
+        this.levels = levels;
+    }
+
+    public static <T> FairShare<T> byNamespace(Function<T, String> namespace) {
+        return new FairShare<>(List.of(namespace));
+    }
+
+    /** Applies the same rule to groups inside the namespace, such as causes or pods. */
+    public FairShare<T> thenBy(Function<T, ?> group) {
+        List<Function<T, ?>> more = new ArrayList<>(levels);
+        more.add(group);
+        return new FairShare<>(more);
+    }
+
+    /** Removes entries until at most {@code max} are left, and returns them. Takes O(n log n), and no time if the list is short enough. */
+    public List<T> trim(List<T> newestFirst, int max) {
+        if (newestFirst.size() <= max) {
+            return List.of();
+        }
+        List<T> all = new ArrayList<>(newestFirst);
+        int[] order = IntStream.range(0, all.size()).toArray();
+        for (int depth = levels.size(); depth > 0; depth--) {
+            order = takeTurns(all, order, levels.subList(0, depth));
+        }
+        newestFirst.clear();
+        Arrays.stream(order, 0, max).sorted().forEach(index -> newestFirst.add(all.get(index)));
+        return Arrays.stream(order, max, order.length).mapToObj(all::get).toList();
+    }
+
+    /** Orders the indexes: the first of each group, then the second of each, and so on. The newer entry wins a tie. */
+    private int[] takeTurns(List<T> all, int[] order, List<Function<T, ?>> groupBy) {
+        Map<List<Object>, Integer> taken = new HashMap<>();
+        long[] turns = new long[order.length];
+        for (int index : order) {
+            List<Object> group = new ArrayList<>(groupBy.size());
+            groupBy.forEach(level -> group.add(level.apply(all.get(index))));
+            turns[index] = ((long) taken.merge(group, 1, Integer::sum) << Integer.SIZE) | index;
+        }
+        return Arrays.stream(turns).sorted().mapToInt(turn -> (int) turn).toArray();
+    }
+}

@@ -1,0 +1,33 @@
+package io.kubepods.model.kubelet;
+
+import io.kubepods.model.runtime.RuntimeSettings;
+import java.util.List;
+
+/**
+ * The part of a container's spec that the kubelet's formulas use.
+ *
+ * @param sidecar true for an init container with {@code restartPolicy: Always}
+ * @param isMemoryLimitInEnv true if a variable in the pod, other than its own GOMEMLIMIT, may have this container's memory limit
+ * @param memoryVolumes the names of the emptyDir volumes with medium Memory that it mounts
+ */
+public record ContainerSpec(
+        String name,
+        Resources resources,
+        boolean sidecar,
+        boolean isMemoryLimitInEnv,
+        List<String> memoryVolumes,
+        RuntimeSettings runtime) {
+    public ContainerSpec(String name, Resources resources, boolean sidecar) {
+        this(name, resources, sidecar, false, List.of(), RuntimeSettings.NONE);
+    }
+
+    /** The requests, rounded up for this container alone. */
+    public Quantities requests() {
+        return resources.requests().rounded();
+    }
+
+    /** The limits, rounded up for this container alone. */
+    public Quantities limits() {
+        return resources.limits().rounded();
+    }
+}

@@ -1,0 +1,80 @@
+package io.kubepods.model.kubelet;
+
+import java.util.function.Function;
+
+/**
+ * The requests and limits of a whole pod, as the kubelet computes them for the pod's cgroup (PodRequests and PodLimits of
+ * k8s.io/component-helpers/resource/helpers.go; ResourceConfigForPod of pkg/kubelet/cm/helpers_linux.go decides which limits apply).
+ *
+ * <p>Init containers run one after the other before the others start. Sidecars (init containers with {@code restartPolicy: Always}) keep
+ * running. The result is the highest amount needed at any time.
+ *
+ * @param requests absent if no container has a request
+ * @param limits absent if a container has no limit, because the kubelet then sets none for the pod
+ */
+public record PodResources(Quantities requests, Quantities limits) {
+    public static final PodResources NONE = new PodResources(Quantities.NONE, Quantities.NONE);
+
+    public static PodResources of(PodSpec pod) {
+        return new PodResources(podRequests(pod).rounded(), declaredLimits(pod).rounded());
+    }
+
+    /** The exact requests of the pod: PodRequests of component-helpers (1.36.3). */
+    static ResourceAmounts podRequests(PodSpec pod) {
+        return aggregateContainerRequests(pod)
+                .replacedBy(pod.podLevel().requests())
+                .plus(pod.overhead());
+    }
+
+    /** The highest requests of the containers at any time, without those of the whole pod: AggregateContainerRequests. */
+    static ResourceAmounts aggregateContainerRequests(PodSpec pod) {
+        return mostAtOnce(pod, Resources::requests);
+    }
+
+    /** The limits of the pod, even if some containers have none: PodLimits of component-helpers (1.36.3). */
+    static ResourceAmounts podLimits(PodSpec pod) {
+        return mostAtOnce(pod, Resources::limits)
+                .replacedBy(pod.podLevel().limits())
+                .plusWhereSet(pod.overhead());
+    }
+
+    private static ResourceAmounts mostAtOnce(PodSpec pod, Function<Resources, ResourceAmounts> which) {
+        ResourceAmounts running = ResourceAmounts.NONE;
+        for (ContainerSpec container : pod.containers()) {
+            running = running.plus(which.apply(container.resources()));
+        }
+        ResourceAmounts sidecars = ResourceAmounts.NONE;
+        ResourceAmounts most = ResourceAmounts.NONE;
+        for (ContainerSpec init : pod.initContainers()) {
+            ResourceAmounts atThatTime = sidecars.plus(which.apply(init.resources()));
+            sidecars = init.sidecar() ? atThatTime : sidecars;
+            most = most.max(atThatTime);
+        }
+        return running.plus(sidecars).max(most);
+    }
+
+    /** The limits of the pod's cgroup: only those that every container has, or the whole pod. A BestEffort pod has none. */
+    private static ResourceAmounts declaredLimits(PodSpec pod) {
+        if (QosClass.of(pod) == QosClass.BESTEFFORT) {
+            return ResourceAmounts.NONE; // containers can have limits if the pod's own resources are empty
+        }
+        boolean cpu = true;
+        boolean memory = true;
+        for (ContainerSpec container : pod.containers()) {
+            cpu &= container.resources().limits().hasCpu();
+            memory &= container.resources().limits().hasMemory();
+        }
+        ResourceAmounts sidecars = ResourceAmounts.NONE;
+        for (ContainerSpec init : pod.initContainers()) {
+            // The kubelet checks the sum with the previous sidecars, so their limit can replace a missing one.
+            ResourceAmounts atThatTime = sidecars.plus(init.resources().limits());
+            sidecars = init.sidecar() ? atThatTime : sidecars;
+            cpu &= atThatTime.hasCpu();
+            memory &= atThatTime.hasMemory();
+        }
+        cpu |= pod.podLevel().limits().hasCpu();
+        memory |= pod.podLevel().limits().hasMemory();
+        ResourceAmounts all = podLimits(pod);
+        return all.only(cpu && all.hasCpu(), memory && all.hasMemory());
+    }
+}

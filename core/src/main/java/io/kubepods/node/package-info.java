@@ -1,8 +1,0 @@
-/**
- * The current state of this node: its pods and containers, their values, ranks and findings. All of it is used by the thread that holds
- * the sampler's lock.
- */
-@NullMarked
-package io.kubepods.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Watches the processes and threads of containers for their runtime. */
-@NullMarked
-package io.kubepods.processes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,163 @@
+package io.kubepods.report.reporter;
+
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.measure.needs.PodRecommendation;
+import io.kubepods.measure.needs.Recommendation;
+import io.kubepods.measure.needs.Resource;
+import io.kubepods.measure.needs.ResourceSetting;
+import io.kubepods.measure.needs.SideEffect;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.NodeState;
+import io.kubepods.model.Code;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.Quantities;
+import io.kubepods.report.AdviceReport;
+import io.kubepods.report.ContainerReport;
+import io.kubepods.report.NodeReport;
+import io.kubepods.report.PodReport;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the {@link AdviceReport}. */
+public final class AdviceReporter {
+    private static final double MILLIS = 1e3;
+
+    private record Row(String namespace, String pod, Recommendation advice) {
+        String name() {
+            return namespace + "/" + pod + "/" + advice.container();
+        }
+    }
+
+    private AdviceReporter() {}
+
+    public static AdviceReport report(NodeModel model, List<PodRecommendation> pods, NodeReport diagnosed) {
+        Map<String, Row> rows = new HashMap<>();
+        pods.stream()
+                .flatMap(pod -> pod.containers().stream().map(each -> new Row(pod.namespace(), pod.pod(), each)))
+                .filter(each -> !each.advice.isOfShortRuns())
+                .forEach(row -> rows.put(row.name(), row));
+        long unobserved = model.shownContainers().stream()
+                .filter(container -> !container.observer().isEnough() && !rows.containsKey(container.toString()))
+                .count();
+        Map<String, PodSpec> specs = new HashMap<>();
+        model.pods().forEach(pod -> specs.put(pod.toString(), pod.spec()));
+        for (ContainerReport container : diagnosed.containers()) {
+            Set<Resource> lacking = lacking(container.problems());
+            if (!lacking.isEmpty()) {
+                // Also without a recommendation, or a plugin would lower the value by earlier days.
+                String pod = container.namespace() + "/" + container.pod();
+                String name = pod + "/" + container.container();
+                Row row = rows.get(name);
+                PodSpec spec = specs.getOrDefault(pod, PodSpec.NONE);
+                Recommendation advice = row == null
+                        ? Recommendation.unobserved(
+                                container.container(),
+                                spec.container(container.container()).resources())
+                        : row.advice;
+                rows.put(name, new Row(container.namespace(), container.pod(), advice.withProblems(lacking)));
+            }
+        }
+        List<Row> all = rows.values().stream()
+                .sorted(Comparator.comparingDouble((Row each) -> -each.advice.risk())
+                        .thenComparingDouble(each -> -each.advice.savings())
+                        .thenComparing(Row::name))
+                .toList();
+
+        List<PodRecommendation> running = pods.stream()
+                .filter(pod -> specs.containsKey(pod.namespace() + "/" + pod.pod()))
+                .toList();
+        NodeState node = model.node().get(0);
+        return new AdviceReport(
+                all.stream()
+                                .mapToLong(each -> each.advice.surplus().cpuMillis())
+                                .sum()
+                        / MILLIS,
+                all.stream()
+                        .mapToLong(each -> each.advice.surplus().memoryBytes())
+                        .sum(),
+                unobserved,
+                new AdviceReport.Shares(share(node, running, Resource.CPU), share(node, running, Resource.MEMORY)),
+                all.stream().map(AdviceReporter::container).toList());
+    }
+
+    private static Set<Resource> lacking(List<Problem> problems) {
+        return Stream.of(Resource.values())
+                .filter(resource -> problems.stream()
+                        .anyMatch(each -> Code.of(resource).text().equals(each.resource())))
+                .collect(Collectors.toSet());
+    }
+
+    private static AdviceReport.@Nullable Share share(NodeState node, List<PodRecommendation> pods, Resource resource) {
+        long allocatable = resource.in(node.status().allocatable());
+        long now = resource.in(node.totals().requests());
+        long added =
+                pods.stream().mapToLong(pod -> resource.in(pod.addedRequests())).sum();
+        return now == Quantities.ABSENT || allocatable <= 0
+                ? null
+                : new AdviceReport.Share((double) now / allocatable, (double) (now + added) / allocatable);
+    }
+
+    private static AdviceReport.Container container(Row row) {
+        Recommendation advice = row.advice;
+        return new AdviceReport.Container(
+                row.namespace,
+                row.pod,
+                advice.container(),
+                minutes(advice),
+                advice.savings(),
+                settings(advice),
+                advice.podSettings().stream()
+                        .map(each -> setting(each.nameInPod(), each))
+                        .toList(),
+                advice.notes().stream().map(AdviceSentences::of).toList());
+    }
+
+    /** The container's block. */
+    static PodReport.Recommended recommended(Recommendation measured, Diagnosis ofPod) {
+        Recommendation advice =
+                measured.withProblems(lacking(ofPod.about(measured.container()).problems()));
+        List<SideEffect> notes = Stream.concat(
+                        advice.podSettings().stream().map(SideEffect.PodNeedsMore::new), advice.notes().stream())
+                .toList();
+        return new PodReport.Recommended(
+                advice.container(),
+                minutes(advice),
+                settings(advice),
+                notes.stream().map(AdviceSentences::of).toList());
+    }
+
+    private static @Nullable Integer minutes(Recommendation advice) {
+        return advice.observed().isZero()
+                ? null
+                : (int) Math.max(1, advice.observed().toMinutes());
+    }
+
+    private static List<AdviceReport.Setting> settings(Recommendation advice) {
+        return advice.settings().stream()
+                .filter(each -> each.recommended() != Quantities.ABSENT || each.isWithheld())
+                .map(each -> setting(each.name(), each))
+                .toList();
+    }
+
+    private static AdviceReport.Setting setting(String name, ResourceSetting of) {
+        return new AdviceReport.Setting(
+                name,
+                text(of, of.now()),
+                text(of, of.recommended()),
+                text(of, of.need()),
+                of.change() == null ? null : Code.of(of.change()),
+                AdviceSentences.of(of.reason()),
+                Code.of(of.reason().kind()));
+    }
+
+    private static @Nullable String text(ResourceSetting setting, long amount) {
+        return amount == Quantities.ABSENT ? null : setting.text(amount);
+    }
+}

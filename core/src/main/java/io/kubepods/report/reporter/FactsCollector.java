@@ -1,0 +1,195 @@
+package io.kubepods.report.reporter;
+
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.ends.oom.UnattributedMemory;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.linux.cgroup.MemoryStat;
+import io.kubepods.linux.procfs.NetworkNamespace;
+import io.kubepods.measure.Known;
+import io.kubepods.measure.audit.Audit;
+import io.kubepods.measure.audit.EnforcedFile;
+import io.kubepods.measure.audit.Expectation;
+import io.kubepods.measure.audit.Finding;
+import io.kubepods.measure.limits.SharedMemory;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.Measurements;
+import io.kubepods.measure.node.NodeMemory;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.PodState;
+import io.kubepods.model.kubelet.PodResources;
+import io.kubepods.model.kubelet.Quantities;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the facts about the pods of one sample. */
+final class FactsCollector {
+    private static final Duration RECENT = Duration.ofHours(1);
+
+    private final NodeModel model;
+    private final Instant now;
+    private final Facts.Node node;
+    private final List<PodState> withSpec;
+    private final Map<PodState, Facts.Neighbour> uses = new HashMap<>();
+
+    FactsCollector(NodeModel model, List<Termination> ends, Instant now) {
+        this.model = model;
+        this.now = now;
+        withSpec =
+                model.shownPods().stream().filter(pod -> pod.spec().isKnown()).toList();
+        NodeMemory memory = model.node().get(0).memory();
+        List<Facts.Service> services = new ArrayList<>();
+        model.serviceWorkingSets().forEach((cgroup, bytes) -> services.add(new Facts.Service(cgroup, bytes)));
+        node = new Facts.Node(
+                Known.amount(memory.total()),
+                Known.amount(memory.available()),
+                Known.amount(memory.limit()),
+                services,
+                ends.stream().filter(FactsCollector::isShortage).toList());
+    }
+
+    /** An OOM handler may also kill on a node that has enough memory. */
+    private static boolean isShortage(Termination end) {
+        return end.shortage() != null && end.cause() != TerminationCause.KILLED;
+    }
+
+    private List<Measurements> measure(PodState pod) {
+        return model.shownContainersOf(pod).stream()
+                .map(each -> Measurements.of(each).on(model.hostOf(each)))
+                .toList();
+    }
+
+    /** Leaves out the sandbox and ended containers, whose histories have stopped. */
+    private Facts.Neighbour use(PodState pod) {
+        Quantities requests = PodResources.of(pod.spec()).requests();
+        Cgroup cgroup = pod.cgroup();
+        return new Facts.Neighbour(
+                pod.toString(),
+                model.shownContainersOf(pod).stream()
+                        .mapToDouble(each -> each.history().coresLastMinute())
+                        .filter(Double::isFinite)
+                        .sum(),
+                Math.max(0, requests.cpuMillis()) / 1e3,
+                cgroup == null ? null : Known.amount(cgroup.sample().workingSet()),
+                Math.max(0, requests.memoryBytes()),
+                measure(pod));
+    }
+
+    /** Those of the pod, and of each container that runs or is in the spec. */
+    List<Facts> of(PodState pod) {
+        List<ContainerState> containers = model.shownContainersOf(pod);
+        List<Measurements> running = uses.containsKey(pod) ? uses.get(pod).running() : measure(pod);
+        Facts.PodCgroup cgroup =
+                cgroup(pod.cgroup(), sharedMemory(containers.isEmpty() ? pod.containers() : containers));
+        Facts.Network network = network(pod, containers);
+        List<Facts.Neighbour> others = neighbours(pod);
+        Map<@Nullable String, Facts.Files> files = new LinkedHashMap<>();
+        files.put(null, files(pod.audit()));
+        pod.spec().allContainers().forEach(each -> files.put(each.name(), Facts.Files.UNKNOWN));
+        containers.forEach(each -> files.put(each.name(), files(each.audit())));
+        return files.entrySet().stream()
+                .map(each -> new Facts(
+                        now,
+                        each.getKey(),
+                        pod.pod(),
+                        running,
+                        cgroup,
+                        network,
+                        each.getValue(),
+                        others,
+                        node,
+                        model.diskSpace(),
+                        null))
+                .toList();
+    }
+
+    /** Measures a neighbour only when a check asks for it, which is rare. */
+    private List<Facts.Neighbour> neighbours(PodState pod) {
+        int own = withSpec.indexOf(pod);
+        return new AbstractList<>() {
+            @Override
+            public Facts.Neighbour get(int index) {
+                PodState other = withSpec.get(own >= 0 && index >= own ? index + 1 : index);
+                return uses.computeIfAbsent(other, FactsCollector.this::use);
+            }
+
+            @Override
+            public int size() {
+                return withSpec.size() - (own >= 0 ? 1 : 0);
+            }
+        };
+    }
+
+    private static Facts.PodCgroup cgroup(@Nullable Cgroup pod, @Nullable SharedMemory sharedMemory) {
+        if (pod == null) {
+            return Facts.PodCgroup.UNKNOWN;
+        }
+        CgroupSample sample = pod.sample();
+        return new Facts.PodCgroup(
+                Known.amount(sample.workingSet()),
+                Known.amount(sample.memoryStat(MemoryStat.ACTIVE_FILE)),
+                Known.amount(sample.memoryStat(MemoryStat.SLAB_RECLAIMABLE)),
+                Known.amount(sample.single(CgroupFile.MEMORY_MAX)),
+                Known.amount(UnattributedMemory.of(pod)),
+                Known.amount(sample.memoryStat(MemoryStat.SHMEM)),
+                Known.amount(sample.single(CgroupFile.PIDS_CURRENT)),
+                Known.amount(sample.single(CgroupFile.PIDS_MAX)),
+                sharedMemory);
+    }
+
+    /** Returns the fullest. While no container runs, the sandbox still has the pod's /dev/shm. */
+    private static @Nullable SharedMemory sharedMemory(List<ContainerState> containers) {
+        boolean isAnyVisible = containers.stream().anyMatch(each -> each.init() != null);
+        return containers.stream()
+                .filter(each -> each.init() != null || !isAnyVisible)
+                .flatMap(each -> Stream.ofNullable(each.sharedMemory()))
+                .max(Comparator.comparingDouble(SharedMemory::usedShare))
+                .orElse(null);
+    }
+
+    private Facts.Network network(PodState pod, List<ContainerState> containers) {
+        NetworkNamespace network = pod.network();
+        Instant since = now.minus(RECENT);
+        boolean isYoung = containers.stream()
+                .flatMap(each -> Stream.ofNullable(each.container()))
+                .anyMatch(each -> each.restarts() == 0
+                        && each.startedAt() != null
+                        && each.startedAt().isAfter(since));
+        return new Facts.Network(
+                !containers.isEmpty() && pod.containers().stream().allMatch(each -> each.init() == null),
+                Known.amount(network.listenOverflows()),
+                isYoung || network.hasOverflowedWithin(RECENT),
+                Known.amount(network.sentSegments()),
+                Known.amount(network.retransmittedInConnections()));
+    }
+
+    private static Facts.Files files(Audit audit) {
+        List<Facts.Difference> differences = new ArrayList<>();
+        for (EnforcedFile file : EnforcedFile.values()) {
+            Audit.Verdict verdict = audit.verdict(file);
+            Expectation expected = audit.expectation(file);
+            if (expected != null && (verdict == Audit.Verdict.DRIFT || verdict == Audit.Verdict.DIFFERS)) {
+                differences.add(new Facts.Difference(
+                        file.fileName(),
+                        PodReporter.content(audit, file),
+                        expected.accepted().toString(),
+                        audit.hasLastingDrift(file)));
+            }
+        }
+        return new Facts.Files(
+                differences, Stream.of(Finding.values()).filter(audit::has).collect(Collectors.toSet()));
+    }
+}

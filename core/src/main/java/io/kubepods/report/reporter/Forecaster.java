@@ -1,0 +1,161 @@
+package io.kubepods.report.reporter;
+
+import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.ends.termination.TerminationLog;
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.linux.cgroup.MemoryStat;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.growth.Forecast;
+import io.kubepods.measure.growth.Forecast.Limit;
+import io.kubepods.measure.growth.Forecast.Room;
+import io.kubepods.measure.growth.Trend;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeMemory;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.model.runtime.Heap;
+import io.kubepods.model.runtime.RuntimeFacts;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the limit that each growing container reaches first: its own, its pod's or the node's. */
+public final class Forecaster {
+    /** The share of a limit that is negligible. */
+    private static final double LITTLE = 0.02;
+
+    private static final long USUALLY_BESIDE_HEAP = 256 << 20;
+
+    private final NodeModel model;
+    private final Map<ContainerState, Trend> growing = new HashMap<>();
+
+    private Forecaster(NodeModel model) {
+        this.model = model;
+    }
+
+    /** Call after a sample. */
+    public static void update(NodeModel model, TerminationLog ends) {
+        Forecaster node = new Forecaster(model);
+        List<ContainerState> containers = model.shownContainers();
+        for (int i = 0; i < containers.size(); i++) {
+            ContainerState container = containers.get(i);
+            container.setForecast(null);
+            Trend trend = container.trend();
+            if (trend != null && !container.cgroup().isEmpty() && !node.mayBeHeap(container, trend)) {
+                node.growing.put(container, trend);
+            }
+        }
+        node.growing.forEach((container, trend) -> container.setForecast(node.forecast(container, trend, ends)));
+    }
+
+    /** A heap grows towards its maximum and stops there, also with a leak in it. */
+    private boolean mayBeHeap(ContainerState container, Trend trend) {
+        RuntimeFacts runtime = container.runtimeFacts();
+        Heap heap = runtime == null || !runtime.isProven() ? null : runtime.heap();
+        long limit = container.limit(CgroupFile.MEMORY_MAX);
+        if (heap == null || heap.isWholeRuntime()) {
+            return false;
+        }
+        long most = Value.isNumber(limit)
+                ? limit
+                : trend.toBytes() + model.node().get(0).memory().available();
+        long beside = Math.min(USUALLY_BESIDE_HEAP, (most - heap.bytes()) * 3 / 4);
+        return !heap.isTooLargeFor(most) && trend.toBytes() <= heap.bytes() + beside;
+    }
+
+    private @Nullable Forecast forecast(ContainerState container, Trend trend, TerminationLog ends) {
+        Trend beforeKill = beforeKill(container, ends);
+        Room own = ownRoom(container, trend);
+        return Stream.of(own, podsRoom(container, own), nodesRoom(container))
+                .flatMap(Stream::ofNullable)
+                .flatMap(room -> Stream.ofNullable(Forecast.of(trend, room, beforeKill)))
+                .min(Comparator.comparing((Forecast each) -> !each.isWarning())
+                        .thenComparingLong(Forecast::secondsLeft))
+                .orElse(null);
+    }
+
+    /** The kubelet gives a container without a limit that of spec.resources. */
+    private static @Nullable Room ownRoom(ContainerState container, Trend trend) {
+        long limit = container.limit(CgroupFile.MEMORY_MAX);
+        return Value.isNumber(limit) && container.pod().spec().hasOwnMemoryLimit(container.name())
+                ? Room.ofContainer(trend, limit)
+                : null;
+    }
+
+    private @Nullable Room podsRoom(ContainerState container, @Nullable Room own) {
+        Cgroup pod = container.pod().cgroup();
+        long free = free(pod);
+        if (pod == null || free == Value.MAX) {
+            return null;
+        }
+        long limit = pod.sample().single(CgroupFile.MEMORY_MAX);
+        // A pod's limit is often that of its only container, and the sandbox takes a little of it.
+        boolean isLikeOwn = own != null && free > own.freeBytes() - LITTLE * limit && limit <= own.limitBytes();
+        return isLikeOwn ? null : shared(container, Limit.POD, limit, free);
+    }
+
+    /** The kubelet evicts pods if the node or all pods together have less left than its threshold. */
+    private @Nullable Room nodesRoom(ContainerState container) {
+        NodeMemory memory = model.node().get(0).memory();
+        if (memory.available() < 0 || memory.total() < 0) {
+            return null;
+        }
+        Cgroup pod = container.pod().cgroup();
+        long free = memory.available();
+        for (Cgroup above = pod == null ? null : pod.parent(); above != null; above = above.parent()) {
+            free = Math.min(free, free(above));
+        }
+        long untilEviction = free - Math.max(0, memory.evictionThreshold());
+        return shared(container, Limit.NODE, memory.total(), untilEviction);
+    }
+
+    /** What is left below memory.max when all cache is reclaimed; {@link Value#MAX} without a limit, or if that is unknown. */
+    private static long free(@Nullable Cgroup cgroup) {
+        if (cgroup == null) {
+            return Value.MAX;
+        }
+        CgroupSample sample = cgroup.sample();
+        long limit = sample.single(CgroupFile.MEMORY_MAX);
+        long cache = Math.max(0, sample.memoryStat(MemoryStat.ACTIVE_FILE))
+                + Math.max(0, sample.memoryStat(MemoryStat.SLAB_RECLAIMABLE));
+        return Value.isNumber(limit) && sample.workingSet() >= 0 ? limit - sample.workingSet() + cache : Value.MAX;
+    }
+
+    /**
+     * Returns null if this container has little part in filling the limit. Others count unless their growth is much younger, or their own limit
+     * stops them first.
+     */
+    private @Nullable Room shared(ContainerState container, Limit kind, long limit, long free) {
+        Trend own = Objects.requireNonNull(growing.get(container));
+        double sum = 0;
+        double fastest = 0;
+        for (Map.Entry<ContainerState, Trend> each : growing.entrySet()) {
+            ContainerState other = each.getKey();
+            Trend trend = each.getValue();
+            Room room = ownRoom(other, trend);
+            if (other != container
+                    && (kind == Limit.NODE || other.pod() == container.pod())
+                    && 2 * trend.seconds() >= own.seconds()
+                    && (room == null || room.freeBytes() > free)) {
+                sum += trend.bytesPerSecond();
+                fastest = Math.max(fastest, trend.bytesPerSecond());
+            }
+        }
+        boolean matters = 3 * own.bytesPerSecond() >= fastest && own.toBytes() - own.fromBytes() >= LITTLE * limit;
+        return matters ? new Room(kind, limit, free, sum) : null;
+    }
+
+    private static @Nullable Trend beforeKill(ContainerState container, TerminationLog ends) {
+        return ends.all().stream()
+                .filter(end -> end.cause() == TerminationCause.OOM
+                        && end.podUid().equals(container.pod().uid()))
+                .flatMap(end -> end.trendOf(container.name()).stream())
+                .findFirst()
+                .orElse(null);
+    }
+}

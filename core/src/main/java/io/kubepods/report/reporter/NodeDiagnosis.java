@@ -1,0 +1,95 @@
+package io.kubepods.report.reporter;
+
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.EndProblems;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.storage.LastDiskUse;
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.PodState;
+import io.kubepods.model.kubelet.Pod;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Diagnoses the pods of one sample, so that all reports show the same problems. */
+final class NodeDiagnosis {
+    private final NodeModel model;
+    private final Function<String, @Nullable Pod> pods;
+    private final Instant now;
+    private final FactsCollector facts;
+
+    /** The newest first. */
+    private final List<Termination> ends;
+
+    /** @param pods finds a pod by its uid; null if the API does not have it */
+    NodeDiagnosis(
+            NodeModel model,
+            List<OomIncident> ooms,
+            List<Termination> terminations,
+            Function<String, @Nullable Pod> pods,
+            Instant now) {
+        this.model = model;
+        this.pods = pods;
+        this.now = now;
+        facts = new FactsCollector(model, terminations, now);
+        // An OOM incident is kept longer than its termination, and is known some seconds earlier.
+        Stream<Termination> otherOoms = ooms.stream()
+                .filter(oom -> terminations.stream().noneMatch(end -> end.isCausedBy(oom)))
+                .map(Termination::of);
+        ends = Stream.concat(terminations.stream(), otherOoms)
+                .sorted(Comparator.comparing(Termination::time).reversed())
+                .toList();
+    }
+
+    /** The newest first. */
+    List<Termination> ends() {
+        return ends;
+    }
+
+    Diagnosis of(PodState pod) {
+        return guarded(() ->
+                Diagnosis.of(facts.of(pod), ends(pod.uid(), pod.namespace(), pod.name()), model.checkFailures::add));
+    }
+
+    /** For a pod without a cgroup. */
+    Diagnosis ofEnded(String uid, String namespace, String name) {
+        return guarded(() -> Diagnosis.ordered(ends(uid, namespace, name), List.of()));
+    }
+
+    /** A bug outside the checks costs only the verdicts on one pod. */
+    Diagnosis guarded(Supplier<Diagnosis> diagnosis) {
+        try {
+            return diagnosis.get();
+        } catch (RuntimeException bug) {
+            model.checkFailures.add(bug);
+            return new Diagnosis(List.of(), List.of(), List.of(Diagnosis.failure("all problems", bug)));
+        }
+    }
+
+    /** Includes those of earlier pods with this name. */
+    private List<Problem> ends(String uid, String namespace, String name) {
+        List<Termination> own =
+                ends.stream().filter(end -> end.belongsTo(uid, namespace, name)).toList();
+        return EndProblems.summarize(
+                        own,
+                        now,
+                        end -> end.podUid().equals(uid) ? since(end) : EndProblems.Since.RUNS_AGAIN,
+                        model.checkFailures::add)
+                .stream()
+                .map(problem -> LastDiskUse.addTo(problem, own, model.diskSpace()))
+                .toList();
+    }
+
+    private EndProblems.Since since(Termination end) {
+        PodState state = model.findPod(end.podUid());
+        boolean runs =
+                state != null && model.shownContainersOf(state).stream().anyMatch(each -> end.concerns(each.name()));
+        return EndProblems.since(end, pods.apply(end.podUid()), runs);
+    }
+}

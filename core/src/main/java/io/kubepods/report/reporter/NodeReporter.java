@@ -1,0 +1,301 @@
+package io.kubepods.report.reporter;
+
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.EndProblems;
+import io.kubepods.diagnosis.ProblemLine;
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.oom.OomSeries;
+import io.kubepods.ends.oom.OomTotals;
+import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.linux.cgroup.MemoryStat;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.Known;
+import io.kubepods.measure.LimitUse;
+import io.kubepods.measure.audit.Audit;
+import io.kubepods.measure.audit.EnforcedFile;
+import io.kubepods.measure.audit.Finding;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.NodeState;
+import io.kubepods.measure.node.PodState;
+import io.kubepods.model.Code;
+import io.kubepods.model.kubelet.ContainerExit;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.report.ContainerOrder;
+import io.kubepods.report.ContainerReport;
+import io.kubepods.report.ContainerReport.Cpu;
+import io.kubepods.report.ContainerReport.LastOom;
+import io.kubepods.report.ContainerReport.LastTermination;
+import io.kubepods.report.ContainerReport.Memory;
+import io.kubepods.report.ContainerReport.PodLimits;
+import io.kubepods.report.NodeReport;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the {@link NodeReport}. */
+public final class NodeReporter {
+    private record Name(String namespace, String pod, String container) {}
+
+    /** What has happened to the containers of one name. */
+    private static final class Past {
+        String podUid = "";
+
+        @Nullable
+        Long ooms;
+
+        @Nullable
+        LastOom oom;
+
+        @Nullable
+        LastTermination end;
+    }
+
+    private NodeReporter() {}
+
+    /**
+     * @param incidents the newest first, like the terminations
+     * @param pods finds a pod by its uid; null if the API does not have it
+     */
+    public static NodeReport report(
+            NodeModel model,
+            OomTotals totals,
+            List<OomIncident> incidents,
+            List<Termination> terminations,
+            Function<String, @Nullable Pod> pods,
+            Instant now) {
+        NodeState node = model.node().get(0);
+        NodeReport.Memory memory = new NodeReport.Memory(
+                Known.amount(node.memory().total()),
+                Known.amount(node.memory().evictionAvailable()),
+                Known.amount(node.memory().evictionThreshold()),
+                Known.amount(node.memory().untilEviction()),
+                Known.amount(node.totals().requests().memoryBytes()),
+                Known.amount(node.totals().limits().memoryBytes()));
+        return new NodeReport(
+                now,
+                node.kernel(),
+                memory,
+                ContainerOrder.TROUBLE.sort(containers(model, totals, incidents, terminations, pods, now)));
+    }
+
+    private static List<ContainerReport> containers(
+            NodeModel model,
+            OomTotals totals,
+            List<OomIncident> incidents,
+            List<Termination> terminations,
+            Function<String, @Nullable Pod> pods,
+            Instant now) {
+        Map<Name, Past> pasts = new HashMap<>();
+        Function<Name, Past> pastOf = name -> pasts.computeIfAbsent(name, unused -> new Past());
+        for (OomSeries series : totals.containers()) {
+            pastOf.apply(new Name(series.namespace(), series.pod(), series.container())).ooms =
+                    Known.amount(series.counts().incidents());
+        }
+        for (OomIncident oom : incidents) {
+            Past past = pastOf.apply(new Name(oom.namespace(), oom.pod(), oom.container()));
+            if (past.oom == null) {
+                past.oom = new LastOom(oom.time(), Code.of(oom.cause()));
+                past.podUid = oom.hasName() && !oom.container().isEmpty() ? oom.podUid() : "";
+            }
+        }
+        for (Termination end : terminations) {
+            byContainer(end, pods.apply(end.podUid())).forEach((container, last) -> {
+                Past past = pastOf.apply(new Name(end.namespace(), end.pod(), container));
+                if (past.end == null) {
+                    past.end = last;
+                    past.podUid = end.podUid();
+                }
+            });
+        }
+        NodeDiagnosis diagnoses = new NodeDiagnosis(model, incidents, terminations, pods, now);
+        Map<PodState, Diagnosis> byPod = new HashMap<>();
+        List<ContainerReport> containers = new ArrayList<>();
+        for (ContainerState container : model.shownContainers()) {
+            Name name = new Name(container.pod().namespace(), container.pod().name(), container.name());
+            Past past = Objects.requireNonNullElseGet(pasts.remove(name), Past::new);
+            Diagnosis diagnosis = byPod.computeIfAbsent(container.pod(), diagnoses::of);
+            containers.add(running(container, name, past, diagnosis.about(name.container), now));
+        }
+        pasts.forEach((name, past) -> {
+            Pod pod = pods.apply(past.podUid);
+            if (isMissed(name, past, pod, now)) {
+                PodState state = model.findPod(past.podUid);
+                Diagnosis diagnosis = state == null
+                        ? diagnoses.ofEnded(past.podUid, name.namespace, name.pod)
+                        : byPod.computeIfAbsent(state, diagnoses::of);
+                containers.add(stopped(name, past, pod, state, diagnosis.about(name.container), now));
+            }
+        });
+        Set<String> listed = containers.stream().map(ContainerReport::path).collect(Collectors.toSet());
+        for (PodState state : model.shownPods()) {
+            for (Name name : waiting(state, now)) {
+                Diagnosis diagnosis =
+                        byPod.computeIfAbsent(state, diagnoses::of).about(name.container);
+                ContainerReport row =
+                        stopped(name, pasts.getOrDefault(name, new Past()), state.pod(), state, diagnosis, now);
+                if (row.trouble() > 0 && !listed.contains(row.path())) {
+                    containers.add(row);
+                }
+            }
+        }
+        return containers;
+    }
+
+    /** The containers that should have started by now. */
+    private static List<Name> waiting(PodState state, Instant now) {
+        Pod pod = state.pod();
+        if (pod == null) {
+            return List.of();
+        }
+        return pod.lifecycle().unready().stream()
+                .filter(each -> each.waiting() != null && each.isOverdue(now))
+                .map(each -> new Name(state.namespace(), state.name(), each.container()))
+                .toList();
+    }
+
+    /** If a pod was stopped while nothing ran, that counts for its main containers. */
+    private static Map<String, LastTermination> byContainer(Termination end, @Nullable Pod pod) {
+        Map<String, LastTermination> ended = new HashMap<>();
+        LastTermination ofPod = new LastTermination(end.time(), Code.of(end.cause()), null, false);
+        for (EndedContainer each : end.containers()) {
+            ContainerExit exit = each.exit();
+            if (end.disruption() != null) {
+                ended.put(each.container(), ofPod);
+            } else if (each.ended()) {
+                ended.put(
+                        each.container(),
+                        new LastTermination(
+                                end.time(),
+                                Code.of(end.cause()),
+                                exit == null || exit.isLost() ? null : exit.code(),
+                                each.wasThrottled()));
+            }
+        }
+        if (ended.isEmpty() && end.disruption() != null && pod != null) {
+            pod.info().spec().containers().forEach(each -> ended.put(each.name(), ofPod));
+        }
+        return ended;
+    }
+
+    /** True if a container without a cgroup ended just now, and was neither deleted on purpose nor successful in a later attempt. */
+    private static boolean isMissed(Name name, Past past, @Nullable Pod pod, Instant now) {
+        Instant since = now.minus(EndProblems.JUST_NOW);
+        TerminationCause cause = Optional.ofNullable(past.end)
+                .filter(end -> end.time().isAfter(since))
+                .flatMap(end -> end.cause().in(TerminationCause.class))
+                .orElse(null);
+        if (cause == TerminationCause.EVICTED
+                || cause == TerminationCause.PREEMPTED
+                || cause == TerminationCause.STOPPED) {
+            return true;
+        }
+        boolean isRecent = cause != null || (past.oom != null && past.oom.time().isAfter(since));
+        return isRecent
+                && pod != null
+                && !pod.lifecycle().isDeleted()
+                && !pod.hasCompleted()
+                && (cause == TerminationCause.EXITED || !pod.hasSucceeded(name.container));
+    }
+
+    private static ContainerReport running(
+            ContainerState container, Name name, Past past, Diagnosis diagnosis, Instant now) {
+        PodState pod = container.pod();
+        return row(name, past)
+                .state(pod.qosClass(), true)
+                .verdict(diagnosis.severity(), titles(diagnosis, now).toList(), diagnosis.problems())
+                .measured(cpu(container), memory(container), podLimits(container))
+                .audit(
+                        drift(container.audit()),
+                        drift(pod.audit()),
+                        Stream.of(Finding.values())
+                                .filter(container::has)
+                                .map(Code::of)
+                                .toList())
+                .ranks(Known.positive(container.oomRank()), Known.positive(pod.evictionRank()))
+                .build();
+    }
+
+    /** A container without a cgroup, such as one in CrashLoopBackOff. */
+    private static ContainerReport stopped(
+            Name name, Past past, @Nullable Pod pod, @Nullable PodState state, Diagnosis diagnosis, Instant now) {
+        List<String> reasons =
+                Stream.concat(Stream.of("not running"), titles(diagnosis, now)).toList();
+        return row(name, past)
+                .state(pod == null ? "" : pod.info().qosClass(), false)
+                .verdict(diagnosis.severity(), reasons, diagnosis.problems())
+                .ranks(null, state == null ? null : Known.positive(state.evictionRank()))
+                .build();
+    }
+
+    private static ContainerReport.Builder row(Name name, Past past) {
+        return ContainerReport.builder(name.namespace, name.pod, name.container).past(past.ooms, past.oom, past.end);
+    }
+
+    private static Stream<String> titles(Diagnosis diagnosis, Instant now) {
+        return diagnosis.problems().stream().map(each -> ProblemLine.title(each, now));
+    }
+
+    private static Cpu cpu(ContainerState container) {
+        List<@Nullable Double> spans = new ArrayList<>();
+        for (float share : container.history().throttled()) {
+            spans.add(Float.isNaN(share) ? null : Math.round(share * 1_000) / 1e3);
+        }
+        return new Cpu(
+                Known.number(container.history().coresNow()),
+                Known.number(container.effectiveCpuLimit()),
+                Known.number(container.throttle().ratio()),
+                Known.number(container.throttle().worst()),
+                Collections.unmodifiableList(spans),
+                Known.number(container.contention()));
+    }
+
+    private static Memory memory(ContainerState container) {
+        CgroupSample sample = container.cgroup().sample();
+        long file = sample.memoryStat(MemoryStat.FILE);
+        long shmem = sample.memoryStat(MemoryStat.SHMEM);
+        return new Memory(
+                Known.amount(sample.single(CgroupFile.MEMORY_CURRENT)),
+                Known.amount(sample.workingSet()),
+                Known.amount(container.limit(CgroupFile.MEMORY_MAX)),
+                Known.amount(sample.memoryStat(MemoryStat.ANON)),
+                Known.amount(shmem),
+                Known.amount(sample.memoryStat(MemoryStat.KERNEL)),
+                Known.amount(file < 0 ? Value.ABSENT : Math.max(0, file - Math.max(0, shmem))));
+    }
+
+    private static PodLimits podLimits(ContainerState container) {
+        Cgroup cgroup = container.pod().cgroup();
+        if (cgroup == null) {
+            return PodLimits.UNKNOWN;
+        }
+        CgroupSample pod = cgroup.sample();
+        return new PodLimits(
+                Known.number(container.podThrottleRatio()),
+                Known.number(container.podThrottleWorst()),
+                Known.number(LimitUse.share(pod.workingSet(), pod.single(CgroupFile.MEMORY_MAX))),
+                Known.number(LimitUse.share(pod.single(CgroupFile.PIDS_CURRENT), pod.single(CgroupFile.PIDS_MAX))));
+    }
+
+    private static List<Code<EnforcedFile>> drift(Audit audit) {
+        return Stream.of(EnforcedFile.values())
+                .filter(file -> audit.verdict(file) == Audit.Verdict.DRIFT)
+                .map(Code::of)
+                .toList();
+    }
+}

@@ -1,0 +1,275 @@
+package io.kubepods.report.reporter;
+
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.ProblemLine;
+import io.kubepods.diagnosis.checks.AuditFinding;
+import io.kubepods.diagnosis.checks.memory.LeftoverFiles;
+import io.kubepods.ends.oom.OomHistory;
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.oom.UnattributedMemory;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.Terminations;
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.Known;
+import io.kubepods.measure.audit.Asked;
+import io.kubepods.measure.audit.Audit;
+import io.kubepods.measure.audit.EnforcedFile;
+import io.kubepods.measure.audit.Expectation;
+import io.kubepods.measure.audit.Finding;
+import io.kubepods.measure.history.Timeline;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.PodState;
+import io.kubepods.model.Code;
+import io.kubepods.model.Gap;
+import io.kubepods.model.kubelet.ContainerSpec;
+import io.kubepods.model.kubelet.OomScoreAdj;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.QosClass;
+import io.kubepods.model.kubelet.QosReason;
+import io.kubepods.report.PodReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the {@link PodReport}. */
+public final class PodReporter {
+    private static final String NOT_LISTED =
+            "The list of pods does not have this pod. If the pod is new, try again in a few seconds.";
+
+    private static final int MAX_OOMS = 3;
+    /** A gap that names no pod would otherwise cast doubt on all later pods of its namespace. */
+    private static final Duration WIDE_GAP_MATTERS = Duration.ofHours(1);
+
+    private PodReporter() {}
+
+    /**
+     * @param only the name of the container to report; null for all
+     * @param pods finds a pod by its uid; null if the API does not have it
+     */
+    public static PodReport report(
+            NodeModel model,
+            PodState pod,
+            @Nullable String only,
+            OomHistory incidents,
+            Terminations terminations,
+            Function<String, @Nullable Pod> pods) {
+        Diagnosis diagnosis =
+                about(only, diagnose(model, incidents, terminations, pods).of(pod));
+
+        Predicate<String> isAsked = name -> only == null || name.equals(only);
+        List<OomIncident> ooms = incidents.incidents().stream()
+                .filter(oom -> oom.podUid().equals(pod.uid()) && isAsked.test(oom.container()))
+                .toList();
+        List<ContainerState> all = model.shownContainersOf(pod);
+        List<ContainerState> asked =
+                all.stream().filter(each -> isAsked.test(each.name())).toList();
+        List<Termination> ends = terminations.log().all().stream()
+                .filter(end -> end.belongsTo(pod.uid(), pod.namespace(), pod.name()))
+                .filter(end -> only == null || end.concerns(only))
+                .toList();
+        Instant dropped = droppedUntil(pod.namespace(), pod.name(), incidents, terminations);
+        Cgroup whole = only == null ? pod.cgroup() : null;
+        boolean isBypassed = pod.containers().stream()
+                .anyMatch(each -> each.cgroup().isOutsidePod() && !each.cgroup().isEmpty());
+        String specUnknown =
+                pod.pod() == null ? Objects.requireNonNullElse(Known.text(model.podsProblem()), NOT_LISTED) : null;
+        List<PodReport.Oom> lastOoms = ooms.stream()
+                .limit(MAX_OOMS)
+                .map(oom -> new PodReport.Oom(oom.time(), Code.of(oom.cause()), IncidentReporter.line(oom)))
+                .toList();
+        List<Timeline> history = Stream.concat(asked.stream().map(terminations::timeline), history(ends, only))
+                .toList();
+        return PodReport.builder(pod.namespace(), pod.name(), pod.uid(), terminations.now())
+                .verdict(diagnosis.problems(), diagnosis.notes(), notChecked(diagnosis, dropped))
+                .spec(Code.of(pod.spec().resize()), qos(pod), pod.spec().refused(), specUnknown)
+                .rank(
+                        Known.positive(pod.evictionRank()),
+                        ranks(pod.evictionRank(), model.pods().stream().map(PodState::evictionRank)))
+                .sentences(
+                        lines(pod, diagnosis, each -> !each.id().equals(LeftoverFiles.ID))
+                                .toList(),
+                        lastOoms)
+                .kernel(
+                        files(pod.audit(), isBypassed),
+                        asked.stream().map(each -> container(each, model)).toList())
+                .restarts(List.copyOf(restarts(pod, all, isAsked)))
+                .unattributed(
+                        whole == null ? null : Known.amount(UnattributedMemory.of(whole)),
+                        lines(pod, diagnosis, each -> each.id().equals(LeftoverFiles.ID))
+                                .findFirst()
+                                .orElse(null))
+                .recommended(pod.recommendations().stream()
+                        .filter(each -> isAsked.test(each.container()))
+                        .map(each -> AdviceReporter.recommended(each, diagnosis))
+                        .toList())
+                .past(IncidentReporter.entries(ends), history, dropped)
+                .build();
+    }
+
+    /** Returns the problems that last now, without ends. */
+    public static List<Problem> problems(NodeModel model, PodState pod, Instant now) {
+        return Diagnosis.of(new FactsCollector(model, List.of(), now).of(pod), List.of())
+                .problems();
+    }
+
+    /** @param ends of a pod without a cgroup, the newest first; at least one */
+    public static PodReport ended(
+            NodeModel model,
+            List<Termination> ends,
+            @Nullable String only,
+            OomHistory incidents,
+            Terminations terminations,
+            Function<String, @Nullable Pod> pods) {
+        Termination last = ends.get(0);
+        Diagnosis diagnosis = about(
+                only,
+                diagnose(model, incidents, terminations, pods).ofEnded(last.podUid(), last.namespace(), last.pod()));
+        Instant dropped = droppedUntil(last.namespace(), last.pod(), incidents, terminations);
+        return PodReport.builder(last.namespace(), last.pod(), last.podUid(), terminations.now())
+                .verdict(diagnosis.problems(), diagnosis.notes(), notChecked(diagnosis, dropped))
+                .past(IncidentReporter.entries(ends), history(ends, only).toList(), dropped)
+                .build();
+    }
+
+    private static NodeDiagnosis diagnose(
+            NodeModel model, OomHistory incidents, Terminations terminations, Function<String, @Nullable Pod> pods) {
+        return new NodeDiagnosis(
+                model, incidents.incidents(), terminations.log().all(), pods, terminations.now());
+    }
+
+    private static Diagnosis about(@Nullable String container, Diagnosis diagnosis) {
+        return container == null ? diagnosis : diagnosis.about(container);
+    }
+
+    private static Stream<String> lines(PodState pod, Diagnosis diagnosis, Predicate<Problem> which) {
+        return diagnosis.problems().stream()
+                .filter(each -> each.time() == null && which.test(each))
+                .map(each -> ProblemLine.of(pod.namespace().isEmpty() ? pod.name() : pod.toString(), each));
+    }
+
+    private static List<String> notChecked(Diagnosis diagnosis, @Nullable Instant droppedUntil) {
+        Stream<String> dropped = Stream.ofNullable(droppedUntil)
+                .map(until -> "ends up to " + until.truncatedTo(ChronoUnit.SECONDS)
+                        + " (the agent had too many, and dropped some)");
+        return Stream.concat(diagnosis.notChecked().stream(), dropped).toList();
+    }
+
+    /** Returns the time up to which records were dropped that may be newer than all that are left of this pod; null if there are none. */
+    public static @Nullable Instant droppedUntil(
+            String namespace, String pod, OomHistory ooms, Terminations terminations) {
+        Stream<Instant> killed = ooms.incidents().stream()
+                .filter(oom -> oom.namespace().equals(namespace) && oom.pod().equals(pod))
+                .map(OomIncident::time);
+        Stream<Instant> ended = terminations.log().all().stream()
+                .filter(end -> end.namespace().equals(namespace) && end.pod().equals(pod))
+                .map(Termination::time);
+        Instant lastKept =
+                Stream.concat(killed, ended).max(Comparator.naturalOrder()).orElse(Instant.MIN);
+        Instant lately = terminations.now().minus(WIDE_GAP_MATTERS);
+        return Stream.concat(ooms.gaps().all().stream(), terminations.log().gaps().all().stream())
+                .filter(gap -> gap.mayInclude(namespace, pod)
+                        && (gap.pod() != null || gap.until().isAfter(lately)))
+                .map(Gap::until)
+                .filter(lastKept::isBefore)
+                .max(Comparator.naturalOrder())
+                .orElse(null);
+    }
+
+    private static Stream<Timeline> history(List<Termination> ends, @Nullable String only) {
+        return ends.stream()
+                .flatMap(end -> end.history().stream())
+                .filter(each -> only == null || each.container().equals(only));
+    }
+
+    private static PodReport.Qos qos(PodState pod) {
+        PodSpec spec = pod.spec();
+        boolean isKnown = spec.isKnown() && !spec.resize().isUnderWay();
+        return new PodReport.Qos(
+                isKnown ? QosClass.computed(spec).apiName() : null,
+                isKnown ? KubeletSentences.of(QosReason.of(spec)) : null,
+                Known.text(pod.qosOfStatus()),
+                Known.text(pod.qosOfDirectory()));
+    }
+
+    private static @Nullable Long ranks(int own, Stream<Integer> all) {
+        return own > 0 ? all.filter(rank -> rank > 0).count() : null;
+    }
+
+    private static PodReport.Container container(ContainerState container, NodeModel model) {
+        long memory = model.node().get(0).memory().total();
+        PodSpec spec = container.pod().spec();
+        boolean hasScore = spec.isKnown() && container.isNamed() && memory > 0;
+        return new PodReport.Container(
+                container.name(),
+                files(container.audit(), false),
+                hasScore
+                        ? KubeletSentences.of(OomScoreAdj.reason(spec, spec.container(container.name()), memory))
+                        : null,
+                Known.positive(container.oomRank()),
+                ranks(container.oomRank(), model.shownContainers().stream().map(ContainerState::oomRank)),
+                Stream.of(Finding.values())
+                        .filter(container::has)
+                        .map(finding -> new PodReport.Found(Code.of(finding), new AuditFinding(finding).sentence()))
+                        .toList());
+    }
+
+    /** The files that exist or should have a known value. */
+    private static List<PodReport.FileCheck> files(Audit audit, boolean isBypassed) {
+        return Stream.of(EnforcedFile.values())
+                .filter(file -> audit.expectation(file) != null || audit.value(file) != Value.ABSENT)
+                .map(file -> file(audit, file, isBypassed))
+                .toList();
+    }
+
+    private static PodReport.FileCheck file(Audit audit, EnforcedFile file, boolean isBypassed) {
+        Expectation expected = audit.expectation(file);
+        Asked asked = expected == null ? null : expected.asked();
+        return new PodReport.FileCheck(
+                Code.of(file),
+                asked == null ? null : KubeletSentences.of(asked),
+                expected == null ? null : expected.accepted().toString(),
+                audit.value(file) == Value.ABSENT ? null : content(audit, file),
+                Code.of(audit.verdict(file)),
+                isBypassed ? true : null);
+    }
+
+    static String content(Audit audit, EnforcedFile file) {
+        long value = audit.value(file);
+        return (value == Value.MAX ? "max" : Long.toString(value))
+                + (file == EnforcedFile.CPU_MAX ? " " + audit.period() : "");
+    }
+
+    /** Lists the containers that were restarted or are not running. Init containers normally end, so they are listed only after a restart. */
+    private static List<PodReport.Restarts> restarts(
+            PodState state, List<ContainerState> containers, Predicate<String> isAsked) {
+        List<PodReport.Restarts> restarts = new ArrayList<>();
+        Pod pod = state.pod();
+        if (pod == null) {
+            return restarts;
+        }
+        PodSpec spec = pod.info().spec();
+        Set<String> running = containers.stream().map(ContainerState::name).collect(Collectors.toSet());
+        spec.allContainers().map(ContainerSpec::name).filter(isAsked).forEach(name -> {
+            int count = pod.restarts(name);
+            boolean isDown = !running.contains(name) && spec.isMain(name);
+            if (count > 0 || isDown) {
+                restarts.add(new PodReport.Restarts(name, count, isDown ? false : null));
+            }
+        });
+        return restarts;
+    }
+}

@@ -1,0 +1,242 @@
+package io.kubepods.report.reporter;
+
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.EndProblems;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.linux.cgroup.CgroupName;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.PodState;
+import io.kubepods.model.FairShare;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.report.OngoingProblem;
+import io.kubepods.report.OngoingProblem.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the problems of all pods between scrapes. The pods take turns, so that each is diagnosed once a minute. A pod with a new status or a new
+ * end does not wait for its turn.
+ */
+public final class ProblemTracker {
+    public static final int MAX_PROBLEMS = 1_000;
+
+    private static final long ROUND_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int MIN_PODS_AT_ONCE = 24;
+
+    /** A problem near its threshold comes and goes. It keeps its series and its level for so long. */
+    private static final long HELD_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+    private static final Duration END_WITHOUT_CGROUP = Duration.ofHours(1);
+
+    private static final FairShare<OngoingProblem> FAIR =
+            FairShare.byNamespace(OngoingProblem::namespace).thenBy(OngoingProblem::pod);
+
+    private final Function<String, @Nullable Pod> pods;
+    private final Consumer<PodState> beforeDiagnosis;
+
+    /** By the pod's uid. */
+    private final Map<String, Tracked> tracked = new HashMap<>();
+
+    private List<OngoingProblem> problems = List.of();
+    private Set<OngoingProblem> leftOut = Set.of();
+    private long dropped;
+    private long updatedAt;
+    private long turns;
+
+    private record Key(String container, String id, Level level) {}
+
+    private record Found(Problem problem, long at) {}
+
+    /** @param state null if the pod has no cgroup */
+    private record Subject(
+            String uid,
+            String namespace,
+            String name,
+            @Nullable PodState state,
+            Tracked tracked) {}
+
+    private static final class Tracked {
+        final Map<Key, Found> held = new HashMap<>(0);
+        List<OngoingProblem> problems = List.of();
+        long turn;
+
+        @Nullable
+        Pod version;
+
+        int hashOfEnds;
+
+        /** Until the API has named a container, its name is the start of its id, and the checks may lack its spec. */
+        void forgetUnnamed(@Nullable Pod next) {
+            if (next != null && version == null) {
+                held.clear();
+            } else if (next != null && !held.isEmpty()) {
+                next.containers().keySet().stream()
+                        .map(CgroupName::shortId)
+                        .forEach(id -> held.keySet().removeIf(key -> key.container.equals(id)));
+            }
+        }
+    }
+
+    /**
+     * @param pods finds a pod by its uid; null if the API does not have it
+     * @param beforeDiagnosis reads the files that only checks need
+     */
+    public ProblemTracker(Function<String, @Nullable Pod> pods, Consumer<PodState> beforeDiagnosis) {
+        this.pods = pods;
+        this.beforeDiagnosis = beforeDiagnosis;
+    }
+
+    /** The number of problems that were left out, because there were too many. */
+    public long dropped() {
+        return dropped;
+    }
+
+    /** Call after a sample. Returns the same list until a problem changes. */
+    public List<OngoingProblem> update(
+            NodeModel model, List<OomIncident> ooms, List<Termination> terminations, Instant time, long now) {
+        NodeDiagnosis node = new NodeDiagnosis(model, ooms, terminations, pods, time);
+        List<Subject> subjects = subjects(model, node.ends(), time);
+        Map<String, Integer> endsOfPod = new HashMap<>();
+        node.ends().forEach(end -> endsOfPod.merge(end.podUid(), hash(end), Integer::sum));
+        double share = Math.min(1, (double) (now - updatedAt) / ROUND_NANOS);
+        int due = Math.max(MIN_PODS_AT_ONCE, (int) Math.ceil(share * subjects.size()));
+        updatedAt = now;
+        subjects.sort(Comparator.comparingLong(each -> each.tracked.turn));
+        List<OngoingProblem> all = new ArrayList<>();
+        boolean hasChanged = false;
+        tracked.clear();
+        for (Subject subject : subjects) {
+            Tracked pod = subject.tracked;
+            PodState state = subject.state;
+            Pod version = state == null ? null : state.pod();
+            int ends = endsOfPod.getOrDefault(subject.uid, 0);
+            if (due-- > 0 || pod.turn == 0 || pod.hashOfEnds != ends || !Objects.equals(pod.version, version)) {
+                pod.forgetUnnamed(version);
+                pod.turn = ++turns;
+                pod.version = version;
+                pod.hashOfEnds = ends;
+                List<OngoingProblem> before = pod.problems;
+                pod.problems = ongoing(subject, diagnose(subject, node), now);
+                hasChanged |= !pod.problems.equals(before);
+            }
+            tracked.put(subject.uid, pod);
+            all.addAll(pod.problems);
+        }
+        boolean hasLostPods = all.size() != problems.size() + leftOut.size();
+        return hasChanged || hasLostPods ? bounded(all) : problems;
+    }
+
+    /** The record of an OOM kill gets its container some seconds later. */
+    private static int hash(Termination end) {
+        return Objects.hash(end.time(), end.cause(), end.containers().size());
+    }
+
+    /** The exported pods, and those without a cgroup that have ended lately. Each name occurs once. */
+    private List<Subject> subjects(NodeModel model, List<Termination> ends, Instant time) {
+        Map<String, Termination> lastEnds = new LinkedHashMap<>();
+        ends.forEach(end -> lastEnds.putIfAbsent(end.podUid(), end));
+        Set<List<String>> names = new HashSet<>();
+        List<Subject> subjects = new ArrayList<>();
+        for (PodState pod : model.shownPods()) {
+            lastEnds.remove(pod.uid());
+            names.add(List.of(pod.namespace(), pod.name()));
+            subjects.add(subject(pod.uid(), pod.namespace(), pod.name(), pod));
+        }
+        for (Termination end : lastEnds.values()) {
+            if (!end.pod().isEmpty() && isRecent(end, time) && names.add(List.of(end.namespace(), end.pod()))) {
+                subjects.add(subject(end.podUid(), end.namespace(), end.pod(), null));
+            }
+        }
+        return subjects;
+    }
+
+    private Subject subject(String uid, String namespace, String name, @Nullable PodState state) {
+        Tracked known = tracked.get(uid);
+        return new Subject(uid, namespace, name, state, known == null ? new Tracked() : known);
+    }
+
+    /** A rollout that has replaced a failing pod should soon end its alerts. An evicted pod can stay in the API for weeks. */
+    private boolean isRecent(Termination end, Instant time) {
+        Pod pod = pods.apply(end.podUid());
+        boolean isDeleted = pod == null || pod.lifecycle().isDeleted();
+        return end.time().isAfter(time.minus(isDeleted ? EndProblems.JUST_NOW : END_WITHOUT_CGROUP));
+    }
+
+    private List<Problem> diagnose(Subject subject, NodeDiagnosis node) {
+        PodState state = subject.state;
+        if (state == null) {
+            subject.tracked.held.clear();
+            return node.ofEnded(subject.uid, subject.namespace, subject.name).problems();
+        }
+        return node.guarded(() -> {
+                    beforeDiagnosis.accept(state);
+                    return node.of(state);
+                })
+                .problems();
+    }
+
+    /** Adds the problems that are still held. Ends are not held, because they do not come and go. */
+    private static List<OngoingProblem> ongoing(Subject subject, List<Problem> found, long now) {
+        Map<Key, Found> held = subject.tracked.held;
+        held.values().removeIf(each -> now - each.at >= HELD_NANOS);
+        if (found.isEmpty() && held.isEmpty()) {
+            return List.of();
+        }
+        found.stream().filter(each -> each.time() == null).forEach(each -> held.put(key(each), new Found(each, now)));
+        List<Problem> all = Stream.concat(
+                        found.stream().filter(each -> each.time() != null),
+                        held.values().stream().map(Found::problem))
+                .toList();
+        Map<List<String>, OngoingProblem> worst = new HashMap<>();
+        for (Problem problem : Diagnosis.ordered(all, List.of()).problems()) {
+            Key key = key(problem);
+            worst.putIfAbsent(
+                    List.of(key.container, key.id),
+                    new OngoingProblem(
+                            subject.namespace,
+                            subject.name,
+                            key.container,
+                            key.id,
+                            key.level,
+                            Diagnosis.isSuspected(problem)));
+        }
+        return List.copyOf(worst.values());
+    }
+
+    private static Key key(Problem problem) {
+        return new Key(Objects.requireNonNullElse(problem.container(), ""), problem.id(), Level.of(problem.severity()));
+    }
+
+    /** Sorts first, so that every scrape drops the same problems, and the mildest of their pod. */
+    private List<OngoingProblem> bounded(List<OngoingProblem> all) {
+        all.sort(Comparator.comparing(OngoingProblem::level)
+                .reversed()
+                .thenComparing(OngoingProblem::namespace)
+                .thenComparing(OngoingProblem::pod)
+                .thenComparing(OngoingProblem::container)
+                .thenComparing(OngoingProblem::id));
+        Set<OngoingProblem> before = leftOut;
+        leftOut = Set.copyOf(FAIR.trim(all, MAX_PROBLEMS));
+        dropped += leftOut.stream().filter(each -> !before.contains(each)).count();
+        if (!all.equals(problems)) {
+            problems = List.copyOf(all);
+        }
+        return problems;
+    }
+}

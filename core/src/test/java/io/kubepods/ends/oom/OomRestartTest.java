@@ -1,0 +1,275 @@
+package io.kubepods.ends.oom;
+
+import static io.kubepods.PlainNode.containerPath;
+import static io.kubepods.PlainNode.id;
+import static io.kubepods.PlainNode.podPath;
+import static io.kubepods.PlainNode.uid;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kubepods.sampler.NodeScenario;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An agent that is ended at any time loses nothing that was counted, doubles nothing, and finds what happened meanwhile. */
+class OomRestartTest extends NodeScenario {
+    private static final String MEBI_20 = "20971520";
+
+    @Test
+    void restartNeitherLosesNorRepeatsCounts() {
+        oom.twoContainers("max");
+        oom.killAndSettle(containerPath(1, 1));
+        Map<String, String> before = oom.shown();
+        oom.restartAndSettle();
+        assertEquals(before, oom.shown());
+    }
+
+    /** The agent would take the missing cgroups for removed ones, and a moment later for new ones. */
+    @Test
+    void repeatsAFirstTickWithoutFileDescriptors() {
+        oom.twoContainers("max");
+        oom.killAndSettle(containerPath(1, 1));
+        Map<String, String> before = oom.shown();
+        oom.restart();
+        node.isBlind = true;
+        oom.ticks(3);
+        oom.restart();
+        node.isBlind = true;
+        oom.ticks(3);
+        node.isBlind = false;
+        oom.settle();
+        assertEquals(before, oom.shown());
+    }
+
+    @Test
+    void countsKillsDuringTheDowntime() {
+        oom.twoContainers("max");
+        oom.restart();
+        oom.oom(podPath(1), containerPath(1, 1), 1, true);
+        oom.settle();
+        assertEquals("2 pod_limit=1", oom.shown("shop-0/api"));
+    }
+
+    @Test
+    void assignsKillsToTheContainerRemovedDuringTheDowntime() {
+        oom.twoContainers("max");
+        oom.ownLimit(containerPath(1, 2), 1);
+        oom.remove(containerPath(1, 2));
+        oom.restartAndSettle();
+        assertEquals("2 container_limit=1", oom.shown("shop-0/log"));
+        assertEquals("2 container_limit=1", oom.shown("kubepods"));
+    }
+
+    /** One container of the pod was removed, and another one created. */
+    @Test
+    void countsKillsInAContainerCreatedDuringTheDowntime() {
+        oom.twoContainers("max");
+        oom.ownLimit(containerPath(1, 1), 1);
+        oom.remove(containerPath(1, 1));
+        oom.container(1, 3, "max", MEBI_20);
+        node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "job"));
+        oom.ownLimit(containerPath(1, 3), 3);
+        oom.restartAndSettle();
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+        assertEquals("4 container_limit=1", oom.shown("shop-0/job"));
+    }
+
+    /** Without memory.oom.group, each kill is an OOM of its own. */
+    @Test
+    void countsEachKillOfOneProcess() {
+        oom.twoContainers("max");
+        oom.oom(containerPath(1, 1), containerPath(1, 1), 1, false);
+        oom.remove(containerPath(1, 1));
+        oom.container(1, 3, "max", MEBI_20);
+        node.name(uid(1), "shop-0", Map.of(id(1), "api~", id(2), "log", id(3), "api"));
+        oom.oom(containerPath(1, 3), containerPath(1, 3), 1, false);
+        oom.restartAndSettle();
+        assertEquals("2 container_limit=2", oom.shown("shop-0/api"));
+    }
+
+    @Test
+    void countsKillsOfAPodDeletedDuringTheDowntimeInTheSlice() {
+        oom.twoContainers("max");
+        oom.killAndSettle(containerPath(1, 1));
+        oom.ownLimit(containerPath(1, 2), 1);
+        oom.remove(podPath(1));
+        oom.restartAndSettle();
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+        assertEquals("4 container_limit=1 unknown=1", oom.shown("kubepods"));
+    }
+
+    @Test
+    void causeIsUnknownIfSeveralLimitsWereHitDuringTheDowntime() {
+        oom.twoContainers("max");
+        oom.restart();
+        oom.ooms(podPath(1), 1);
+        oom.killAndSettle(containerPath(1, 1));
+        assertEquals("2 unknown=1", oom.shown("shop-0/api"));
+    }
+
+    /** Until the API has answered, sandboxes are recognised by their process. */
+    @Test
+    void containerKeepsItsNameWhateverItRuns() {
+        oom.twoContainers("max");
+        node.init(containerPath(1, 1), 300, "pause");
+        oom.shown();
+        oom.killAndSettle(containerPath(1, 1));
+        oom.restart();
+        node.pods.clear();
+        node.generation++;
+        oom.tick();
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+        oom.killAndSettle(containerPath(1, 1));
+        assertEquals("api", node.sampler.ooms().get(0).container());
+        oom.nameTwoContainers();
+        oom.settle();
+        assertEquals("4 container_limit=2", oom.shown("shop-0/api"));
+        assertEquals("0", oom.shown("shop-0"));
+    }
+
+    @Test
+    void keepsCountsWithoutAContainer() {
+        oom.twoContainers("max");
+        oom.killUnnamed(1, 3);
+        oom.remove(containerPath(1, 3));
+        oom.ticks(70);
+        assertEquals("2 container_limit=1", oom.shown("shop-0"));
+        oom.restartAndSettle();
+        assertEquals("2 container_limit=1", oom.shown("shop-0"));
+    }
+
+    @Test
+    void removedContainerGetsItsNameAfterARestart() {
+        oom.twoContainers("max");
+        oom.killUnnamed(1, 3);
+        oom.remove(containerPath(1, 3));
+        oom.settle();
+        oom.restart();
+        oom.tick();
+        node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "api~"));
+        oom.settle();
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+        oom.restartAndSettle();
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+        assertEquals("0", oom.shown("shop-0"));
+    }
+
+    /** A container removed before the agent stopped is not one of those removed during the downtime. */
+    @Test
+    void ignoresContainersRemovedBeforeTheDowntime() {
+        oom.twoContainers("max");
+        oom.container(1, 3, "max", MEBI_20);
+        node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "job"));
+        oom.settle();
+        oom.remove(containerPath(1, 3));
+        oom.settle();
+        oom.ownLimit(containerPath(1, 2), 1);
+        oom.remove(containerPath(1, 2));
+        oom.restartAndSettle();
+        assertEquals("2 container_limit=1", oom.shown("shop-0/log"));
+    }
+
+    @Test
+    void restoredIncidentsAreNotNew() {
+        oom.twoContainers("max");
+        oom.killAndSettle(containerPath(1, 1));
+        oom.killAndSettle(containerPath(1, 2));
+        List<OomIncident> before = node.sampler.ooms();
+        List<OomIncident> news = node.sampler.takeNewOoms();
+        assertEquals(
+                List.of("log", "api"),
+                before.stream().map(OomIncident::container).toList());
+        assertEquals(List.of(before.get(1), before.get(0)), news);
+        assertEquals(List.of(), node.sampler.takeNewOoms());
+        oom.restartAndSettle();
+        assertEquals(before, node.sampler.ooms());
+        assertEquals(List.of(), node.sampler.takeNewOoms());
+    }
+
+    @Test
+    void killInANewContainerIsNotTakenForOldKillsOfARemovedOne() {
+        oom.twoContainers("max");
+        oom.ownLimit(containerPath(1, 1), 1);
+        oom.remove(containerPath(1, 1));
+        oom.settle();
+        oom.container(1, 3, "max", MEBI_20);
+        node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "job"));
+        oom.ownLimit(containerPath(1, 3), 1);
+        oom.remove(containerPath(1, 2));
+        oom.restartAndSettle();
+
+        assertEquals("2 container_limit=1", oom.shown("shop-0/job"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+        assertEquals("4 container_limit=2", oom.shown("kubepods"));
+    }
+
+    @Test
+    void theOnlyDeletedPodGetsAllItsOoms() {
+        oom.twoContainers("max");
+        oom.ownLimit(containerPath(1, 1), 1);
+        oom.ownLimit(containerPath(1, 2), 1);
+        oom.remove(podPath(1));
+        oom.restartAndSettle();
+
+        assertEquals("4 unknown=2", oom.shown("shop-0"));
+    }
+
+    /** With CRI-O, a pod in a crash loop has no process. It looks abandoned until the API lists it. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 60})
+    void emptyPodThatTheApiListsLateCountsOnce(int seconds) {
+        oom.twoContainers("max");
+        oom.ownLimit(containerPath(1, 1), 1);
+        oom.remove(containerPath(1, 1));
+        oom.ownLimit(containerPath(1, 2), 2);
+        oom.settle();
+        Map<String, String> before = oom.shown();
+        node.write(podPath(1), "cgroup.events", "populated 0\nfrozen 0\n");
+        oom.restart();
+        node.pods.clear();
+        oom.shown();
+        oom.ticks(seconds);
+        oom.nameTwoContainers();
+        oom.ticks(20);
+
+        assertEquals(before, oom.shown());
+    }
+
+    @Test
+    void keepsTheTimeOfTheLastOom() {
+        oom.twoContainers("max");
+        oom.killAndSettle(containerPath(1, 1));
+        Map<String, Instant> expected = Map.of("api", node.sampler.ooms().get(0).time());
+        assertEquals(expected, oom.lastOoms());
+        oom.restartAndSettle();
+        assertEquals(expected, oom.lastOoms());
+    }
+
+    @Test
+    void aKillInALongDowntimeHasNoTimeWithoutTheLog() {
+        oom.twoContainers("max");
+        oom.ownLimit(containerPath(1, 1), 1);
+        node.clock.advance(Duration.ofDays(3));
+        oom.restartAndSettle();
+
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+        assertEquals(Map.of(), oom.lastOoms());
+    }
+
+    /** In an upgrade, the previous agent's own pod is such a deleted one. */
+    @Test
+    void aDeletedPodDoesNotGetTheOomOfAnUnseenOne() {
+        oom.twoContainers("max");
+        oom.ownLimit(oom.container(2, 3, "max", MEBI_20), 1);
+        oom.remove(podPath(1));
+        oom.remove(podPath(2));
+        node.clock.advance(Duration.ofSeconds(30));
+        oom.restartAndSettle();
+
+        assertEquals(Map.of("kubepods", "2 unknown=1", "burstable", "2 unknown=1"), oom.shown());
+    }
+}

@@ -1,0 +1,152 @@
+package io.kubepods.measure.growth;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Replays the memory of real programs. agent/BENCHMARKS.md has the method, and the scores that this test prints. */
+@Tag("stress")
+class RecordedRunsTest {
+    private static final Path TRACES = Path.of("src/test/resources/traces");
+    private static final LeakRule AGENT = new LeakRule.Agent();
+    private static final int AHEAD_SECONDS = 600;
+
+    /** Makes a day of half an hour. */
+    private static final int STRETCH = 48;
+
+    private final List<RecordedRun> train = RecordedRun.readAll(TRACES.resolve("train"));
+    private final List<RecordedRun> aside = RecordedRun.readAll(TRACES.resolve("aside"));
+    private final List<RecordedRun> all =
+            Stream.concat(train.stream(), aside.stream()).toList();
+
+    RecordedRunsTest() throws IOException {}
+
+    /**
+     * @param missed leaks without a warning at the given time before the kill
+     * @param mistimed leaks with such a warning, whose time is not right within a factor of two
+     * @param falseAlarms healthy runs with a warning at any time
+     */
+    private record Score(List<String> missed, List<String> mistimed, List<String> falseAlarms) {
+        static Score of(LeakRule rule, List<RecordedRun> runs, int aheadSeconds) {
+            Score score = new Score(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+            runs.forEach(run -> score.add(run, rule.warnings(run), aheadSeconds));
+            return score;
+        }
+
+        private void add(RecordedRun run, Map<Long, Double> warnings, int aheadSeconds) {
+            if (!run.isLeak()) {
+                if (!warnings.isEmpty()) {
+                    falseAlarms.add(run.name());
+                }
+                return;
+            }
+            if (run.killedAt() < 0) {
+                return;
+            }
+            long asked = run.samples().stream()
+                    .mapToLong(RecordedRun.Sample::second)
+                    .filter(second -> second <= run.killedAt() - aheadSeconds)
+                    .max()
+                    .orElse(-1);
+            Double predicted = warnings.get(asked);
+            long left = run.killedAt() - asked;
+            if (predicted == null) {
+                missed.add(run.name());
+            } else if (predicted < left / 2.0 || predicted > left * 2.0) {
+                mistimed.add(run.name());
+            }
+        }
+
+        int errors() {
+            return missed.size() + mistimed.size() + falseAlarms.size();
+        }
+    }
+
+    /** The goal is nine of ten leaks, and at most one healthy run. The second is not reached. */
+    @Test
+    void warnsOfLeaksTenMinutesAhead() {
+        Score score = print("all", AGENT, all, AHEAD_SECONDS);
+
+        assertEquals(
+                14,
+                all.stream().filter(run -> run.isLeak() && run.killedAt() > 0).count());
+        assertEquals(27, all.stream().filter(run -> !run.isLeak()).count());
+        assertOnly(List.of("gunicorn-objects"), score.missed);
+        assertOnly(List.of(), score.mistimed);
+        assertOnly(List.of("gunicorn-steady", "memcached-slow", "go-cache"), score.falseAlarms);
+    }
+
+    /** The goal is the same verdicts. It is not reached for two JVMs. */
+    @Test
+    void warnsOfTheSameLeaksInADay() {
+        Score score = print("a day", AGENT, day(), STRETCH * AHEAD_SECONDS);
+
+        assertOnly(List.of("gunicorn-objects"), score.missed);
+        assertOnly(List.of(), score.mistimed);
+        assertOnly(
+                List.of("gunicorn-steady", "memcached-slow", "go-cache", "jvm-fixed-heap", "jvm-g1"),
+                score.falseAlarms);
+    }
+
+    private static void assertOnly(List<String> known, List<String> errors) {
+        assertEquals(
+                List.of(), errors.stream().filter(name -> !known.contains(name)).toList());
+    }
+
+    @Test
+    void makesFewerErrorsThanOtherRules() {
+        List<LeakRule> alerts = new ArrayList<>();
+        List<LeakRule> coroots = new ArrayList<>();
+        for (int window : List.of(120, 300, 600, 900, 1200)) {
+            for (int ahead : List.of(600, 900, 1200, 1800)) {
+                List.of(0, 120, 300, 600).forEach(wait -> alerts.add(new LeakRule.PredictLinear(window, ahead, wait)));
+            }
+            List.of(10, 25, 50, 100).forEach(percent -> coroots.add(new LeakRule.Coroot(window, percent)));
+        }
+        int errors = Score.of(AGENT, all, AHEAD_SECONDS).errors();
+        for (LeakRule rule : List.of(best(alerts), best(coroots))) {
+            assertTrue(errors < print("all", rule, all, AHEAD_SECONDS).errors(), rule.toString());
+        }
+        print("a day", new LeakRule.Coroot(3600, 10), day(), STRETCH * AHEAD_SECONDS);
+    }
+
+    /** promtool 2.42 gave this value for predict_linear(working_set[2m], 600) on the same samples. */
+    @Test
+    void fitsTheSameLineAsPrometheus() {
+        RecordedRun run = train.stream()
+                .filter(each -> each.name().equals("go-after-warm-up"))
+                .findFirst()
+                .orElseThrow();
+        LeakRule.Line line =
+                LeakRule.Line.fit(LeakRule.last(120, run.samples().subList(0, 29)), RecordedRun.Sample::workingSet);
+
+        assertEquals(301_352_127.30, line.at(280 + 600), 0.01);
+    }
+
+    private List<RecordedRun> day() {
+        return all.stream().map(run -> run.stretched(STRETCH)).toList();
+    }
+
+    /** The other rules get their best setting for all runs, even for those that were kept aside. */
+    private LeakRule best(List<LeakRule> rules) {
+        return rules.stream()
+                .min(Comparator.comparingInt(
+                        rule -> Score.of(rule, all, AHEAD_SECONDS).errors()))
+                .orElseThrow();
+    }
+
+    private static Score print(String title, LeakRule rule, List<RecordedRun> runs, int aheadSeconds) {
+        Score score = Score.of(rule, runs, aheadSeconds);
+        System.out.println(title + ", " + rule + ": " + score);
+        return score;
+    }
+}
