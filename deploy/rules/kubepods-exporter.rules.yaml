@@ -484,7 +484,7 @@ groups:
         {{- else }}
         {{- $step = "The agent could not tell which limit was hit. Compare the pod's memory with its limits." }}
         {{- end }}
-        {{- if printf `min_over_time(kubepods_container_memory_time_to_limit_seconds{%s,limit!="node"}[15m]) < 1800 and on (container) %s` $pod $ooms | query }}{{ $step = "Its memory grows steadily, so look for a leak. A higher limit only delays the next kill." }}{{ end }}
+        {{- if printf `(min_over_time(kubepods_container_memory_time_to_limit_seconds{%s,limit!="node"}[15m]) < 1800 or max_over_time(kubepods_container_problem{%[1]s,problem="memory_grows"}[15m])) and on (container) %[2]s` $pod $ooms | query }}{{ $step = "Its memory grows steadily, so look for a leak. A higher limit only delays the next kill." }}{{ end }}
         {{ $step }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed

@@ -1115,6 +1115,21 @@ tests:
         description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit of 256Mi. Its memory grows steadily, so look for a leak. A higher limit only delays the next kill. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
+- name: "KubepodsOom: a leak that has killed before"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_x4 240x5'}
+  - {series: 'kubepods_container_oom_last_limit_bytes{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_x4 268435456x5'}
+  - {series: 'kubepods_container_problem{cluster="prod", instance="n1", namespace="shop", pod="p", container="c", problem="memory_grows", severity="warning"}', values: '1x3'}
+  alert_rule_test:
+  - alertname: KubepodsOom
+    eval_time: 10m
+    exp_alerts:
+    - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
+      exp_annotations:
+        description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit of 256Mi. Its memory grows steadily, so look for a leak. A higher limit only delays the next kill. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
+        summary: "Pod shop/p ran out of memory (container_limit)."
 - name: "KubepodsOom: a spike during slow growth"
   interval: 1m
   input_series:

@@ -5,9 +5,9 @@
   @if(!isRunning)
     <p>${page.exists() ? "This pod is not running." : page.error()}</p>
   @else
-    <p>${ProblemText.capitalized(ExplainText.status(page.pod()))}.${diagnosis.problems().isEmpty() ? " No problem found." : ""}</p>
+    <p>${ProblemText.capitalized(ExplainText.status(page.pod()))}.${diagnosis.first().isEmpty() ? " No problem found." : ""}</p>
   @endif
-  @for(var problem : diagnosis.problems())
+  @for(var problem : diagnosis.first())
     @template.Problem(problem, page.node().time())
   @endfor
   @if(!diagnosis.notChecked().isEmpty())
@@ -26,10 +26,11 @@
   @if(!page.rows().isEmpty())
     @template.Table(page.rows(), null)
   @endif
-  @if(!diagnosis.notes().isEmpty())
+  !{var notes = diagnosis.laterNotes();}
+  @if(!notes.isEmpty())
     <h2>Notes</h2>
     <ul>
-      @for(var note : diagnosis.notes())
+      @for(var note : notes)
         <li>${page.hint(note)}</li>
       @endfor
     </ul>

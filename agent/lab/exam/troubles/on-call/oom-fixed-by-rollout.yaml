@@ -3,7 +3,8 @@ steps:
 - until: restartCount:[1-9]
 - run: kubectl set resources deploy/main --limits=memory=96Mi
 until: (?s)\A(?=.* deleted).*ready:true
-problem: oom_killed
+note: oom_killed
+meanwhile: [oom_killed]
 facts: [24Mi, template .* 96Mi]
 ---
 kind: Deployment

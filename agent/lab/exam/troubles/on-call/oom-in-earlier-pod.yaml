@@ -6,7 +6,8 @@ steps:
     jq '{apiVersion, kind, metadata: {name: "main"}, spec} | .spec.containers[0].resources.limits.memory = "96Mi" | del(.spec.nodeName)' >/run/reused.json;
     kubectl delete pod main; kubectl create -f /run/reused.json
 until: ready:true
-problem: oom_killed
+note: oom_killed
+meanwhile: [oom_killed]
 facts: [earlier pod, 96Mi now]
 ---
 kind: Pod

@@ -2,6 +2,7 @@
 steps:
 - create: cronjob/main
 until: phase:Succeeded
+also: [cpu_contention]
 ---
 kind: CronJob
 spec:

@@ -2,6 +2,7 @@
 steps:
 - run: load 9011 'leak(400, 100)'
 until: ready:true
+also: [cpu_contention]
 ---
 kind: Deployment
 spec:

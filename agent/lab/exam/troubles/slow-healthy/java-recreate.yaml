@@ -3,6 +3,7 @@ steps:
 - until: ready:true
 - run: load 9015 'fill(50, 60, 200)'; sleep 800; kubectl rollout restart deploy/main
 until: (?s)\A(?=.* deleted).*ready:true
+also: [cpu_contention]
 ---
 kind: Deployment
 spec:

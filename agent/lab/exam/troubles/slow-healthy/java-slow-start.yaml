@@ -2,6 +2,7 @@
 steps:
 - run: load 9009 'fill(500, 480, 1500)'
 until: ready:true
+also: [cpu_contention]
 ---
 kind: Deployment
 spec:

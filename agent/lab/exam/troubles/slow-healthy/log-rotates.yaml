@@ -1,5 +1,6 @@
 # Python's RotatingFileHandler starts again at 230Mi, about every ten minutes.
 until: ready:true
+also: [cpu_contention]
 ---
 kind: Deployment
 spec:

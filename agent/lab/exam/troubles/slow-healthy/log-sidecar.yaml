@@ -2,6 +2,8 @@
 steps:
 - run: load 9017 'lambda run, t:[run.get("/" + "x" * 2000) for _ in range(3)]'
 until: type:Ready,[^}]*status:True
+meanwhile: [throttled]
+within: 75
 ---
 kind: Deployment
 spec:

@@ -2,6 +2,7 @@
 steps:
 - run: load 9010 'hits(400, 200)'
 until: ready:true
+also: [cpu_contention]
 ---
 kind: Deployment
 spec:

@@ -5,6 +5,7 @@ steps:
 until: ready:true
 meanwhile: [throttled, throttled_in_bursts]
 within: 120
+also: [cpu_contention]
 ---
 kind: StatefulSet
 spec:

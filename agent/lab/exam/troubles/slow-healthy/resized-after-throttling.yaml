@@ -7,6 +7,7 @@ steps:
     kubectl patch pod main --subresource resize -p '{"spec": {"containers": [{"name": "main", "resources": {"limits": {"cpu": "750m"}}}]}}'
 until: 'limits:\{cpu:750m'
 meanwhile: [throttled, throttled_in_bursts]
+also: [cpu_contention, cpu_hog]
 ---
 kind: Pod
 spec:

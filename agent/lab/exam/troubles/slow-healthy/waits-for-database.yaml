@@ -1,11 +1,11 @@
-# Exits once, because its database is not up yet.
+# Exits twice, because its database is not up yet.
 steps:
 - until: exitCode:1
 - create: pod/database
 until: ready:true,restartCount:[1-9]
 ask: deployment/main
 meanwhile: [error, not_running, not_ready, restarted]
-within: 120
+within: 180
 ---
 kind: Deployment
 spec:

@@ -58,6 +58,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** All checks of the agent. */
 public final class Catalogue {
@@ -120,8 +121,8 @@ public final class Catalogue {
     private static final Map<String, Check.Kind> KINDS =
             CHECKS.stream().map(Check::kind).collect(Collectors.toMap(Check.Kind::id, kind -> kind));
 
-    private static final Map<String, Class<?>> CLASSES =
-            CHECKS.stream().collect(Collectors.toMap(check -> check.kind().id(), Check::getClass));
+    private static final Map<String, Check> BY_ID =
+            CHECKS.stream().collect(Collectors.toMap(check -> check.kind().id(), check -> check));
 
     private static final Map<Check, Check.Scope> SCOPES = CHECKS.stream()
             .collect(Collectors.toMap(check -> check, check -> check.kind().scope()));
@@ -141,7 +142,11 @@ public final class Catalogue {
 
     static boolean explains(Problem cause, Problem effect) {
         Check.Kind kind = KINDS.get(cause.id());
-        Class<?> check = effect.id().equals(NotRunning.NOT_STARTED) ? NotRunning.class : CLASSES.get(effect.id());
-        return kind != null && check != null && kind.explains().contains(check);
+        Check check = find(effect.id());
+        return kind != null && check != null && kind.explains().contains(check.getClass());
+    }
+
+    static @Nullable Check find(String id) {
+        return BY_ID.get(id.equals(NotRunning.NOT_STARTED) ? NotRunning.ID : id);
     }
 }

@@ -73,4 +73,9 @@ public interface Check {
     Kind kind();
 
     Result run(Facts facts);
+
+    /** The ids of other kinds. An owner who accepts one of those also means this one. */
+    default Set<String> acceptedAs() {
+        return Set.of();
+    }
 }

@@ -47,10 +47,14 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
                         applies(Catalogue.scope(check), facts) ? run(check, facts, onFailure) : Check.Result.FINE;
                 Problem problem = result.problem();
                 if (problem != null) {
-                    found.add(problem.toBuilder()
+                    Problem named = problem.toBuilder()
                             .id(check.kind().id())
                             .container(facts.container(), null)
-                            .build());
+                            .build();
+                    found.add(
+                            facts.pod() == null
+                                    ? named
+                                    : Acceptance.apply(named, facts.pod().accepted()));
                 } else if (result.notChecked() != null) {
                     notChecked.add(result.notChecked());
                 }
@@ -139,6 +143,24 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
                 notes.stream().filter(concerns).toList(),
                 Stream.concat(notChecked.stream(), Stream.of("other containers (only " + container + " was asked for)"))
                         .toList());
+    }
+
+    /** What an answer begins with: the problems, and then the risks that cannot be judged yet. */
+    public List<Problem> first() {
+        return Stream.concat(problems.stream(), notes.stream().filter(Problem::isUnclearRisk))
+                .toList();
+    }
+
+    /** The notes that are not among the {@link #first}. */
+    public List<Problem> laterNotes() {
+        return notes.stream().filter(each -> !each.isUnclearRisk()).toList();
+    }
+
+    public Diagnosis withoutStyle() {
+        return new Diagnosis(
+                problems,
+                notes.stream().filter(each -> !each.has(Trait.OF_STYLE)).toList(),
+                notChecked);
     }
 
     /** The severity of the worst problem; 0 if there is none. */

@@ -3,11 +3,11 @@ package io.kubepods.diagnosis;
 import io.kubepods.diagnosis.checks.ends.Ended;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.ends.termination.Recovery;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.measure.Known;
 import io.kubepods.model.kubelet.ContainerExit;
-import io.kubepods.model.kubelet.Lifecycle.RestartPolicy;
 import io.kubepods.model.kubelet.Pod;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,54 +31,48 @@ public final class EndProblems {
     private static final int PLANNED = 10;
 
     private static final int UNEXPLAINED = 50;
+    private static final int CRITICAL = 70;
 
     private EndProblems() {}
 
     /** What has become of a container or pod since its end. */
     public enum Since {
         DOWN,
+        /** It runs, but is in a crash loop. */
+        LOOPS,
         RUNS_AGAIN,
-        SUCCEEDED
+        /** See {@link Recovery}. */
+        OVER
     }
 
     /**
      * @param pod the one that had this end; null if the API does not have it
      * @param runs true if a container that the end concerns runs now
      */
-    public static Since since(Termination end, @Nullable Pod pod, boolean runs) {
-        if (end.disruption() != null) {
+    public static Since since(Termination end, @Nullable Pod pod, boolean runs, Instant now) {
+        if (end.isOver() != null || (pod != null && Recovery.isOver(end, pod, now))) {
+            return Since.OVER;
+        }
+        if (end.disruption() != null
+                || (!runs && (pod == null || !(wasRestarted(end, pod) || wasEphemeral(end, pod))))) {
             return Since.DOWN;
         }
-        if (pod != null && hasSucceeded(end, pod)) {
-            return Since.SUCCEEDED;
-        }
-        boolean isMissed = !runs && (pod == null || !(wasRestarted(end, pod) || wasEphemeral(end, pod)));
-        return isMissed ? Since.DOWN : Since.RUNS_AGAIN;
+        return pod != null && isLoop(end, pod) ? Since.LOOPS : Since.RUNS_AGAIN;
+    }
+
+    /** The earlier ends may have no record. */
+    private static boolean isLoop(Termination end, Pod pod) {
+        return end.containers().stream()
+                .anyMatch(each -> each.ended()
+                        && pod.restarts(each.container()) > 2
+                        && each.startedAt() != null
+                        && each.startedAt().plus(JUST_NOW).isAfter(end.time()));
     }
 
     private static boolean wasEphemeral(Termination end, Pod pod) {
         return end.containers().stream()
                 .anyMatch(
                         each -> pod.containers().containsKey(each.containerId()) && pod.isEphemeral(each.container()));
-    }
-
-    /** A sidecar cannot succeed by itself, because the kubelet stops it. */
-    private static boolean hasSucceeded(Termination end, Pod pod) {
-        if (end.containers().isEmpty()) {
-            return pod.hasCompleted();
-        }
-        String name = end.containers().get(0).container();
-        if (isServer(pod, name)) {
-            return false;
-        }
-        return (end.cause() != TerminationCause.EXITED && pod.hasSucceeded(name))
-                || (pod.hasCompleted() && pod.info().spec().container(name).sidecar() && !end.isSlowDeletion());
-    }
-
-    /** Such a container has no work to complete. If it answers the SIGTERM of a deletion with 0, the pod's phase is Succeeded all the same. */
-    private static boolean isServer(Pod pod, String name) {
-        return pod.lifecycle().container(name).policy() == RestartPolicy.ALWAYS
-                && pod.info().spec().isMain(name);
     }
 
     /** If the container is down now, that is for a later end. */
@@ -125,11 +119,10 @@ public final class EndProblems {
                 .container(container, only == null ? null : only.containerId())
                 .time(end.time())
                 .build();
-        return problem.toBuilder()
-                .before(before(end).stream()
-                        .filter(each -> !Catalogue.explains(problem, each))
-                        .toList())
-                .build();
+        List<Problem> before = before(end).stream()
+                .filter(each -> !Catalogue.explains(problem, each))
+                .toList();
+        return Acceptance.apply(problem.toBuilder().before(before).build(), end.acceptedIds());
     }
 
     /** Runs the checks on the facts from just before the end. */
@@ -155,15 +148,32 @@ public final class EndProblems {
         Map<List<?>, Problem> byKind = new LinkedHashMap<>();
         for (Termination end : ends) {
             Problem problem = problem(end, onFailure);
+            Since state = since.apply(end);
+            if (state == Since.RUNS_AGAIN && isRepeated(end, ends)) {
+                state = Since.LOOPS;
+            }
             Problem aged = problem.toBuilder()
-                    .severity(aged(problem.severity(), Duration.between(end.time(), now), since.apply(end)))
+                    .severity(aged(problem.severity(), Duration.between(end.time(), now), state))
                     .build();
             byKind.merge(
                     kindOf(end, problem),
                     aged,
-                    (last, earlier) -> last.toBuilder().count(last.count() + 1).build());
+                    (last, earlier) -> last.toBuilder()
+                            .severity(Math.max(last.severity(), earlier.severity()))
+                            .count(last.count() + 1)
+                            .build());
         }
         return List.copyOf(byKind.values());
+    }
+
+    /** A program that waits for its database often fails twice. */
+    private static boolean isRepeated(Termination end, List<Termination> all) {
+        long earlier = all.stream()
+                .filter(other -> other.cause() == end.cause()
+                        && other.time().isBefore(end.time())
+                        && other.time().plus(LATELY).isAfter(end.time()))
+                .count();
+        return earlier > (end.cause() == TerminationCause.ERROR ? 1 : 0);
     }
 
     private static List<?> kindOf(Termination end, Problem problem) {
@@ -177,9 +187,13 @@ public final class EndProblems {
 
     private static double aged(int severity, Duration age, Since since) {
         boolean isOver = severity <= PLANNED || age.compareTo(LATELY) >= 0;
-        if (since == Since.SUCCEEDED || (since == Since.RUNS_AGAIN && isOver)) {
+        if (since == Since.OVER || (since != Since.DOWN && isOver)) {
             return 0;
         }
-        return age.compareTo(JUST_NOW) < 0 ? severity : severity / 2.0;
+        if (age.compareTo(JUST_NOW) >= 0) {
+            return severity / 2.0;
+        }
+        // A single end is a warning if the container runs again. It still comes before all other warnings.
+        return since == Since.RUNS_AGAIN && severity >= CRITICAL ? CRITICAL - 1 - (100 - severity) / 10.0 : severity;
     }
 }

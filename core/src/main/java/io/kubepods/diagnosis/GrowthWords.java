@@ -4,8 +4,10 @@ import static io.kubepods.diagnosis.HumanUnits.bytes;
 
 import io.kubepods.measure.growth.Trend;
 
-/** The words for steady growth of memory, before a kill and after it. */
+/** The words for steady growth, before a kill and after it. */
 public final class GrowthWords {
+    public static final String UNCLEAR = "It may stop by itself. It is too early to tell, so nobody is alerted.";
+
     private static final int MINUTE = 60;
     private static final int HOUR = 3_600;
     private static final int DAY = 86_400;

@@ -46,6 +46,9 @@ public record Problem(
     /** Who runs the node. */
     public static final String OPERATOR = "operator";
 
+    /** For what lasts while a container runs. Only a cause of that, and a recent end, come before it without being critical. */
+    public static final int WORST_WARNING = 65;
+
     public static final String CPU = "cpu";
     public static final String MEMORY = "memory";
     public static final String THROTTLED = "throttled";
@@ -56,6 +59,11 @@ public record Problem(
 
     public boolean isNote() {
         return severity == 0;
+    }
+
+    /** True for a note about something that goes on, and cannot be judged yet. */
+    public boolean isUnclearRisk() {
+        return isNote() && suspicion != null && time == null;
     }
 
     public boolean has(Trait trait) {

@@ -18,6 +18,9 @@ public enum Trait {
     KILLED_BY_KUBELET,
     /** Any termination explains it, if it is a note. */
     FOLLOWS_TERMINATION,
+
+    /** As a note, it is a hint about the style of the spec, which only the wide output shows. */
+    OF_STYLE,
     /** With a suspicion, the problem itself is in doubt. For other kinds, only the cause is. */
     MAY_BE_UNPROVEN
 }

@@ -49,11 +49,13 @@ class DiagnosisTest {
 
     @ParameterizedTest
     @CsvSource({
-        "OOM, 599, RUNS_AGAIN, 100",
+        "OOM, 599, DOWN, 100",
+        "OOM, 599, LOOPS, 100",
+        "OOM, 599, RUNS_AGAIN, 69",
         "OOM, 600, RUNS_AGAIN, 50",
         "OOM, 3600, RUNS_AGAIN, 0",
         "OOM, 90000, DOWN, 50",
-        "OOM, 5, SUCCEEDED, 0",
+        "OOM, 5, OVER, 0",
         "DRAINED, 5, DOWN, 10",
         "DRAINED, 5, RUNS_AGAIN, 0"
     })

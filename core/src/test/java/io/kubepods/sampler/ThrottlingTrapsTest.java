@@ -6,11 +6,13 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.linux.cgroup.CpuStat;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.Measurements;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.measure.throttling.ThrottleWindow;
 import java.util.Map;
@@ -136,6 +138,7 @@ class ThrottlingTrapsTest extends NodeScenario {
     void trap4TimeIsBookedWhenItRunsAgain() {
         quota(API, "1000 1000000");
         node.sample(model -> model);
+        node.tick();
         for (int i = 0; i < 10; i++) {
             second(1, 1, 0, 0);
             second(1, 1, 0, 0);
@@ -152,6 +155,7 @@ class ThrottlingTrapsTest extends NodeScenario {
         quota(POD, "1000 1000000");
         quota(API, "max 100000");
         node.sample(model -> model);
+        node.tick();
         for (int i = 0; i < 30; i++) {
             long micros = i % 3 == 2 ? 2_960_000 : 0;
             add(pod, 1, 1, micros);
@@ -331,11 +335,28 @@ class ThrottlingTrapsTest extends NodeScenario {
         stat(inner, new long[] {1_010, 909, 9_800_000});
         node.tick();
         assertArrayEquals(new long[] {1_010, 909, 10_000_000}, ofApi());
-        assertEquals(19 / 20.0, apisWindow().ratio(), EXACT);
+        assertEquals(1, apisWindow().ratio(), EXACT, "of the periods under the new quota");
         stat(inner, new long[] {3, 2, 100});
         assertArrayEquals(new long[] {3, 2, 100}, ofApi(), "the kernel has reset the counters");
         node.write(inner, "cpu.stat", "");
         assertEquals(Value.ABSENT, api().throttling(CpuStat.NR_PERIODS));
+    }
+
+    @Test
+    void aNewLimitStartsNewCounts() {
+        for (int i = 0; i < 340; i++) {
+            second(10, 10, 800_000, 800_000);
+        }
+        assertEquals(1, apisWindow().ratio());
+        assertNotEquals(0, Measurements.of(api()).cpu().burstsOfHour());
+        quota(POD, "75000 100000");
+        quota(API, "75000 100000");
+        node.sample(model -> model);
+        for (int i = 0; i < 3; i++) {
+            second(10, 0, 0, 0);
+        }
+        assertEquals(0, apisWindow().ratio());
+        assertEquals(0, Measurements.of(api()).cpu().burstsOfHour());
     }
 
     private long[] ofApi() {

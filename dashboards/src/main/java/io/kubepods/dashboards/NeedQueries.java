@@ -18,6 +18,9 @@ enum NeedQueries {
     private static final String CONTAINER = "workload_container:kubepods_";
     private static final String POD = "workload:kubepods_";
     private static final String WITHHELD = CONTAINER + "recommendation_withheld";
+    /** Growth that has ended does not count, because the highest need includes it. */
+    private static final String LASTING = ", reason!=\"memory_grows\"";
+
     private static final String ALL_PODS = POD + "pods:count" + CLUSTER;
     private static final String TIMES = CONTAINER + "recommendation_timestamp_seconds:min1h{@}[$__range]";
     private static final String OBSERVED =
@@ -39,7 +42,9 @@ enum NeedQueries {
     }
 
     static String allWithheld() {
-        return highest(WITHHELD);
+        return higher(
+                "max_over_time(" + WITHHELD + ":max6h{@" + LASTING + "}[$__range])",
+                "max_over_time(" + WITHHELD + ":max{@}[2h])");
     }
 
     /** A request is left out if it could exceed the limit that applies with {@link #limitToWrite}. */
@@ -119,8 +124,8 @@ enum NeedQueries {
 
     private String withheld(String settings) {
         String matchers = CLUSTER.replace("}", ", setting=~\"" + settings + "." + resource + "\"}");
-        return "(max_over_time(" + WITHHELD + ":max6h" + matchers + "[$__range]) or max_over_time(" + WITHHELD + ":max"
-                + matchers + "[2h]))";
+        return "(max_over_time(" + WITHHELD + ":max6h" + matchers.replace("}", this == MEMORY ? LASTING + "}" : "}")
+                + "[$__range]) or max_over_time(" + WITHHELD + ":max" + matchers + "[2h]))";
     }
 
     /** Of a running container; +Inf for no limit. */

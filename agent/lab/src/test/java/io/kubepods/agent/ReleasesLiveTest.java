@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** This version with the jars of the released commits. {@code agent/lab/build-releases} builds them. */
 class ReleasesLiveTest {
-    private static final String PLUGIN = "io.kubepods.plugin.Plugin";
+    private static final String PLUGIN = "io.kubepods.agent.plugin.Plugin";
     private static final String WITH_PLUGIN = "493012cb";
     private static final List<String> FORMATS = List.of("text", "wide", "json", "yaml");
 
@@ -247,12 +248,12 @@ class ReleasesLiveTest {
         assertTrue(ooms.size() > 1 && ends.size() > 5 && oomCounts.size() > 1 && endCounts.size() > 5);
 
         byte[] written = Files.readAllBytes(state);
-        for (String commit : List.of("7c3463d", "64de99bd", "493012cb")) {
+        for (String commit : List.of("7c3463d", "64de99bd", "493012cb", "91f658b8")) {
             Files.write(state, written);
             try (RunningJar agent = RunningJar.of(command(commit, flags))) {
                 assertEquals(oomCounts, counts(agent, "container_oom_kills"), commit);
                 assertEquals(ooms, records(get(agent, "oom").path("incidents")), commit);
-                if (commit.equals(WITH_PLUGIN)) {
+                if (Set.of(WITH_PLUGIN, "91f658b8").contains(commit)) {
                     assertEquals(ends, records(get(agent, "terminations").path("terminations")));
                     assertEquals(endCounts, counts(agent, "(container_terminations|pod_evictions)"));
                 }

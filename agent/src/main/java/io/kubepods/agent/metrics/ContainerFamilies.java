@@ -2,6 +2,7 @@ package io.kubepods.agent.metrics;
 
 import io.kubepods.agent.metrics.exposition.Family;
 import io.kubepods.agent.metrics.exposition.MetricUnits;
+import io.kubepods.diagnosis.checks.memory.MemoryGrows;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.MemoryStat;
 import io.kubepods.linux.cgroup.SwapEvents;
@@ -107,13 +108,14 @@ final class ContainerFamilies {
 
     private static void timeToLimit(CgroupFamilies<ContainerState> all) {
         all.add("memory_time_to_limit_seconds", "limit")
-                .help("Time until the container's memory reaches this limit, if it keeps growing as it does. No series"
-                        + " unless it has the problem memory_grows.");
+                .help(
+                        "Time until the container's memory reaches this limit, if it keeps growing as it does. No series"
+                                + " unless it has the problem memory_grows. A leak that has already caused an OOM kill has none.");
         for (Forecast.Limit limit : Forecast.Limit.values()) {
             all.with(limit.name().toLowerCase(Locale.ROOT), container -> {
                 Forecast forecast = container.forecast();
                 return forecast != null
-                                && forecast.isWarning()
+                                && MemoryGrows.isNews(forecast, container.pod().pod())
                                 && forecast.room().limit() == limit
                         ? (double) forecast.secondsLeft()
                         : Double.NaN;

@@ -40,14 +40,15 @@ public record ProblemText(int columns, Instant now, List<Timeline> history) {
     /** The problems, the notes, and what was not checked, with an empty line after each part. */
     public List<String> of(Diagnosis diagnosis) {
         List<String> lines = new ArrayList<>();
-        if (diagnosis.problems().isEmpty()) {
+        List<Problem> first = diagnosis.first();
+        if (first.isEmpty()) {
             lines.addAll(List.of("No problem found.", ""));
         }
-        for (Problem problem : diagnosis.problems()) {
+        for (Problem problem : first) {
             lines.addAll(of(problem));
             lines.add("");
         }
-        for (Problem note : diagnosis.notes()) {
+        for (Problem note : diagnosis.laterNotes()) {
             lines.addAll(note.time() == null ? wrapped("Note: ", hint(note, now)) : block("Earlier, ", note));
             lines.add("");
         }

@@ -23,7 +23,7 @@ public final class ReportedProblems {
 
     public static Diagnosis of(PodReport pod) {
         List<String> notChecked = new ArrayList<>(pod.notChecked());
-        if (!pod.problems().isEmpty() || !pod.notes().isEmpty()) {
+        if (pod.time() != null || !pod.problems().isEmpty() || !pod.notes().isEmpty()) {
             return new Diagnosis(pod.problems(), pod.notes(), notChecked);
         }
         List<Problem> problems = new ArrayList<>();

@@ -31,9 +31,12 @@ final class Completed implements PodCheck {
                 pod.known().stream().filter(each -> !each.isNote()).toList();
         boolean wasStopped = api.parsed().lifecycle().disruption() != null
                 || problems.stream().anyMatch(each -> PluginCatalogue.has(each, Trait.KILLED_BY_KUBELET));
+        boolean isExplained = !problems.isEmpty()
+                || pod.known().stream()
+                        .anyMatch(each -> each.time() != null && !each.id().equals(Ended.ID));
         return switch (api.isDeleted() ? "" : text(api.status(), "phase")) {
             case "Succeeded" -> wasStopped ? Stream.empty() : Stream.of(completed(api));
-            case "Failed" -> problems.isEmpty() ? Stream.of(failed(api)) : Stream.empty();
+            case "Failed" -> isExplained ? Stream.empty() : Stream.of(failed(api));
             default -> Stream.empty();
         };
     }

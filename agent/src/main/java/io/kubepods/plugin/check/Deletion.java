@@ -18,13 +18,16 @@ final class Deletion implements PodCheck {
     static final Kind STUCK_TERMINATING = new Kind(
             "stuck_terminating",
             Check.Scope.POD,
-            "The pod was deleted, and still exists 30 s after its grace period.",
+            "The pod was deleted, and still exists two minutes after its grace period, or 30 s if it has a finalizer.",
             "Look at the controller of its finalizer, or at the kubelet.");
     static final Kind TERMINATING =
             new Kind("terminating", Check.Scope.POD, "A note: the pod is being deleted, and is not late.", "Wait.");
 
     /** For the kubelet to clean up after the grace period. */
     private static final Duration CLEANUP = Duration.ofSeconds(30);
+
+    /** The kubelet of a busy node can take half a minute. */
+    private static final Duration SLOW_CLEANUP = Duration.ofMinutes(2);
 
     @Override
     public List<Kind> kinds() {
@@ -41,13 +44,13 @@ final class Deletion implements PodCheck {
         Instant deadline = Api.time(metadata, "deletionTimestamp", pod.now());
         long grace = metadata.path("deletionGracePeriodSeconds").asInt(0);
         String title = "terminating for " + pod.since(pod.deletedAt());
-        if (!pod.isOlder(deadline, CLEANUP)) {
+        List<String> finalizers = texts(metadata, "finalizers");
+        if (!pod.isOlder(deadline, finalizers.isEmpty() ? SLOW_CLEANUP : CLEANUP)) {
             return TERMINATING
                     .note(title)
                     .evidence(grace == 0 ? "" : "Its grace period is " + grace + " s.")
                     .build();
         }
-        List<String> finalizers = texts(metadata, "finalizers");
         boolean isRunning =
                 pod.statuses().stream().anyMatch(each -> each.path("state").has("running"));
         Problem.Builder problem = STUCK_TERMINATING

@@ -270,6 +270,6 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
         }
         boolean runs = end.containers().stream()
                 .anyMatch(each -> pod.statusOf(each.container()).path("state").has("running"));
-        return EndProblems.since(end, pod.parsed(), runs);
+        return EndProblems.since(end, pod.parsed(), runs, pod.now());
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Corrects the fix of an OOM kill at a memory limit that has been raised since. */
+/** Corrects an OOM kill at a memory limit that has been raised since. An agent sees that in a pod, but not in a template. */
 final class LaterRaise {
     private LaterRaise() {}
 
@@ -31,7 +31,9 @@ final class LaterRaise {
                 .findFirst()
                 .flatMap(hit -> pod == null ? raiseInTemplate(owners, container, hit) : raiseInPod(pod, container, hit))
                 .map(raise -> problem.toBuilder()
-                        .fix(raise + " If the kill repeats: " + problem.fix())
+                        .severity(pod == null ? 0 : problem.severity())
+                        .evidence(raise)
+                        .fix("Nothing, unless the kill repeats.")
                         .build())
                 .orElse(problem);
     }

@@ -1,5 +1,7 @@
 package io.kubepods.plugin.check;
 
+import io.kubepods.diagnosis.Catalogue;
+import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
@@ -33,6 +35,11 @@ public final class PluginCatalogue {
             .toList();
 
     private PluginCatalogue() {}
+
+    static boolean knows(String id) {
+        return Stream.concat(Catalogue.CHECKS.stream().map(Check::kind), KINDS.stream())
+                .anyMatch(kind -> kind.id().equals(id));
+    }
 
     /** Unlike {@link Problem#has}, this also knows the plugin's kinds. */
     static boolean has(Problem problem, Trait trait) {

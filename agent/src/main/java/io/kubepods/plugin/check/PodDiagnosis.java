@@ -2,12 +2,14 @@ package io.kubepods.plugin.check;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
+import io.kubepods.diagnosis.Acceptance;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.NotReady;
 import io.kubepods.diagnosis.checks.ends.Ended;
 import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.model.kubelet.Pod;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Events;
@@ -97,6 +99,12 @@ public record PodDiagnosis(
             notChecked.addAll(gaps(api, found));
         }
         found.addAll(Warnings.forgottenVerdicts(events, report, ooms, now));
+        if (api != null) {
+            found.replaceAll(each -> Acceptance.apply(each, api.parsed().accepted()));
+        }
+        if (CompletedJob.owns(owners, pod)) {
+            found.replaceAll(CompletedJob::settle);
+        }
         return Diagnosis.ordered(found, notChecked);
     }
 
@@ -184,6 +192,10 @@ public record PodDiagnosis(
         }
         boolean needsEvents = found.stream()
                 .anyMatch(each -> each.id().equals(NotReady.ID) || each.id().equals(Startup.NOT_STARTED.id()));
+        api.parsed().accepted().stream()
+                .filter(id -> !PluginCatalogue.knows(id))
+                .forEach(id -> gaps.add("whether " + id + " is accepted (the annotation " + Pod.ACCEPT
+                        + " names it, but no problem has this id)"));
         if (!events.isReadable()) {
             gaps.add(Events.UNREAD);
         } else if (needsEvents && api.events().isEmpty()) {

@@ -3,6 +3,7 @@ package io.kubepods.plugin.check;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
+import io.kubepods.diagnosis.Acceptance;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.Problem;
@@ -29,7 +30,7 @@ final class Startup implements PodCheck {
             NotRunning.NOT_STARTED,
             Check.Scope.POD,
             "A container cannot start because of its image, its configuration, a volume or the pod's sandbox. Also reported if the setup"
-                    + " takes two minutes, or an init container or the start of a sidecar takes one minute.",
+                    + " takes two minutes, an init container five, or the start of a sidecar one.",
             "The verdict quotes the kubelet, which keeps trying.");
     static final Kind STARTING =
             new Kind("starting", Check.Scope.POD, "A note: the pod is starting, and is not late.", "Wait.");
@@ -38,6 +39,7 @@ final class Startup implements PodCheck {
     private static final Duration FIRST_RETRIES = Duration.ofSeconds(15);
 
     static final Duration LONG_INIT = Duration.ofMinutes(1);
+    private static final Duration LONG_MIGRATION = Duration.ofMinutes(5);
     private static final Duration LONG_ADMISSION = Duration.ofMinutes(1);
     private static final int FAILED = 70;
     static final int SLOW = 40;
@@ -66,7 +68,10 @@ final class Startup implements PodCheck {
         List<Unready> creating = new ArrayList<>();
         for (Unready container : pod.parsed().lifecycle().unready()) {
             String reason = container.waiting();
-            if (reason == null || (container.waitsAfterEnd() && ended.contains(container.container()))) {
+            if (reason == null
+                    || (container.waitsAfterEnd()
+                            && ended.contains(container.container())
+                            && !Acceptance.includesEnd(pod.parsed().accepted()))) {
                 continue;
             }
             if (container.dueAt().isAfter(container.since())) {
@@ -159,12 +164,14 @@ final class Startup implements PodCheck {
             return Optional.empty();
         }
         String title = "this init container has been running for " + pod.since(startedAt);
-        Problem.Builder problem = pod.isOlder(startedAt, LONG_INIT)
-                ? NOT_STARTED
-                        .problem(SLOW, title)
-                        .evidence("The pod's other containers start only when it has completed.")
-                        .fix("If that is longer than usual, see what it waits for: kubectl logs -c " + name + ".")
-                : STARTING.note(title);
+        Problem.Builder problem = STARTING.note(title);
+        if (pod.isOlder(startedAt, LONG_INIT)) {
+            problem = pod.isOlder(startedAt, LONG_MIGRATION)
+                    ? NOT_STARTED.problem(SLOW, title)
+                    : problem.suspicion("It is still at work, or it waits for something.");
+            problem.evidence("The pod's other containers start only when it has completed.")
+                    .fix("If that is longer than usual, see what it waits for: kubectl logs -c " + name + ".");
+        }
         return Optional.of(problem.container(name, null).build());
     }
 

@@ -4,6 +4,8 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import static io.kubepods.diagnosis.HumanUnits.ago;
 import static io.kubepods.diagnosis.HumanUnits.count;
 
+import io.kubepods.agent.kubernetes.pods.PodReader;
+import io.kubepods.diagnosis.Acceptance;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.Problem;
@@ -73,7 +75,11 @@ public final class WorkloadProblems {
             case "DaemonSet" -> problems.daemonSet();
             default -> problems.replicated();
         }
-        return List.copyOf(problems.found);
+        JsonNode ofPods = workload.kind().equals("CronJob") ? problems.spec.at("/jobTemplate/spec") : problems.spec;
+        List<String> accepted = PodReader.accepted(ofPods.at("/template/metadata"));
+        return problems.found.stream()
+                .map(each -> Acceptance.apply(each, accepted))
+                .toList();
     }
 
     /** For a Deployment, ReplicaSet or StatefulSet. */

@@ -108,7 +108,8 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
                 .toList();
         Diagnosis diagnosis = new Diagnosis(pod.problems(), pod.notes(), notChecked);
         PodReport report = pod.report();
-        terminal.problems(new ProblemText(columns, now, report == null ? List.of() : report.history()).of(diagnosis));
+        terminal.problems(new ProblemText(columns, now, report == null ? List.of() : report.history())
+                .of(isWide ? diagnosis : diagnosis.withoutStyle()));
     }
 
     private static String status(Replica pod) {
@@ -117,7 +118,8 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
 
     private void replicas(List<Replica> pods) {
         List<Replica> worstFirst = pods.stream()
-                .sorted(Comparator.comparing(pod -> -pod.diagnosis().severity()))
+                .sorted(Comparator.comparing((Replica pod) -> -pod.diagnosis().severity())
+                        .thenComparing(pod -> pod.diagnosis().first().isEmpty()))
                 .toList();
         for (List<Replica> same : ClusterText.groups(worstFirst, ExplanationText::kindOfVerdict)) {
             Replica first = same.get(0);
@@ -137,11 +139,11 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
 
     /** A pod that was not checked must not be counted among the healthy ones. */
     private static Object kindOfVerdict(Replica pod) {
-        if (pod.problems().isEmpty()) {
+        if (pod.diagnosis().first().isEmpty()) {
             return Arrays.asList(pod.status(), pod.report() == null);
         }
-        return pod.problems().stream()
-                .map(each -> Arrays.asList(each.id(), each.container()))
+        return pod.diagnosis().first().stream()
+                .map(each -> Arrays.asList(each.id(), each.container(), each.isNote()))
                 .collect(Collectors.toSet());
     }
 }

@@ -24,10 +24,42 @@ class ProblemsPageTest {
 
             - The worst problem comes first. Its `severity` is from 1 to 100, and is the `trouble` of its container in `top`.
             - A problem that another one explains is named only in that one's evidence.
-            - An end has its full severity for ten minutes, and then half of it. It becomes a note after an hour if the container runs again.
             - `top` leaves out deleted pods. `incidents` and `explain` still have their ends.
-            - A note has severity 0 and is no trouble.
             - "No problem found" covers only what was checked. A check that lacks its input is listed under "Not checked".
+
+            ## Severity
+
+            | level | `severity` | meaning |
+            | --- | --- | --- |
+            | critical | from 70 | The pod is down, or was just killed again. |
+            | warning | from 20 | It was killed once, is not ready, or is held back. Or a limit is near, and no known bound comes first. |
+            | info | from 1 | It is held back a little, an end was planned, or a setting is risky. |
+            | note | 0 | No trouble: the cause is gone, the owner accepts it, or a risk is far away or may be a warm-up. |
+
+            A note has no Event, and no series in `kubepods_container_problem`.
+
+            An end has its full severity for ten minutes, and then half of it. It becomes a note:
+
+            - an hour later, if the container runs again
+            - when its Job has succeeded. The agent sees only a later attempt on its own node, so its metric drops the error of a Job's pod after ten minutes
+            - for an OOM kill, when the container runs with a higher limit
+            - for a container that failed within five minutes of its start, when the next instance is ready and has run twice as long as the failed one.
+              That takes at least a minute after the first restart, and up to ten minutes after many
+
+            A new CPU limit starts new counts of throttling.
+
+            ## Accept a problem
+
+            If a problem is intended, list its id in an annotation of the pod or of its template. It is then a note.
+
+            ```yaml
+            metadata:
+              annotations:
+                kubepods-exporter/accept: throttled, memory_near_limit
+            ```
+
+            `throttled` also accepts `throttled_in_bursts` and `pod_throttled`. Other problems stay, even if an accepted one causes them. So a pod in
+            CrashLoopBackOff still gets `not_running`. Counters and the agent's log have every end. Of the alerts, only `KubepodsMemoryGrows` obeys the annotation.
             """;
 
     @Test

@@ -13,6 +13,7 @@ import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.ends.termination.Termination;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -161,13 +162,16 @@ class ExitsTest extends EndsNode {
     }
 
     @ParameterizedTest
-    @CsvSource({"Always, DOWN", "OnFailure, SUCCEEDED"})
+    @CsvSource({"Always, DOWN", "OnFailure, OVER"})
     void onlyWorkThatCanCompleteMakesUpForAnEarlierEnd(String policy, EndProblems.Since since) {
         String spec = "restartPolicy: " + policy;
         end("", spec, exit(1, 1, "Error"));
         assertEquals(
                 since,
                 EndProblems.since(
-                        last(), pod(1, DELETED, spec, "phase: Succeeded, " + exit(2, 0, "Completed")), false));
+                        last(),
+                        pod(1, DELETED, spec, "phase: Succeeded, " + exit(2, 0, "Completed")),
+                        false,
+                        Instant.EPOCH));
     }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kubepods.PlainNode;
+import io.kubepods.agent.kubernetes.pods.PodEvents.PodEvent;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.support.Exposition;
@@ -16,6 +17,7 @@ import io.kubepods.agent.view.PodSearch;
 import io.kubepods.measure.growth.FloorHistories;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LeaksTest extends EndsNode {
     private static final String TIME_LEFT = "kubepods_container_memory_time_to_limit_seconds";
 
+    private static final String LIMITED = "containers: [{name: main, resources: {limits: {memory: 256Mi}}}]";
+
     private int instance = 1;
     private double mebibytes = 80;
 
@@ -33,16 +37,66 @@ class LeaksTest extends EndsNode {
     void limit() {
         node.write(containerPath(1, 1), "memory.max", (256 << 20) + "\n");
         node.write(podPath(1), "memory.max", (256 << 20) + "\n");
+        pods.put(pod(1, "", LIMITED, mains(running("main", 1))));
     }
 
     @Test
-    void aLeakIsReportedTenMinutesAhead() throws IOException {
-        mebibytes = 36;
-        grow(11, 10);
-        assertHas("its memory grows by 11Mi a minute, and will reach its limit of 256Mi in about 10 min", explain());
-        assertHas("a higher limit only delays the kill: by about 23 min if you double it", explain());
-        assertHas("grows by 11Mi a minute", top());
-        assertHas("limit=\"container\",namespace=\"shop\",pod=\"p1\"} 6", series(TIME_LEFT));
+    void aLeakOfAnHourIsReportedHalfAnHourAhead() throws IOException {
+        mebibytes = 76;
+        grow(3, 31);
+        assertHas(
+                "its memory grows by 3Mi a minute, and at this rate reaches its limit of 256Mi in about 29 min",
+                explain());
+        assertHas("a higher limit only delays the kill: by about 85 min if you double it", explain());
+        assertHas("grows by 3Mi a minute", top());
+        assertHas("limit=\"container\",namespace=\"shop\",pod=\"p1\"} 17", series(TIME_LEFT));
+    }
+
+    @Test
+    void explainBeginsWithGrowthThatMayBeAWarmUp() throws IOException {
+        grow(22, 3);
+        assertHas(
+                "running Container main: its memory grows by 22Mi a minute, and at this rate reaches its limit of 256Mi in about 5 min",
+                explain());
+        assertFalse(explain().contains("No problem"), explain());
+        assertEquals("", series(TIME_LEFT) + series("kubepods_container_problem"));
+        assertEquals(List.of(), agent.events);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        command: [redis-server, --maxmemory, 204mb]                | --maxmemory of 204Mi
+        env: [{name: REDIS_EXTRA_FLAGS, value: --maxmemory 204MB}] | --maxmemory of 204Mi
+        image: 'memcached:1.6', args: [-m 204]                     | -m of 204Mi
+        command: [memcached, -m, '204', -vv]                       | -m of 204Mi
+        env: [{name: GOMEMLIMIT, value: 228MiB}]                   | GOMEMLIMIT of 228Mi
+        """)
+    void aBoundIsTrustedUntilTheMemoryPassesIt(String fields, String bound) throws IOException {
+        pods.put(pod(
+                1,
+                "",
+                "containers: [{name: main, resources: {limits: {memory: 256Mi}}, " + fields + "}]",
+                mains(running("main", 1))));
+        grow(4.4, 30);
+        assertHas(
+                "No problem found. Note: Container main: its memory grows by 4.4Mi a minute, and should stop near its "
+                        + bound,
+                explain());
+        grow(4.4, 5);
+        assertHas("of its memory limit of 256Mi. Its " + bound + " should keep it below the limit", explain());
+        assertEquals("", series(TIME_LEFT) + series("kubepods_container_problem"));
+        assertEquals(List.of(), agent.events);
+        grow(4.4, 3);
+        assertHas("limit=\"container\"", series(TIME_LEFT));
+    }
+
+    @Test
+    void anAcceptedLeakDoesNotAlert() throws IOException {
+        pods.put(pod(1, "annotations: {kubepods-exporter/accept: memory_grows}", LIMITED, mains(running("main", 1))));
+        grow(4, 33);
+        assertHas("No problem found. Note: Container main: its memory grows", explain());
+        assertEquals("", series(TIME_LEFT) + series("kubepods_container_problem"));
+        assertEquals(List.of(), agent.events);
     }
 
     @Test
@@ -53,7 +107,9 @@ class LeaksTest extends EndsNode {
                 "containers: [{name: main, resources: {requests: {memory: 200Mi}, limits: {memory: 256Mi}}}]",
                 mains(running("main", 1))));
         grow(1, 15);
-        assertHas("No problem found. Note: Container main: its memory grows by 1Mi a minute, and would", explain());
+        assertHas(
+                "No problem found. Note: Container main: its memory grows by 1Mi a minute, and at this rate",
+                explain());
         assertEquals("", series(TIME_LEFT) + series("kubepods_container_memory_recommended"));
         assertHas("reason=\"memory_grows\"", series("kubepods_container_recommendation_withheld"));
         grow(0, 10);
@@ -68,7 +124,7 @@ class LeaksTest extends EndsNode {
         node.init(containerPath(1, 1), 70, "java");
         Files.writeString(node.procfs.resolve("70/cmdline"), "java\0-Xmx" + heap + "m\0Main\0");
         mebibytes = 36;
-        grow(11, 14);
+        grow(5, 32);
         assertEquals(isReported, !series(TIME_LEFT).isEmpty(), explain());
     }
 
@@ -85,8 +141,8 @@ class LeaksTest extends EndsNode {
     @Test
     void thePodsLimitMayComeFirst() throws IOException {
         node.write(podPath(1), "memory.max", (200 << 20) + "\n");
-        grow(11, 7);
-        assertHas("will reach the pod's limit of 200Mi in about 4 min", explain());
+        grow(3, 32);
+        assertHas("reaches the pod's limit of 200Mi in about 8 min", explain());
         assertHas("limit=\"pod\"", series(TIME_LEFT));
     }
 
@@ -95,8 +151,8 @@ class LeaksTest extends EndsNode {
         node.write(containerPath(1, 1), "memory.max", "max\n");
         node.write(podPath(1), "memory.max", "max\n");
         Files.writeString(node.procfs.resolve("meminfo"), "MemTotal: 1048576 kB\nMemAvailable: 102400 kB\n");
-        grow(11, 6);
-        assertHas("will use up the node's memory in about 9 min", explain());
+        grow(4, 32);
+        assertHas("uses up the node's memory in about 25 min", explain());
         assertHas("limit=\"node\"", series(TIME_LEFT));
     }
 
@@ -114,7 +170,7 @@ class LeaksTest extends EndsNode {
         installAgent();
         sampler.restore(saved);
         grow(4, 1);
-        assertHas("will reach its limit of 256Mi in about 23 min", explain());
+        assertHas("reaches its limit of 256Mi in about 23 min", explain());
         assertHas("in the last 21 min", explain());
     }
 
@@ -129,7 +185,31 @@ class LeaksTest extends EndsNode {
         assertEquals("", series(TIME_LEFT));
         restartAgent();
         grow(11, 3);
-        assertHas("is growing again, by 11Mi a minute, and will reach its limit of 256Mi in about 13 min", explain());
+        assertHas(
+                "is growing again, by 11Mi a minute, and at this rate reaches its limit of 256Mi in about 13 min",
+                explain());
+    }
+
+    @Test
+    void theSameLeakAlertsOnlyBeforeItsFirstKill() throws IOException {
+        grow(5, 35);
+        restartAfterKill();
+        grow(5, 33);
+        assertHas("problem=\"memory_grows\"", series("kubepods_container_problem"));
+        assertEquals("", series(TIME_LEFT));
+        assertEquals(
+                List.of("MemoryGrows", "OOMKill"),
+                agent.events.stream().map(PodEvent::reason).toList());
+    }
+
+    @Test
+    void aKillAtALowerLimitDoesNotMakeAWarmUpALeak() throws IOException {
+        grow(11, 16);
+        restartAfterKill();
+        node.write(containerPath(1, 2), "memory.max", (8L << 30) + "\n");
+        node.write(podPath(1), "memory.max", (8L << 30) + "\n");
+        grow(11, 4);
+        assertFalse(explain().contains("growing again"), explain());
     }
 
     @Test

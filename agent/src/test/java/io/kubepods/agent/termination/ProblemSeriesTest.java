@@ -43,6 +43,11 @@ class ProblemSeriesTest extends EndsNode {
         node.count(containerPath(1, 1), PlainNode.Event.OOM, 1);
         node.count(containerPath(1, 1), PlainNode.Event.OOM_KILL, 1);
         ticks(2);
+        assertEquals(List.of("main shop p1 oom_killed warning"), scrapeAfter(1));
+        ticks(15);
+        node.count(containerPath(1, 1), PlainNode.Event.OOM, 1);
+        node.count(containerPath(1, 1), PlainNode.Event.OOM_KILL, 1);
+        ticks(2);
         assertEquals(List.of("main shop p1 oom_killed critical"), scrapeAfter(1));
         ticks(15);
         assertEquals(List.of("main shop p1 oom_killed warning"), scrapeAfter(600));

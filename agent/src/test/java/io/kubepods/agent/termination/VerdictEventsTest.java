@@ -26,9 +26,11 @@ class VerdictEventsTest extends EndsNode {
 
     @Test
     void aLeakAndItsKillHaveOneEventEach() throws IOException {
-        grow(11, 20);
+        grow(5.5, 40);
         assertEquals("MemoryGrows", reasons());
-        assertHas("Container main: its memory grows by 11Mi a minute, and will reach its limit of 256Mi", message(0));
+        assertHas(
+                "Container main: its memory grows by 5.5Mi a minute, and at this rate reaches its limit of 256Mi",
+                message(0));
         node.count(containerPath(1, 1), PlainNode.Event.OOM, 1);
         node.count(containerPath(1, 1), PlainNode.Event.OOM_KILL, 1);
         ticks(2);

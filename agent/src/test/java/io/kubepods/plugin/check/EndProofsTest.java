@@ -318,7 +318,7 @@ class EndProofsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             u     | 24Mi | 24Mi | !is 24Mi now
-            u     | 96Mi | 96Mi | Fix Its limits.memory is 96Mi now. If the kill repeats: Raise it.
+            u     | 96Mi | 96Mi | Its limits.memory is 96Mi now. Fix Nothing, unless the kill repeats.
             u     | 96Mi | 24Mi | !Mi now
             other | 96Mi | 96Mi | OOM-killed, in an earlier pod of this name
             other | 96Mi | 96Mi | is 96Mi now
@@ -332,8 +332,11 @@ class EndProofsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"96Mi, The template of ReplicaSet web has a higher limits.memory: 96Mi", "24Mi, !template"})
-    void aRolloutMayHaveRaisedTheLimitOfADeletedPod(String limit, String part) {
+    @CsvSource({
+        "96Mi, '', The template of ReplicaSet web has a higher limits.memory: 96Mi",
+        "24Mi, oom_killed, !template"
+    })
+    void aRolloutMayHaveRaisedTheLimitOfADeletedPod(String limit, String id, String part) {
         Scene scene = killedAt24Mi("u");
         scene.pod.removeAll();
         scene.owners.add(new Controller(
@@ -341,7 +344,7 @@ class EndProofsTest {
                 Scene.yaml(
                         "{metadata: {name: web}, spec: {template: {spec: {containers: [{name: app, resources: {limits: {memory: "
                                 + limit + "}}}]}}}}")));
-        scene.expect("oom_killed", part);
+        scene.expect(id, part);
     }
 
     private static Scene killedAt24Mi(String uid) {

@@ -59,6 +59,44 @@ class PodDiagnosisTest {
     }
 
     @Test
+    void theOwnerCanAcceptWhatOnlyThePluginFinds() {
+        unready(90, "readinessProbe: {}")
+                .set("/metadata", "annotations: {kubepods-exporter/accept: 'not_ready,throtled'}")
+                .expect(
+                        "",
+                        "Note: Container app: not ready",
+                        "accepts this",
+                        "whether throtled is accepted",
+                        "!whether not_ready");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Complete, ''", "Failed, error"})
+    void aFailedAttemptIsOverIfItsJobHasSucceeded(String condition, String id) {
+        Scene scene = new Scene()
+                .set("/metadata", "ownerReferences: [{kind: Job, name: j, uid: v, controller: true}]")
+                .set("/spec", "restartPolicy: Never")
+                .set("/status", "phase: Failed")
+                .status(
+                        "state: {terminated: {containerID: 'containerd://new', startedAt: @100, finishedAt: @60, exitCode: 1}}");
+        scene.owners.add(new Controller(
+                "Job",
+                Scene.yaml("{metadata: {name: j, uid: v}, status: {conditions: [{type: " + condition
+                        + ", status: 'True'}]}}")));
+        scene.expect(id, "exit code 1");
+    }
+
+    @Test
+    void anAcceptedEndDoesNotHideAPodThatIsDown() {
+        new Scene()
+                .notReadySince(60)
+                .set("/metadata", "annotations: {kubepods-exporter/accept: error}")
+                .status(
+                        "state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {containerID: 'containerd://new', startedAt: @100, finishedAt: @60, exitCode: 1}}")
+                .expect("not_started", "Earlier, container app: failed with exit code 1");
+    }
+
+    @Test
     void aFailedPodIsNeverFine() {
         new Scene().set("/status", "phase: Failed").expect("ended");
     }
@@ -150,6 +188,8 @@ class PodDiagnosisTest {
         Scene scene = waiting(600, "reason: PodInitializing").set("/spec", "initContainers: [{name: migrate}]");
         scene.set("/status", "initContainerStatuses: [{name: migrate, state: {running: {startedAt: @500}}}]")
                 .expect("not_started", "migrate", "8 min");
+        scene.set("/status", "initContainerStatuses: [{name: migrate, state: {running: {startedAt: @200}}}]")
+                .expect("", "still at work", "!No problem");
         scene.set("/status", "initContainerStatuses: [{name: migrate, state: {running: {startedAt: @10}}}]")
                 .expect("");
         scene.set(

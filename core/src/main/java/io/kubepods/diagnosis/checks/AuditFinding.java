@@ -3,6 +3,7 @@ package io.kubepods.diagnosis.checks;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.measure.audit.Finding;
 
 /** Reports one {@link Finding} of the audit. Those in the spec are notes, because they may be meant. */
@@ -15,8 +16,9 @@ public record AuditFinding(Finding finding) implements Check {
     @Override
     public Kind kind() {
         Words words = words();
-        String when = (words.severity == 0 ? "A note. " : "") + words.evidence + " " + words.details;
-        return new Kind(finding.label(), Scope.CONTAINER, when.strip(), words.fix);
+        String when = (words.severity == 0 ? "A note, which the plugin shows with `-o wide`. " : "") + words.evidence
+                + " " + words.details;
+        return new Kind(finding.label(), Scope.CONTAINER, when.strip(), words.fix).with(Trait.OF_STYLE);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kubepods.diagnosis.checks;
 
 import static io.kubepods.diagnosis.HumanUnits.duration;
 
+import io.kubepods.diagnosis.Acceptance;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
@@ -10,8 +11,12 @@ import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.Unready;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 public final class NotRunning implements Check {
+    public static final String ID = "not_running";
+
     /** The plugin's id for the same problem. */
     public static final String NOT_STARTED = "not_started";
 
@@ -20,7 +25,7 @@ public final class NotRunning implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                        "not_running",
+                        ID,
                         Scope.CONTAINER,
                         "A container waits because of an error, or for more than two minutes. The plugin reports this as `not_started`. A note if"
                                 + " a main container only has no cgroup, has not succeeded, and the agent knows of no abnormal end.",
@@ -29,9 +34,17 @@ public final class NotRunning implements Check {
     }
 
     @Override
+    public Set<String> acceptedAs() {
+        return Set.of(NOT_STARTED);
+    }
+
+    @Override
     public Result run(Facts facts) {
         Unready unready = facts.overdue();
-        if (unready != null && unready.waiting() != null && !unready.waitsAfterEnd() && !facts.isRunning()) {
+        if (unready != null
+                && unready.waiting() != null
+                && (!unready.waitsAfterEnd() || hidesEnds(facts.pod()))
+                && !facts.isRunning()) {
             String waited = duration(Duration.between(unready.since(), facts.time()));
             return Result.of(Problem.titled("not started for " + waited + ": " + unready.waiting())
                     .severity(70)
@@ -44,5 +57,10 @@ public final class NotRunning implements Check {
             return Result.FINE;
         }
         return Result.of(Problem.titled("not running").fix(FIX));
+    }
+
+    /** An owner who accepts a kind of end has not accepted that the pod is down. */
+    private static boolean hidesEnds(@Nullable Pod pod) {
+        return pod != null && Acceptance.includesEnd(pod.accepted());
     }
 }

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param before their measurements from just before the end; null in the records of older versions
  * @param memoryVolumes the names of those that count against the container, or against the pod after a kill at its limit; null without any
  * @param laterCause the cause that a later version has saved, if this one does not know it
+ * @param accepted the pod's {@link Pod#accepted} problems; null without any
+ * @param isOver true if its cause is gone, and otherwise null. Like {@code accepted}, this must outlive the pod
  */
 public record Termination(
         Instant time,
@@ -36,7 +38,9 @@ public record Termination(
         List<Timeline> history,
         @Nullable List<Measurements> before,
         @Nullable List<String> memoryVolumes,
-        @Nullable String laterCause) {
+        @Nullable String laterCause,
+        @Nullable List<String> accepted,
+        @Nullable Boolean isOver) {
 
     /** For an OOM kill that has no record here. */
     public static Termination of(OomIncident oom) {
@@ -44,6 +48,29 @@ public record Termination(
                 .pod(oom.namespace(), oom.pod(), oom.podUid())
                 .oom(oom)
                 .build();
+    }
+
+    Termination reviewed(List<String> ids, boolean over) {
+        return new Termination(
+                time,
+                namespace,
+                pod,
+                podUid,
+                cause,
+                containers,
+                oom,
+                disruption,
+                shortage,
+                history,
+                before,
+                memoryVolumes,
+                laterCause,
+                ids.isEmpty() ? null : ids,
+                over ? true : null);
+    }
+
+    public List<String> acceptedIds() {
+        return accepted == null ? List.of() : accepted;
     }
 
     /** Older versions kept only the throttling and the contention. */
@@ -173,7 +200,9 @@ public record Termination(
                     history,
                     before,
                     memoryVolumes,
-                    laterCause);
+                    laterCause,
+                    null,
+                    null);
         }
     }
 }

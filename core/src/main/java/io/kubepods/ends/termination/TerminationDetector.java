@@ -115,6 +115,7 @@ final class TerminationDetector {
                 scanned.remove(uid);
             } else {
                 scan(pod, scanned.get(pod, scans, clock.now()), ooms);
+                log.review(pod, clock.now());
             }
         }
         scanned.endScan();
@@ -227,8 +228,12 @@ final class TerminationDetector {
     private void record(Termination.Builder record, boolean isNews) {
         Termination end = record.build();
         List<String> volumes = observations.memoryVolumes(end);
+        Pod pod = pods.find(end.podUid());
+        boolean isReplaced = (pod == null || pod.info().hasEnded())
+                && pods.all().stream().anyMatch(other -> Recovery.isReplacedBy(end, other));
         Termination measured = record.measured(observations.measurements(end), volumes.isEmpty() ? null : volumes)
-                .build();
+                .build()
+                .reviewed(pod == null ? List.of() : pod.accepted(), isReplaced);
         log.add(measured, now);
         if (clock.isOlder(end.time(), NEWS)) {
             return;

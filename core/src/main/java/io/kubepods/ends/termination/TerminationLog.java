@@ -194,6 +194,23 @@ public final class TerminationLog {
         return Stream.concat(exits, decision).reduce(end.time(), TerminationLog::later);
     }
 
+    /** Notes what a new version of a pod says about its own records, and about those of the pods that it replaces. */
+    void review(Pod pod, Instant now) {
+        for (Kept<Termination> each : records) {
+            Termination end = each.value;
+            boolean isOwn = each.podUid.equals(pod.uid());
+            List<String> accepted = isOwn ? pod.accepted() : end.acceptedIds();
+            boolean becomesOver = end.isOver() == null
+                    && (isOwn
+                            ? pod.lifecycle().isDeleted() && Recovery.isOver(end, pod, now)
+                            : Recovery.isReplacedBy(end, pod));
+            if (becomesOver || !accepted.equals(end.acceptedIds())) {
+                each.value = end.reviewed(accepted, becomesOver || end.isOver() != null);
+                isUnsaved = true;
+            }
+        }
+    }
+
     void remove(Termination end) {
         records.removeIf(each -> each.value.equals(end));
     }

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The floor of one container's memory that cannot be reclaimed, for five days in 384 bytes. Each of six rings keeps the lowest value of its last
+ * The floor of one amount, such as a container's memory that cannot be reclaimed, for five days in 384 bytes. Each of six rings keeps the lowest value of its last
  * 32 slots, which are 15 s long in the first ring, and four times as long in each further one.
  *
  * <p>To replay a trace, {@link #add} its values, and pass each {@link #trend} to {@link Forecast#of}. A {@linkplain Forecast#isWarning warning}

@@ -6,23 +6,15 @@ import org.jspecify.annotations.Nullable;
  * When a container's memory reaches a limit if it keeps growing.
  *
  * @param isAgain true if it grew about as fast before its last OOM kill
- * @param isWarning false while the growth may well be a warm-up
+ * @param bound the program's option at which the growth should stop. The room is then that below it
  */
-public record Forecast(Trend trend, Room room, long secondsLeft, boolean isAgain, boolean isWarning) {
-    /** Most programs grow for a few minutes after their start. */
-    public static final long MIN_SECONDS = 300;
-
-    private static final long MINUTE = 60;
-    private static final long HOUR = 60 * MINUTE;
-
-    /** Leaves ten minutes to act after an alert has waited for two. */
-    private static final long LEAST_NOTICE = 12 * MINUTE;
-
-    /** Heaps and caches are usually sized to stop below this share of a limit. */
-    private static final double HIGH = 0.75;
-
-    /** Nothing is said about a time further ahead than the length of the growth, multiplied by this. */
-    private static final int REACH = 20;
+public record Forecast(
+        Trend trend,
+        Room room,
+        long secondsLeft,
+        Urgency urgency,
+        boolean isAgain,
+        @Nullable String bound) {
 
     public enum Limit {
         CONTAINER,
@@ -52,30 +44,22 @@ public record Forecast(Trend trend, Room room, long secondsLeft, boolean isAgain
                 && trend.bytesPerSecond() < 2 * beforeKill.bytesPerSecond()
                 && beforeKill.bytesPerSecond() < 2 * trend.bytesPerSecond();
         if (isAgain) {
-            return new Forecast(trend, room, left, true, true);
+            return new Forecast(trend, room, left, Urgency.WARNING, true, null);
         }
-        if (trend.seconds() < MIN_SECONDS || trend.secondsFor(free) > REACH * trend.seconds()) {
+        Urgency urgency = Urgency.of(trend.seconds(), (double) left, 1 - (double) free / room.limitBytes);
+        if (urgency == null) {
             return null;
         }
-        double notice = notice(trend.seconds(), 1 - (double) free / room.limitBytes);
-        return new Forecast(trend, room, left, false, left <= notice && trend.mayGrowBy(free));
+        return new Forecast(trend, room, left, trend.mayGrowBy(free) ? urgency : Urgency.DISTANT, false, null);
     }
 
-    /**
-     * How long before the limit a warning is due, in seconds. A cache that fills looks like a leak until it is full, so the warning comes as late
-     * as is safe. Growth that outlasts a working day's rise of traffic is trusted much further.
-     *
-     * @param used the share of the limit
-     */
-    private static double notice(long seconds, double used) {
-        if (used < 0.5 && seconds < 24 * HOUR) {
-            return 0;
-        }
-        if (seconds >= 7.5 * HOUR) {
-            return Math.min(seconds * (seconds / (6.0 * HOUR)), 7 * 24 * HOUR);
-        }
-        double ofAge =
-                seconds < 9 * MINUTE ? 0 : seconds < 15 * MINUTE ? LEAST_NOTICE : 1.5 * Math.min(seconds, 30 * MINUTE);
-        return used < HIGH ? ofAge : Math.max(ofAge, (double) Math.max(LEAST_NOTICE, seconds));
+    /** For growth that an option of the program should stop before any limit. */
+    public static Forecast towards(Trend trend, String option, long boundBytes) {
+        Room room = Room.ofContainer(trend, boundBytes);
+        return new Forecast(trend, room, trend.secondsFor(Math.max(0, room.freeBytes)), Urgency.DISTANT, false, option);
+    }
+
+    public boolean isWarning() {
+        return urgency == Urgency.WARNING;
     }
 }

@@ -8,6 +8,10 @@ package io.kubepods.measure.growth;
  */
 public final class TrendFinder implements FloorHistory.Visitor {
     private static final int MIN_SECONDS = 120;
+
+    /** The kubelet measures disk space only every one or two minutes. Two values always lie on a line. */
+    private static final int MIN_VALUES = 4;
+
     private static final long MIN_RISE_BYTES = 4 << 20;
     private static final double MIN_RISE_SHARE = 0.03;
 
@@ -51,7 +55,7 @@ public final class TrendFinder implements FloorHistory.Visitor {
         size = 0;
         history.visit(this);
         double longerRate = 0;
-        for (int start = size - 1; start > 0 && ages[start] >= MIN_SECONDS; start--) {
+        for (int start = size - 1; start >= MIN_VALUES - 1 && ages[start] >= MIN_SECONDS; start--) {
             double rate = steadyRate(start, wasGrowing);
             // A fast leak can begin on top of a slow one.
             boolean isFaster = longerRate == 0

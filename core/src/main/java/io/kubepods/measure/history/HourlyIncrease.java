@@ -1,5 +1,6 @@
 package io.kubepods.measure.history;
 
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -22,6 +23,10 @@ public final class HourlyIncrease {
             increases[Math.floorMod(current, SPANS)] += (int) (counter - last);
         }
         last = counter;
+    }
+
+    public void clear() {
+        Arrays.fill(increases, 0);
     }
 
     public int get() {

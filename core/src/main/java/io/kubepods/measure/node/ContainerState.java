@@ -345,6 +345,10 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         long periods = throttling(CpuStat.NR_PERIODS);
         long throttled = throttling(CpuStat.NR_THROTTLED);
         long wait = stalled.byOwnAndPodMicros();
+        if (throttle.useQuota(cpuMax())) {
+            bursts.clear();
+            pod.cpuLimitChanged(now);
+        }
         throttle.tick(
                 now,
                 periods,

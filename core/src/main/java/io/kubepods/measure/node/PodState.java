@@ -43,6 +43,9 @@ public final class PodState implements AuditedPod {
 
     int ticksSeen;
 
+    private boolean hasNewCpuLimit;
+    private long newCpuLimitAt;
+
     private final Audit audit = new Audit(Auditor.CONFIRMED_AFTER_NANOS);
 
     /** systemd rounds a container's quota up to the next 10m, but not always the pod's. 1e-6 covers rounding errors of the sum. */
@@ -301,6 +304,9 @@ public final class PodState implements AuditedPod {
         }
         ticksSeen++;
         CgroupSample sample = cgroup.sample();
+        if (throttle.useQuota(sample.cpuMax())) {
+            cpuLimitChanged(now);
+        }
         throttle.tick(
                 now,
                 sample.cpuStat(CpuStat.NR_PERIODS),
@@ -348,5 +354,15 @@ public final class PodState implements AuditedPod {
     @Override
     public String toString() {
         return namespace() + "/" + name();
+    }
+
+    void cpuLimitChanged(long now) {
+        hasNewCpuLimit = true;
+        newCpuLimitAt = now;
+    }
+
+    /** True if its own limit or that of a container has changed after this {@link System#nanoTime()}. */
+    public boolean hasNewCpuLimitSince(long time) {
+        return hasNewCpuLimit && newCpuLimitAt - time > 0;
     }
 }

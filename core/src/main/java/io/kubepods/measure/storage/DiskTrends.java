@@ -1,8 +1,12 @@
 package io.kubepods.measure.storage;
 
+import io.kubepods.measure.growth.FloorHistory;
+import io.kubepods.measure.growth.Trend;
+import io.kubepods.measure.growth.TrendFinder;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** Follows amounts from one reading of the kubelet's summary to the next. Used by one thread. */
 public final class DiskTrends {
@@ -11,22 +15,30 @@ public final class DiskTrends {
 
     public static final long FEW_INODES = 1_000;
 
-    /** About 3 MiB. Further amounts have no growth. */
+    /** About 2 MiB. Further amounts have no growth. */
     private static final int MAX_TRENDS = 4_000;
 
-    private Map<String, DiskTrend> earlier = new HashMap<>();
-    private Map<String, DiskTrend> current = new HashMap<>();
+    private final TrendFinder finder = new TrendFinder();
+    private Map<String, History> earlier = new HashMap<>();
+    private Map<String, History> current = new HashMap<>();
 
-    /** @param few a history begins at this amount */
+    private record History(FloorHistory floor, Instant last) {}
+
+    /** @param few a history begins at this amount. It weighs as much as {@link #FEW_BYTES} */
     public Use add(String key, Instant time, long amount, long few) {
-        DiskTrend trend = earlier.get(key);
-        if ((trend == null && amount < few) || current.size() >= MAX_TRENDS) {
+        History known = earlier.get(key);
+        if ((known == null && amount < few) || current.size() >= MAX_TRENDS) {
             return new Use(amount, 0, 0);
         }
-        trend = trend == null ? new DiskTrend() : trend;
-        current.put(key, trend);
-        trend.add(time.getEpochSecond(), amount);
-        return trend.use();
+        long nanos = TimeUnit.SECONDS.toNanos(time.getEpochSecond());
+        FloorHistory floor = known == null || time.isBefore(known.last) ? new FloorHistory(finder, nanos) : known.floor;
+        current.put(key, new History(floor, time));
+        double weight = (double) FEW_BYTES / few;
+        floor.add(nanos, (long) (weight * amount));
+        Trend trend = floor.trend();
+        return trend == null
+                ? new Use(amount, 0, 0)
+                : new Use(amount, trend.bytesPerSecond() / weight, trend.seconds());
     }
 
     /** Forgets the amounts that this reading did not have. */

@@ -1,6 +1,8 @@
 package io.kubepods.measure.storage;
 
+import io.kubepods.model.kubelet.StorageSpec;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * One of the kubelet's eviction signals for disks. Amounts are bytes or inodes.
@@ -54,5 +56,18 @@ public record NodeDisk(
                         ? part.use().withoutGrowth()
                         : part.use())
                 .reduce(Use.NONE, Use::plus);
+    }
+
+    /** True if the kubelet evicts the pod for a limit of its own before it can take this much more. */
+    public boolean isLimitedBefore(PodDisk pod, long room) {
+        StorageSpec spec = pod.spec();
+        Predicate<PodDisk.Part> isLimited = part -> part.kind() == PodDisk.Kind.EMPTY_DIR
+                && spec.volumes().stream()
+                        .anyMatch(volume -> volume.name().equals(part.name())
+                                && volume.hasEvictionLimit()
+                                && volume.sizeLimit() - part.use().amount() < room);
+        return !signal.isInodes()
+                && ((spec.limit() > 0 && spec.limit() - pod.bytes() < room)
+                        || 2 * pod.sum(isLimited).perSecond() > useOf(pod).perSecond());
     }
 }

@@ -1,5 +1,6 @@
 package io.kubepods.measure.storage;
 
+import io.kubepods.measure.growth.Urgency;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -12,13 +13,12 @@ import org.jspecify.annotations.Nullable;
 public record Use(long amount, double perSecond, long seconds) {
     public static final Use NONE = new Use(0, 0, 0);
 
-    /** Growth of three minutes says nothing about the next hour. */
-    private static final int FORECAST_PER_WATCHED = 10;
-
-    private static final Duration LONGEST_FORECAST = Duration.ofHours(2);
-
-    /** Short growth far below a limit often ends by itself. It counts only if the limit is this close in time. */
-    private static final Duration SOON = Duration.ofMinutes(20);
+    /** When the amount reaches a limit at this rate. */
+    public record Outlook(Duration left, Urgency urgency) {
+        public boolean isWarning() {
+            return urgency == Urgency.WARNING;
+        }
+    }
 
     public Use plus(Use other) {
         return new Use(amount + other.amount, perSecond + other.perSecond, Math.max(seconds, other.seconds));
@@ -29,13 +29,10 @@ public record Use(long amount, double perSecond, long seconds) {
     }
 
     /** Returns null if it does not grow, or if the limit is too far away. */
-    public @Nullable Duration timeUntil(long limit) {
+    public @Nullable Outlook outlook(long limit) {
         double left = Math.max(0, limit - amount) / perSecond;
-        boolean mayBeDownload = 2 * amount < limit && seconds < SOON.toSeconds() && left > SOON.toSeconds();
-        return perSecond > 0
-                        && !mayBeDownload
-                        && left <= Math.min(FORECAST_PER_WATCHED * seconds, LONGEST_FORECAST.toSeconds())
-                ? Duration.ofSeconds((long) left)
-                : null;
+
+        Urgency urgency = perSecond > 0 && limit > 0 ? Urgency.of(seconds, left, (double) amount / limit) : null;
+        return urgency == null ? null : new Outlook(Duration.ofSeconds((long) left), urgency);
     }
 }

@@ -1,5 +1,6 @@
 package io.kubepods.measure.throttling;
 
+import io.kubepods.linux.cgroup.CpuMax;
 import io.kubepods.linux.cgroup.Value;
 import java.time.Duration;
 
@@ -69,6 +70,9 @@ public final class ThrottleWindow {
     private boolean hadStops;
 
     private boolean wasJustThrottled;
+    private double quotaCores;
+    /** True for the tick that had both quotas. */
+    private boolean isQuotaNew;
 
     /** The ticks in a row whose periods were estimated. */
     private int estimatedTicks;
@@ -80,6 +84,23 @@ public final class ThrottleWindow {
         if (time - lastTime > 0) {
             lastTime = time;
         }
+    }
+
+    /**
+     * Call before each tick. What was counted under another quota says nothing about this one, so the window starts again.
+     *
+     * @return true if the quota has changed
+     */
+    public boolean useQuota(CpuMax quota) {
+        double cores = quota.hasQuota() ? quota.cores() : 0;
+        boolean hasChanged = quotaCores > 0
+                && Math.abs(cores - quotaCores) > quotaCores / 100; // the kernel may scale quota and period together
+        quotaCores = cores;
+        if (hasChanged) {
+            dropOlderThan(lastTime);
+            isQuotaNew = true;
+        }
+        return hasChanged;
     }
 
     /** Adds a tick in which the counters were not read, because the cgroup can hardly have been throttled. */
@@ -116,9 +137,11 @@ public final class ThrottleWindow {
             estimatedTicks = 0;
         }
         boolean isDifference = lastPeriods != Value.ABSENT
+                && !isQuotaNew
                 && now - lastTime <= MAX_TICK_NANOS
                 && (morePeriods | moreThrottled | moreMicros) >= 0;
 
+        isQuotaNew = false;
         lastTime = now;
         lastPeriods = nrPeriods;
         lastThrottled = nrThrottled;

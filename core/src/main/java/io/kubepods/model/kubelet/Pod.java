@@ -2,6 +2,7 @@ package io.kubepods.model.kubelet;
 
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param uid the uid in the name of its cgroup: {@code metadata.uid}, or for a static pod the hash in the annotation
  *     {@code kubernetes.io/config.mirror} of its mirror pod
  * @param containers all containers by id without the runtime's prefix, including init and ephemeral ones, running or ended
+ * @param accepted the ids of the problems in the annotation {@link #ACCEPT}
  */
 public record Pod(
         String uid,
@@ -21,7 +23,10 @@ public record Pod(
         Map<String, Container> containers,
         Info info,
         Lifecycle lifecycle,
-        StorageSpec storage) {
+        StorageSpec storage,
+        List<String> accepted) {
+    public static final String ACCEPT = "kubepods-exporter/accept";
+
     public Pod(
             String uid,
             String namespace,
@@ -29,7 +34,7 @@ public record Pod(
             Map<String, Container> containers,
             Info info,
             Lifecycle lifecycle) {
-        this(uid, namespace, name, containers, info, lifecycle, StorageSpec.NONE);
+        this(uid, namespace, name, containers, info, lifecycle, StorageSpec.NONE, List.of());
     }
 
     public Pod(String uid, String namespace, String name, Map<String, Container> containers, Info info) {
@@ -44,7 +49,7 @@ public record Pod(
     public Pod ending() {
         return lifecycle.isDeleted() || !(info.spec().isKnown() || info.spec().isTooLarge())
                 ? this
-                : new Pod(uid, namespace, name, containers, info.ending(), lifecycle.deleted(), storage);
+                : new Pod(uid, namespace, name, containers, info.ending(), lifecycle.deleted(), storage, accepted);
     }
 
     /**
@@ -87,6 +92,11 @@ public record Pod(
                 && lifecycle.disruption() == null
                 && info.spec().isKnown()
                 && info.spec().containers().stream().allMatch(each -> hasSucceeded(each.name()));
+    }
+
+    /** True for a pod that a Job has created, also that of a CronJob. */
+    public boolean isOfJob() {
+        return info.workload().kind().endsWith("Job");
     }
 
     /** When one of its containers last ended; empty if none has. */

@@ -1,6 +1,6 @@
 package io.kubepods.model.runtime;
 
-/** The settings of runtimes that decide their use of memory and CPUs. */
+/** The settings of runtimes and caches that decide their use of memory and CPUs. */
 public enum Option {
     MAX_HEAP("-Xmx"),
     INITIAL_HEAP("-Xms"),
@@ -17,7 +17,9 @@ public enum Option {
     DOTNET_HEAP_PERCENTAGE("DOTNET_GCHeapHardLimitPercent"),
     DOTNET_PROCESSORS("DOTNET_PROCESSOR_COUNT"),
     GO_MEMORY("GOMEMLIMIT"),
-    GO_PROCESSORS("GOMAXPROCS");
+    GO_PROCESSORS("GOMAXPROCS"),
+    REDIS_MEMORY("--maxmemory"),
+    MEMCACHED_MEMORY("-m");
 
     private final String text;
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The options in a container's spec. Each map overrides the one before it.
  *
- * @param environment from variables that the runtime reads itself
+ * @param environment from variables that the runtime reads itself, and the size of a cache
  * @param launch what its command line probably has: from command and args, or from a variable such as JAVA_OPTS that scripts pass on
  * @param overrides from _JAVA_OPTIONS
  * @param followsLimit true if one of the values is computed from the memory limit

@@ -1,5 +1,6 @@
 package io.kubepods.report.reporter;
 
+import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.ends.termination.TerminationLog;
 import io.kubepods.linux.cgroup.Cgroup;
@@ -11,11 +12,11 @@ import io.kubepods.measure.growth.Forecast;
 import io.kubepods.measure.growth.Forecast.Limit;
 import io.kubepods.measure.growth.Forecast.Room;
 import io.kubepods.measure.growth.Trend;
+import io.kubepods.measure.growth.Urgency;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeMemory;
 import io.kubepods.measure.node.NodeModel;
-import io.kubepods.model.runtime.Heap;
-import io.kubepods.model.runtime.RuntimeFacts;
+import io.kubepods.model.runtime.MemoryBound;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -28,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 public final class Forecaster {
     /** The share of a limit that is negligible. */
     private static final double LITTLE = 0.02;
-
-    private static final long USUALLY_BESIDE_HEAP = 256 << 20;
 
     private final NodeModel model;
     private final Map<ContainerState, Trend> growing = new HashMap<>();
@@ -46,36 +45,39 @@ public final class Forecaster {
             ContainerState container = containers.get(i);
             container.setForecast(null);
             Trend trend = container.trend();
-            if (trend != null && !container.cgroup().isEmpty() && !node.mayBeHeap(container, trend)) {
-                node.growing.put(container, trend);
+            if (trend != null && !container.cgroup().isEmpty()) {
+                node.add(container, trend, ends);
             }
         }
         node.growing.forEach((container, trend) -> container.setForecast(node.forecast(container, trend, ends)));
     }
 
-    /** A heap grows towards its maximum and stops there, also with a leak in it. */
-    private boolean mayBeHeap(ContainerState container, Trend trend) {
-        RuntimeFacts runtime = container.runtimeFacts();
-        Heap heap = runtime == null || !runtime.isProven() ? null : runtime.heap();
+    /** A heap stops at its maximum, also with a leak in it. Other bounds are trusted until a kill refutes them. */
+    private void add(ContainerState container, Trend trend, TerminationLog ends) {
         long limit = container.limit(CgroupFile.MEMORY_MAX);
-        if (heap == null || heap.isWholeRuntime()) {
-            return false;
-        }
         long most = Value.isNumber(limit)
                 ? limit
                 : trend.toBytes() + model.node().get(0).memory().available();
-        long beside = Math.min(USUALLY_BESIDE_HEAP, (most - heap.bytes()) * 3 / 4);
-        return !heap.isTooLargeFor(most) && trend.toBytes() <= heap.bytes() + beside;
+        MemoryBound bound = MemoryBound.holding(
+                container.runtimeFacts(),
+                container.pod().spec().container(container.name()).runtime(),
+                trend.toBytes(),
+                most);
+        if (bound == null || (!bound.isHeap() && beforeKill(container, ends) != null)) {
+            growing.put(container, trend);
+        } else if (!bound.isHeap() && trend.seconds() >= Urgency.MIN_SECONDS) {
+            container.setForecast(Forecast.towards(trend, bound.option(), bound.bytes()));
+        }
     }
 
     private @Nullable Forecast forecast(ContainerState container, Trend trend, TerminationLog ends) {
         Trend beforeKill = beforeKill(container, ends);
         Room own = ownRoom(container, trend);
+
         return Stream.of(own, podsRoom(container, own), nodesRoom(container))
                 .flatMap(Stream::ofNullable)
                 .flatMap(room -> Stream.ofNullable(Forecast.of(trend, room, beforeKill)))
-                .min(Comparator.comparing((Forecast each) -> !each.isWarning())
-                        .thenComparingLong(Forecast::secondsLeft))
+                .min(Comparator.comparing(Forecast::urgency).reversed().thenComparingLong(Forecast::secondsLeft))
                 .orElse(null);
     }
 
@@ -150,10 +152,15 @@ public final class Forecaster {
         return matters ? new Room(kind, limit, free, sum) : null;
     }
 
+    /** A kill at a lower limit says nothing about this one. */
     private static @Nullable Trend beforeKill(ContainerState container, TerminationLog ends) {
+        long limit = container.limit(CgroupFile.MEMORY_MAX);
         return ends.all().stream()
                 .filter(end -> end.cause() == TerminationCause.OOM
                         && end.podUid().equals(container.pod().uid()))
+                .filter(end -> end.oom() == null
+                        || end.oom().cause() != OomCause.CONTAINER_LIMIT
+                        || end.oom().limitBytes() >= limit)
                 .flatMap(end -> end.trendOf(container.name()).stream())
                 .findFirst()
                 .orElse(null);

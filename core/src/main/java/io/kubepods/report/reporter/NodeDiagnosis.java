@@ -1,5 +1,6 @@
 package io.kubepods.report.reporter;
 
+import io.kubepods.diagnosis.Acceptance;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
@@ -76,13 +77,17 @@ final class NodeDiagnosis {
     private List<Problem> ends(String uid, String namespace, String name) {
         List<Termination> own =
                 ends.stream().filter(end -> end.belongsTo(uid, namespace, name)).toList();
+        Pod pod = pods.apply(uid);
         return EndProblems.summarize(
                         own,
                         now,
-                        end -> end.podUid().equals(uid) ? since(end) : EndProblems.Since.RUNS_AGAIN,
+                        end -> end.podUid().equals(uid) || end.isOver() != null
+                                ? since(end)
+                                : EndProblems.Since.RUNS_AGAIN,
                         model.checkFailures::add)
                 .stream()
                 .map(problem -> LastDiskUse.addTo(problem, own, model.diskSpace()))
+                .map(problem -> pod == null ? problem : Acceptance.apply(problem, pod.accepted()))
                 .toList();
     }
 
@@ -90,6 +95,6 @@ final class NodeDiagnosis {
         PodState state = model.findPod(end.podUid());
         boolean runs =
                 state != null && model.shownContainersOf(state).stream().anyMatch(each -> end.concerns(each.name()));
-        return EndProblems.since(end, pods.apply(end.podUid()), runs);
+        return EndProblems.since(end, pods.apply(end.podUid()), runs, now);
     }
 }

@@ -5,6 +5,7 @@ import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.linux.cgroup.CgroupName;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
@@ -81,9 +82,9 @@ public final class ProblemTracker {
 
         int hashOfEnds;
 
-        /** Until the API has named a container, its name is the start of its id, and the checks may lack its spec. */
-        void forgetUnnamed(@Nullable Pod next) {
-            if (next != null && version == null) {
+        /** Until the API has named a container, its name is the start of its id, and the checks may lack its spec and annotation. */
+        void forgetOutdated(@Nullable Pod next) {
+            if (next != null && (version == null || !next.accepted().equals(version.accepted()))) {
                 held.clear();
             } else if (next != null && !held.isEmpty()) {
                 next.containers().keySet().stream()
@@ -127,7 +128,7 @@ public final class ProblemTracker {
             Pod version = state == null ? null : state.pod();
             int ends = endsOfPod.getOrDefault(subject.uid, 0);
             if (due-- > 0 || pod.turn == 0 || pod.hashOfEnds != ends || !Objects.equals(pod.version, version)) {
-                pod.forgetUnnamed(version);
+                pod.forgetOutdated(version);
                 pod.turn = ++turns;
                 pod.version = version;
                 pod.hashOfEnds = ends;
@@ -171,11 +172,13 @@ public final class ProblemTracker {
         return new Subject(uid, namespace, name, state, known == null ? new Tracked() : known);
     }
 
-    /** A rollout that has replaced a failing pod should soon end its alerts. An evicted pod can stay in the API for weeks. */
+    /** A rollout that has replaced a failing pod should soon end its alerts. An evicted pod can stay in the API for weeks. A Job may have
+     * succeeded on another node. */
     private boolean isRecent(Termination end, Instant time) {
         Pod pod = pods.apply(end.podUid());
         boolean isDeleted = pod == null || pod.lifecycle().isDeleted();
-        return end.time().isAfter(time.minus(isDeleted ? EndProblems.JUST_NOW : END_WITHOUT_CGROUP));
+        boolean mayBeRetried = pod != null && pod.isOfJob() && end.cause() == TerminationCause.ERROR;
+        return end.time().isAfter(time.minus(isDeleted || mayBeRetried ? EndProblems.JUST_NOW : END_WITHOUT_CGROUP));
     }
 
     private List<Problem> diagnose(Subject subject, NodeDiagnosis node) {
@@ -194,7 +197,9 @@ public final class ProblemTracker {
     /** Adds the problems that are still held. Ends are not held, because they do not come and go. */
     private static List<OngoingProblem> ongoing(Subject subject, List<Problem> found, long now) {
         Map<Key, Found> held = subject.tracked.held;
-        held.values().removeIf(each -> now - each.at >= HELD_NANOS);
+        PodState state = subject.state;
+        held.values()
+                .removeIf(each -> now - each.at >= HELD_NANOS || (state != null && state.hasNewCpuLimitSince(each.at)));
         if (found.isEmpty() && held.isEmpty()) {
             return List.of();
         }

@@ -11,7 +11,8 @@ interface LeakRule {
     /** Returns the predicted seconds until the kill for each second with a warning; NaN if the rule predicts no time. */
     Map<Long, Double> warnings(RecordedRun run);
 
-    record Agent() implements LeakRule {
+    /** @param least the lowest urgency that counts */
+    record Agent(Urgency least) implements LeakRule {
         @Override
         public Map<Long, Double> warnings(RecordedRun run) {
             Map<Long, Double> warnings = new TreeMap<>();
@@ -21,7 +22,7 @@ interface LeakRule {
                 Trend trend = history.trend();
                 Forecast forecast =
                         trend == null ? null : Forecast.of(trend, Forecast.Room.ofContainer(trend, run.limit()), null);
-                if (forecast != null && forecast.isWarning()) {
+                if (forecast != null && forecast.urgency().compareTo(least) >= 0) {
                     warnings.put(sample.second(), (double) forecast.secondsLeft());
                 }
             }

@@ -29,6 +29,11 @@ class ShapesTest {
         /** Returns the last warning from this time on, or only the one at the end. */
         @Nullable
         Forecast warning(int from, int until) {
+            return forecast(Urgency.WARNING, from, until);
+        }
+
+        @Nullable
+        Forecast forecast(Urgency least, int from, int until) {
             FloorHistory history = new FloorHistory(new TrendFinder(), 0);
             Forecast last = null;
             for (int second = 0; second <= until; second += 10) {
@@ -36,7 +41,7 @@ class ShapesTest {
                 Trend trend = second < from ? null : history.trend();
                 Forecast now =
                         trend == null ? null : Forecast.of(trend, Forecast.Room.ofContainer(trend, 1_000 * MEBI), null);
-                last = now != null && now.isWarning() ? now : last;
+                last = now != null && now.urgency().compareTo(least) >= 0 ? now : last;
             }
             return last;
         }
@@ -72,9 +77,10 @@ class ShapesTest {
     @ParameterizedTest
     @MethodSource
     void leaks(Shape leak) {
-        int left = leak.seconds * 2 / 5;
+        boolean isShort = leak.seconds < DAY / 24;
+        int left = isShort ? leak.seconds * 2 / 5 : Math.min(leak.seconds / 5, DAY / 2);
         int now = (leak.seconds - left) / 10 * 10;
-        Forecast warning = leak.warning(now, now);
+        Forecast warning = leak.forecast(isShort ? Urgency.UNCLEAR : Urgency.WARNING, now, now);
         assertNotNull(warning);
         assertTrue(warning.secondsLeft() > left / 2 && warning.secondsLeft() < 2L * left, warning::toString);
     }
@@ -103,15 +109,15 @@ class ShapesTest {
 
     @Test
     void aWarningEndsSoonAfterTheGrowth() {
-        Shape cache = new Shape("cache", 0, t -> 50 + Math.min(750, t));
-        assertNotNull(cache.warning(750, 750));
-        assertNull(cache.warning(900, 3_600));
+        Shape cache = new Shape("cache", 0, t -> 50 + Math.min(750, t / 3));
+        assertNotNull(cache.warning(2_250, 2_250));
+        assertNull(cache.warning(2_700, 7_200));
     }
 
     @Test
     void aFastLeakOnTopOfASlowOneDecides() {
         Shape both = new Shape("both", 0, t -> 200 + 100 * t / DAY + Math.max(0, t - DAY) / 2);
-        Forecast warning = both.warning(DAY + 800, DAY + 800);
+        Forecast warning = both.forecast(Urgency.UNCLEAR, DAY + 800, DAY + 800);
         assertNotNull(warning);
         assertEquals(600, (double) warning.secondsLeft(), 100);
     }

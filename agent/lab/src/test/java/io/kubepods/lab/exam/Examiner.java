@@ -81,7 +81,7 @@ public final class Examiner {
             Stage.run(install);
         }
         for (List<Trouble> wave : waves.values()) {
-            if (wave.get(0).isHealthyWorkload()) {
+            if (wave.get(0).isInHealthyWave()) {
                 Stage.run(List.of("bash", "-ec", "give_pods 5000"));
                 examiner.run(wave, install);
                 Stage.run(List.of("bash", "-ec", "give_pods 1000"));
@@ -115,7 +115,7 @@ public final class Examiner {
 
     private void inParallel(List<Trouble> troubles, Task task) throws InterruptedException, ExecutionException {
         ExecutorService threads =
-                Executors.newFixedThreadPool(troubles.get(0).isHealthyWorkload() ? troubles.size() : TROUBLES_AT_ONCE);
+                Executors.newFixedThreadPool(troubles.get(0).isInHealthyWave() ? troubles.size() : TROUBLES_AT_ONCE);
         try {
             List<Future<?>> tasks = new ArrayList<>();
             for (Trouble trouble : troubles) {
@@ -150,7 +150,7 @@ public final class Examiner {
         if (!trouble.wave().equals(Trouble.BEFORE_AGENT)) {
             cause(trouble);
         }
-        if (trouble.isHealthyWorkload()) {
+        if (trouble.isInHealthyWave()) {
             Thread.sleep(Math.max(0, HEALTHY_LIFE.minus(stage.age(trouble)).toMillis()));
         }
         long due = System.nanoTime() + trouble.within().toNanos();

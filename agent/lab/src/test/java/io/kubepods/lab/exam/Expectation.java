@@ -17,9 +17,11 @@ import tools.jackson.databind.json.JsonMapper;
  * The right verdict for a trouble. All strings except the container's name are regular expressions.
  *
  * @param problem "" if there must be none
+ * @param isNote true if it must be only a note
  */
 public record Expectation(
         String problem,
+        boolean isNote,
         String container,
         List<String> facts,
         List<String> also,
@@ -30,7 +32,7 @@ public record Expectation(
     /**
      * What the plugin has answered.
      *
-     * @param problems of the workload and its pods; null if it has failed
+     * @param problems and notes of the workload and its pods; null if it has failed
      */
     public record Answer(@Nullable List<Problem> problems, Supplier<String> text) {
         /** @param json the output of explain, or its error */
@@ -41,7 +43,9 @@ public record Expectation(
             JsonNode all = JsonMapper.shared().readTree(json);
             return new Answer(
                     Stream.concat(Stream.of(all), all.path("pods").valueStream())
-                            .flatMap(each -> each.path("problems").valueStream())
+                            .flatMap(each -> Stream.concat(
+                                    each.path("problems").valueStream(),
+                                    each.path("notes").valueStream()))
                             .map(each -> ReportJson.read(each.toString(), Problem.class))
                             .toList(),
                     () -> text);
@@ -50,7 +54,8 @@ public record Expectation(
 
     static Expectation of(JsonNode card) {
         return new Expectation(
-                card.path("problem").asString(""),
+                card.path("problem").asString(card.path("note").asString("")),
+                card.has("note"),
                 card.path("container").asString(""),
                 patterns(card, "facts"),
                 patterns(card, "also"),
@@ -75,11 +80,11 @@ public record Expectation(
     }
 
     public Grade grade(Answer answer) {
-        List<Problem> problems = answer.problems;
-        if (problems == null) {
+        if (answer.problems == null) {
             return new Grade(
                     Grade.Mark.SILENT, List.of("fails: " + answer.text.get().strip()));
         }
+        List<Problem> problems = relevant(answer.problems);
         String text = isAboutText() ? answer.text.get() : "";
         List<String> wrong = new ArrayList<>();
         List<String> early = new ArrayList<>();
@@ -106,8 +111,12 @@ public record Expectation(
     public boolean isMissedBy(Answer answer) {
         return answer.problems == null
                 || (problem.isEmpty()
-                        ? !answer.problems.isEmpty()
+                        ? !relevant(answer.problems).isEmpty()
                         : answer.problems.stream().noneMatch(this::isExpected));
+    }
+
+    private List<Problem> relevant(List<Problem> all) {
+        return all.stream().filter(each -> !each.isNote() || isExpected(each)).toList();
     }
 
     private List<String> missing(List<Problem> found, String text) {
@@ -142,7 +151,9 @@ public record Expectation(
     }
 
     private boolean isExpected(Problem found) {
-        return found.id().matches(problem) && (container.isEmpty() || container.equals(found.container()));
+        return found.id().matches(problem)
+                && found.isNote() == isNote
+                && (container.isEmpty() || container.equals(found.container()));
     }
 
     /** Leaves out ids and times, in which a fact such as 500 could occur by chance. */

@@ -47,7 +47,18 @@ class ExpectationTest {
             WRONG  | status code. Its log. | {'id': 'probe_failed', 'container': 'main', 'evidence': ['500']}
             """)
     void gradesAnAnswer(Grade.Mark expected, String text, String problems) {
-        assertEquals(expected, mark(TROUBLE, "{'pods': [{'problems': [" + problems + "]}]}", text));
+        assertEquals(
+                expected,
+                mark(TROUBLE, "{'pods': [{'problems': [" + problems.replace("{", "{'severity': 50, ") + "]}]}", text));
+    }
+
+    @Test
+    void aNoteCountsOnlyIfItIsExpectedAsOne() {
+        String note = "{'notes': [{'id': 'probe_failed', 'container': 'main', 'fix': '500'}]}";
+        assertEquals(Grade.Mark.SILENT, mark(TROUBLE, note, "status code"));
+        Trouble over = Trouble.parse("calm", "liveness", FILE.replace("problem:", "note:"));
+        assertEquals(Grade.Mark.RIGHT, mark(over, note, "status code"));
+        assertEquals(Grade.Mark.WRONG, mark(over, note.replace("'id'", "'severity': 50, 'id'"), "status code"));
     }
 
     @Test
@@ -55,7 +66,7 @@ class ExpectationTest {
         Trouble twin = Objects.requireNonNull(TROUBLE.twin());
         assertTrue(twin.objects().toString().contains("serve 200"));
         assertEquals(Grade.Mark.RIGHT, mark(twin, "{'pods': [{'problems': [], 'notes': [{'id': 'hint'}]}]}", ""));
-        assertEquals(Grade.Mark.WRONG, mark(twin, "{'problems': [{'id': 'throttled'}]}", ""));
+        assertEquals(Grade.Mark.WRONG, mark(twin, "{'problems': [{'id': 'throttled', 'severity': 50}]}", ""));
         assertEquals(Grade.Mark.SILENT, mark(twin, "", "error"));
     }
 

@@ -35,6 +35,9 @@ public record Trouble(
         @Nullable Trouble twin) {
     static final String BEFORE_AGENT = "before-agent";
 
+    /** The start of the names of the waves with healthy workloads. */
+    public static final String HEALTHY = "slow-healthy";
+
     private static final int DEFAULT_WITHIN_SECONDS = 20;
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final Set<String> FIELDS = Set.of(
@@ -42,6 +45,7 @@ public record Trouble(
             "until",
             "ask",
             "problem",
+            "note",
             "container",
             "facts",
             "also",
@@ -160,9 +164,9 @@ public record Trouble(
         return (wave + "/" + name).matches(regex);
     }
 
-    /** True for a real program that runs for half an hour, and must get no problem. */
-    public boolean isHealthyWorkload() {
-        return wave.startsWith("slow-healthy");
+    /** Such a wave runs real programs for half an hour. */
+    public boolean isInHealthyWave() {
+        return wave.startsWith(HEALTHY);
     }
 
     public Stream<Trouble> withTwin() {

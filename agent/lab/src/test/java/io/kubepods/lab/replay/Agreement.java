@@ -75,7 +75,7 @@ final class Agreement {
                 .filter(pod -> !pod.node().isEmpty() || explanation.pods().size() == 1)
                 .toList();
         for (Replica pod : pods) {
-            verdicts(pod).forEach(each -> explained.put(List.of(pod.pod(), each.id()), now));
+            possibleInAgent(pod).forEach(each -> explained.put(List.of(pod.pod(), each.id()), now));
             compareMetric(pod, series, now, found);
             compareEvents(pod, found);
         }
@@ -117,6 +117,11 @@ final class Agreement {
         return Stream.concat(pod.problems().stream(), pod.notes().stream());
     }
 
+    /** Only the plugin knows that the trouble of an ended pod is over, because its Job has succeeded or its template has changed. */
+    private static Stream<Problem> possibleInAgent(Replica pod) {
+        return pod.status().equals("Running") ? pod.problems().stream() : verdicts(pod);
+    }
+
     private static String ids(Replica pod) {
         return pod.problems().stream().map(Problem::id).toList().toString();
     }
@@ -130,7 +135,7 @@ final class Agreement {
                 rows.stream().flatMap(row -> row.problems().stream()).toList();
         for (Problem problem : problems) {
             if (!Expectation.isProvisional(problem)
-                    && pod.problems().stream().noneMatch(each -> each.id().equals(problem.id()))) {
+                    && possibleInAgent(pod).noneMatch(each -> each.id().equals(problem.id()))) {
                 found.add("top has " + problem.id() + ", but explain has " + ids(pod));
             }
         }

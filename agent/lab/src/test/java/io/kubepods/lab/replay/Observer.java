@@ -1,5 +1,6 @@
 package io.kubepods.lab.replay;
 
+import io.kubepods.agent.kubernetes.pods.PodEvents.PodEvent;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.lab.exam.Expectation;
 import io.kubepods.lab.exam.Grade;
@@ -57,6 +58,10 @@ final class Observer {
 
     void isRemoved() {
         isRemoved = true;
+        if (trouble.expected().problem().isEmpty()
+                && trouble.expected().meanwhile().isEmpty()) {
+            events().forEach(event -> add("has got an Event: " + event.message()));
+        }
     }
 
     void ask() throws IOException, InterruptedException {
@@ -72,8 +77,9 @@ final class Observer {
             return;
         }
         List<Problem> problems = Stream.concat(
-                        explanation.problems().stream(),
-                        explanation.pods().stream().flatMap(pod -> pod.problems().stream()))
+                        Stream.of(explanation.problems(), explanation.notes()),
+                        explanation.pods().stream().flatMap(pod -> Stream.of(pod.problems(), pod.notes())))
+                .flatMap(List::stream)
                 .toList();
         grade(new Expectation.Answer(problems, () -> PluginTexts.of(explanation, now)));
         if (variant.agent.isRunning()) {
@@ -103,10 +109,15 @@ final class Observer {
         faults.putIfAbsent(fault, clock.instant());
     }
 
-    /** Call after the replay. A seeded variant may know less than the plain one, so it has no deadline. */
-    List<String> faults(Observer plain) {
+    /**
+     * Call after the replay. A seeded variant may know less than the plain one, so it has no deadline.
+     *
+     * @param lateness how much later than usual a question may have come
+     */
+    List<String> faults(Observer plain, Duration lateness) {
         List<String> all = new ArrayList<>();
         faults.forEach((fault, time) -> all.add(after(time) + ", " + fault));
+
         if (answers == 0) {
             all.add("never gets an answer with the agent");
         } else if (!variant.isPlain()) {
@@ -117,12 +128,16 @@ final class Observer {
             all.add("in the end, " + String.join("; ", lastGrade.reasons()));
         } else {
             Instant start = Collections.max(List.of(happenedAt, variant.installedAt()));
-            if (rightAt.isAfter(start.plus(trouble.within()))) {
+            if (rightAt.isAfter(start.plus(trouble.within()).plus(lateness))) {
                 all.add("is right only after "
                         + Duration.between(start, rightAt).toSeconds() + " s");
             }
         }
         return all.stream().map(each -> this + ": " + each).toList();
+    }
+
+    private Stream<PodEvent> events() {
+        return variant.agent.events.stream().filter(event -> event.namespace().equals(trouble.name()));
     }
 
     private String after(Instant time) {
@@ -136,9 +151,7 @@ final class Observer {
 
     /** Returns the last right answer, what the other sources said last, and the agent's first Event. */
     String text() {
-        String events = variant.agent.events.stream()
-                .filter(event -> event.namespace().equals(trouble.name()))
-                .map(event -> "Event " + event.reason() + ": " + event.message() + "\n")
+        String events = events().map(event -> "Event " + event.reason() + ": " + event.message() + "\n")
                 .findFirst()
                 .orElse("");
         return "=== " + trouble.name() + "\n" + lastText.get().strip() + "\n" + agreement.summary() + events + "\n";

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.kubepods.PlainNode;
 import io.kubepods.lab.Lab;
 import io.kubepods.lab.exam.Recorder;
+import io.kubepods.lab.exam.Trouble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,10 @@ public record Recording(Path file) {
 
     String name() {
         return file.getFileName().toString().replace(SUFFIX, "");
+    }
+
+    boolean isHealthyWave() {
+        return name().startsWith(Trouble.HEALTHY);
     }
 
     /** Returns the output of recorder.c, with one character for each byte. */

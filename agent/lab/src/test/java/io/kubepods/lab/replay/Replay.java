@@ -5,6 +5,7 @@ import io.kubepods.lab.exam.Recorder;
 import io.kubepods.lab.exam.Trouble;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -17,9 +18,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
-/** Plays one recording to several variants at once, and asks each about the staged troubles every five seconds. */
+/** Plays one recording to several variants at once, and asks each about the staged troubles . */
 final class Replay implements AutoCloseable {
-    private static final int ASK_INTERVAL = 5_000;
+    /** In milliseconds. */
+    static final int ASK_INTERVAL = 5_000;
+
+    private final int askInterval;
 
     /** @param texts the last answers of the plain variant */
     record Result(List<String> faults, String texts) {}
@@ -33,19 +37,25 @@ final class Replay implements AutoCloseable {
     /** By the name of a trouble, one for each variant. The plain one is the first. */
     private final Map<String, List<Observer>> observers = new TreeMap<>();
 
-    private Replay(Recording recording, Map<String, Trouble> troubles, List<Long> seeds, Path directory)
+    private Replay(
+            Recording recording, Map<String, Trouble> troubles, List<Long> seeds, int askInterval, Path directory)
             throws IOException {
+        this.askInterval = askInterval;
         this.recording = recording;
         this.troubles = troubles;
         node = new SimulatedNode(directory);
         files = new RecordedFiles(node);
-        variants.add(new Variant(node, files, null));
-        seeds.forEach(seed -> variants.add(new Variant(node, files, seed)));
+        variants.add(new Variant(node, files, null, false));
+        seeds.forEach(seed -> variants.add(new Variant(node, files, seed, recording.isHealthyWave())));
     }
 
-    /** @param troubles by name */
-    static Result of(Recording recording, Map<String, Trouble> troubles, List<Long> seeds, Path directory) {
-        try (Replay replay = new Replay(recording, troubles, seeds, directory)) {
+    /**
+     * @param troubles by name
+     * @param askInterval in milliseconds
+     */
+    static Result of(
+            Recording recording, Map<String, Trouble> troubles, List<Long> seeds, int askInterval, Path directory) {
+        try (Replay replay = new Replay(recording, troubles, seeds, askInterval, directory)) {
             replay.run();
             return new Result(replay.faults, replay.texts());
         } catch (IOException | InterruptedException e) {
@@ -66,13 +76,14 @@ final class Replay implements AutoCloseable {
                 variant.run(step, now);
             }
             if (step == KernelPlayer.Step.ROUND && now >= askAt) {
-                askAt = now + ASK_INTERVAL - 500;
+                askAt = now + askInterval - 500;
                 ask();
             }
         }
         lines.forEach(this::play);
         for (List<Observer> ofTrouble : observers.values()) {
-            ofTrouble.forEach(each -> faults.addAll(each.faults(ofTrouble.get(0))));
+            ofTrouble.forEach(each ->
+                    faults.addAll(each.faults(ofTrouble.get(0), Duration.ofMillis(askInterval - ASK_INTERVAL))));
         }
     }
 

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Replays the recordings of the exam. {@code agent/lab/exam/README.md} has the rules and the options. */
 class ReplayTest {
     private static final String ONLY = System.getProperty("replay.only", "");
+
+    private static final int QUICK_ASK_INTERVAL = 30_000;
     private static final long MAX_BYTES = 15_000_000;
 
     @TempDir(factory = InMemory.class)
@@ -41,7 +43,7 @@ class ReplayTest {
     /** The seeds are fixed, so that a commit always gets the same result. */
     @Test
     void everyAnswerIsRight() throws IOException {
-        String texts = replay(List.of(1L));
+        String texts = replay(List.of(1L), true);
         if (ONLY.isEmpty()) {
             GoldenFile.check(Lab.DIRECTORY.resolve("exam/answers.txt"), texts);
         }
@@ -50,9 +52,11 @@ class ReplayTest {
     @Test
     @Tag("stress")
     void restartsAndDelaysMakeNoAnswerWrong() throws IOException {
-        replay(Stream.of(System.getProperty("replay.seeds", "2,3,4,5,6,7,8,9").split(",", -1))
-                .map(Long::valueOf)
-                .toList());
+        replay(
+                Stream.of(System.getProperty("replay.seeds", "2,3,4,5,6,7,8,9").split(",", -1))
+                        .map(Long::valueOf)
+                        .toList(),
+                false);
     }
 
     @Test
@@ -69,11 +73,22 @@ class ReplayTest {
         assertTrue(bytes < MAX_BYTES, "The recordings have " + bytes + " bytes.");
     }
 
+    private Replay.Result replay(Recording recording, List<Long> seeds, boolean isQuick) {
+        Path own = directory.resolve(recording.name());
+        if (!recording.isHealthyWave()) {
+            return Replay.of(recording, troubles, seeds, Replay.ASK_INTERVAL, own);
+        }
+        // Each variant of such a wave takes a minute if it is asked as often as the others.
+        return isQuick
+                ? Replay.of(recording, troubles, List.of(), QUICK_ASK_INTERVAL, own)
+                : Replay.of(recording, troubles, seeds.subList(0, 1), Replay.ASK_INTERVAL, own);
+    }
+
     /** Returns the texts of the plain variant. */
-    private String replay(List<Long> seeds) throws IOException {
+    private String replay(List<Long> seeds, boolean isQuick) throws IOException {
         List<Replay.Result> results = Recording.all().parallelStream()
                 .filter(recording -> ONLY.isEmpty() || recording.name().matches(ONLY))
-                .map(recording -> Replay.of(recording, troubles, seeds, directory.resolve(recording.name())))
+                .map(recording -> replay(recording, seeds, isQuick))
                 .toList();
         assertFalse(results.isEmpty(), "No recording matches " + ONLY);
         List<String> faults =

@@ -48,6 +48,7 @@ final class Variant implements AutoCloseable {
     private static final int LONGEST_DELAY = 10_000;
     private static final int LONGEST_DOWNTIME = 10_000;
     private static final int LONGEST_UPTIME = 120_000;
+    private static final int LATEST_INSTALLATION = 600_000;
     private static final int SUMMARY_INTERVAL = 60_000;
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -65,6 +66,7 @@ final class Variant implements AutoCloseable {
     private final Delay lateEvents;
     private final Delay watch;
     private final int longestUptime;
+    private final boolean isInstalledLate;
     private final boolean readsKubeletConfig;
     /** Equal requests at one moment share a response. */
     private final Map<String, Reply> replies = new HashMap<>();
@@ -83,8 +85,12 @@ final class Variant implements AutoCloseable {
 
     record Downtime(Instant from, Instant to, boolean isCrash) {}
 
-    /** @param seed null for the plain variant */
-    Variant(SimulatedNode node, RecordedFiles files, @Nullable Long seed) {
+    /**
+     * @param seed null for the plain variant
+     * @param isInstalledLate true for an agent that is new on a node whose pods have been running for a while
+     */
+    Variant(SimulatedNode node, RecordedFiles files, @Nullable Long seed, boolean isInstalledLate) {
+        this.isInstalledLate = isInstalledLate;
         this.seed = seed;
         this.node = node;
         random = new Random(
@@ -92,7 +98,7 @@ final class Variant implements AutoCloseable {
         latePods = delay();
         lateEvents = delay();
         watch = delay();
-        longestUptime = LONGEST_UPTIME >> random.nextInt(3);
+        longestUptime = isInstalledLate ? LATEST_INSTALLATION : LONGEST_UPTIME >> random.nextInt(3);
         readsKubeletConfig = seed != null && random.nextBoolean();
         pods = new ApiPods(node.clock::nanos);
         agent = new SimulatedAgent(
@@ -139,6 +145,11 @@ final class Variant implements AutoCloseable {
             case AGENT_STARTED -> {
                 startAt = line.time();
                 installedAt = node.clock.instant();
+                if (isInstalledLate) {
+                    int delay = random.nextInt(LATEST_INSTALLATION);
+                    startAt += delay;
+                    downtimes.add(new Downtime(installedAt, installedAt.plusMillis(delay), true));
+                }
             }
             default -> {}
         }

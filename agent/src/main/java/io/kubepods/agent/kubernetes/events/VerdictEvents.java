@@ -23,7 +23,6 @@ import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.ends.termination.Terminations;
-import io.kubepods.measure.growth.Forecast;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.storage.DiskSpace;
@@ -97,7 +96,7 @@ public final class VerdictEvents {
         Problem plain = EndProblems.problem(end);
         Problem problem = LastDiskUse.addTo(plain, List.of(end), diskSpace.get());
         String reason = isNewKill ? "OOMKill" : reason(end, problem, !problem.equals(plain));
-        if (reason == null) {
+        if (reason == null || problem.isNote()) {
             return;
         }
         String container = requireNonNullElse(problem.container(), "");
@@ -147,7 +146,7 @@ public final class VerdictEvents {
         Instant now = sampler.terminations(Terminations::now);
         List<ContainerState> leaking = model.shownContainers().stream()
                 .filter(each -> each.container() != null)
-                .filter(each -> Stream.ofNullable(each.forecast()).anyMatch(Forecast::isWarning))
+                .filter(each -> MemoryGrows.isNews(each.forecast(), each.pod().pod()))
                 .sorted(Comparator.comparingLong(
                         each -> requireNonNull(each.forecast()).secondsLeft()))
                 .toList();

@@ -8,6 +8,7 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import io.kubepods.agent.kubernetes.kube.JsonFilter;
 import io.kubepods.agent.kubernetes.kube.JsonFilter.Fields;
 import io.kubepods.model.kubelet.CrioAnnotations;
+import io.kubepods.model.kubelet.Pod;
 import java.util.Set;
 
 /** The fields of a pod that are parsed, with their {@link PodLimits}. A field that is not listed here is missing for the readers. */
@@ -124,6 +125,7 @@ final class PodFields {
         Fields ofWorkload = object().with(NAME, WorkloadReader.keys());
         Fields annotations = ofWorkload
                 .with(NAME, PodReader.CONFIG_MIRROR, PodReader.CONFIG_SOURCE, VirtualPod.NAMESPACE)
+                .with(MESSAGE, Pod.ACCEPT)
                 .with(value(PodLimits.ALL_ANNOTATIONS), VirtualPod.OWNERS, VirtualPod.LABELS)
                 .withOthers(
                         value(PodLimits.ALL_ANNOTATIONS),

@@ -63,6 +63,9 @@ final class PodLimits {
 
     static final int ALL_ANNOTATIONS = 4 << 10;
 
+    /** Ids of problems that the owner accepts. */
+    static final int ACCEPTED = 16;
+
     /** Containers that are known to be not ready. */
     static final int UNREADY = 8;
 

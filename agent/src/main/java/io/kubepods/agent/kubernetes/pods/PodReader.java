@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
@@ -86,7 +87,20 @@ public final class PodReader {
                         WorkloadReader.read(metadata, isStatic, text(pod.path("spec"), "nodeName")),
                         labels(metadata.path("labels"), labels)),
                 LifecycleReader.read(pod),
-                spec.isTooLarge() ? StorageSpec.NONE : StorageSpecReader.read(pod.path("spec"))));
+                spec.isTooLarge() ? StorageSpec.NONE : StorageSpecReader.read(pod.path("spec")),
+                accepted(metadata)));
+    }
+
+    /** @param metadata of a pod, or of a workload's template */
+    public static List<String> accepted(JsonNode metadata) {
+        String ids = text(metadata.path("annotations"), Pod.ACCEPT);
+        return ids.isEmpty()
+                ? List.of()
+                : Stream.of(ids.split("[,\\s]+", -1))
+                        .filter(id -> !id.isEmpty())
+                        .distinct()
+                        .limit(PodLimits.ACCEPTED)
+                        .toList();
     }
 
     private static Map<String, String> labels(JsonNode all, Set<String> keys) {

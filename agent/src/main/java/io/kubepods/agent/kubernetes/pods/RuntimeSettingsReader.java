@@ -7,6 +7,7 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import static io.kubepods.model.runtime.OptionParser.HIDDEN;
 
 import io.kubepods.agent.kubernetes.kube.JsonFilter;
+import io.kubepods.model.runtime.CacheOptions;
 import io.kubepods.model.runtime.Option;
 import io.kubepods.model.runtime.OptionParser;
 import io.kubepods.model.runtime.RuntimeSettings;
@@ -63,6 +64,11 @@ final class RuntimeSettingsReader {
             "COMPlus_GCHeapHardLimitPercent", Option.DOTNET_HEAP_PERCENTAGE,
             "DOTNET_PROCESSOR_COUNT", Option.DOTNET_PROCESSORS);
 
+    /** The images of Redis Stack, Valkey and Bitnami pass these on. */
+    private static final List<String> REDIS_FLAGS = List.of("REDIS_ARGS", "REDIS_EXTRA_FLAGS", "VALKEY_EXTRA_FLAGS");
+
+    private static final String MEMCACHED_DEFAULT_MIB = "64";
+
     /** Kubernetes expands $(NAME), and a shell the other two forms. */
     private static final Pattern REFERENCE = Pattern.compile("\\$(\\(\\w+\\)|\\{\\w+}|\\w+)");
 
@@ -108,7 +114,7 @@ final class RuntimeSettingsReader {
                 return true;
             }
         }
-        return SINGLE.containsKey(name);
+        return SINGLE.containsKey(name) || REDIS_FLAGS.contains(name);
     }
 
     private static JsonNode join(JsonParser parser) {
@@ -159,7 +165,9 @@ final class RuntimeSettingsReader {
             }
         }
         READ.forEach(name -> environment.putAll(options(name)));
-        Map<Option, Double> launch = ofCommand();
+        List<String> command = words(expand(text(container, "command") + text(container, "args")));
+        environment.putAll(ofCache(command));
+        Map<Option, Double> launch = ofCommand(command);
         return new RuntimeSettings(
                 Map.copyOf(environment),
                 launch != null ? launch : OptionParser.ofOptions(words(passedOn.toString())),
@@ -174,9 +182,19 @@ final class RuntimeSettingsReader {
         return Map.copyOf(found);
     }
 
+    private Map<Option, Double> ofCache(List<String> command) {
+        boolean isMemcached = text(container, "image").contains("memcached")
+                || command.stream().anyMatch(word -> word.endsWith("memcached"));
+        // Only a command shows that no script sets another size.
+        String byDefault = !command.isEmpty() && command.get(0).endsWith("memcached") ? MEMCACHED_DEFAULT_MIB : HIDDEN;
+        List<String> all = new ArrayList<>(List.of("-m", values.getOrDefault("MEMCACHED_CACHE_SIZE", byDefault)));
+        all.addAll(command);
+        REDIS_FLAGS.forEach(name -> all.addAll(words(values.getOrDefault(name, ""))));
+        return CacheOptions.of(all, isMemcached);
+    }
+
     /** Returns null if the spec does not show the runtime's arguments. */
-    private @Nullable Map<Option, Double> ofCommand() {
-        List<String> words = words(expand(text(container, "command") + text(container, "args")));
+    private @Nullable Map<Option, Double> ofCommand(List<String> words) {
         for (int i = words.size() - 1; i >= 0; i--) {
             if (OptionParser.isRuntime(words.get(i)) && i + 1 < words.size()) {
                 return OptionParser.ofArguments(words.subList(i + 1, words.size()));

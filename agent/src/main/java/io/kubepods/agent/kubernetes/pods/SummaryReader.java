@@ -94,7 +94,8 @@ final class SummaryReader {
             JsonNode fs = signal.isOfImages() ? images : root;
             long capacity = number(fs, signal.isInodes() ? "inodes" : "capacityBytes");
             long available = number(fs, signal.isInodes() ? "inodesFree" : "availableBytes");
-            Use taken = capacity <= 0 || available < 0 ? null : use(signal.key, fs, capacity - available, 0);
+            long few = signal.isInodes() ? DiskTrends.FEW_INODES : DiskTrends.FEW_BYTES;
+            Use taken = capacity <= 0 || available < 0 ? null : use(signal.key, fs, capacity - available, few);
             if (taken != null) {
                 disks.add(new NodeDisk(
                         signal,

@@ -84,12 +84,12 @@ class DiskSpaceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            grows     | 60 uses 31Mi of its ephemeral-storage limit of 200Mi, and will be evicted in about 1… min at this rate. …Mi a minute…
+            grows     | ""
             container | 58 uses 19Mi of container main's ephemeral-storage limit of 20Mi. It has 19Mi in the files of container main. …
             shared    | 58 uses 19.1Mi of its ephemeral-storage limit of 20Mi. It has 19Mi in volume data. … without one count against it too. …
             empty-dir | 58 uses 19Mi of volume data's sizeLimit of 20Mi. …raise the sizeLimit of volume data.
-            memory    | 80 memory volume data is full. It holds 16Mi of 16Mi. …
-            claim     | 80 claim orders is full. It holds 64Mi of 64Mi. …
+            memory    | 65 memory volume data is full. It holds 16Mi of 16Mi. …
+            claim     | 65 claim orders is full. It holds 64Mi of 64Mi. …
             steady    | ""
             logs      | ""
             """)
@@ -107,7 +107,7 @@ class DiskSpaceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100Mi, ''", "19Mi, '80 uses 12Mi of … in about 2 min…12Mi in the logs of container main…'"})
+    @CsvSource({"100Mi, ''", "19Mi, '0 uses 12Mi of … in about 2 min…12Mi in the logs of container main…'"})
     void logsGrowOnlyIfRotationComesTooLate(String limit, String expected) throws IOException {
         change(
                 "logs",
@@ -184,16 +184,37 @@ class DiskSpaceTest {
                         .put("priority", -1)
                         .withObject("/containers/0")
                         .remove("resources"));
-        minutes(5, (summary, minute) -> {
+        minutes(32, (summary, minute) -> {
+            available(summary, 1_400 - 25 * minute);
+            stats(summary, "claim").withObject("/containers/0/rootfs").put("usedBytes", 25L * (minute + 1) * MIB);
+        });
+        assertVerdict(
+                "…65 fills the node's disk: it uses 800Mi and adds 25Mi a minute. … … below 79Mi (nodefs.available). … in about 22 min."
+                        + " The pods that use most: shop/claim uses 800Mi and adds 25Mi a minute; shop/grows uses 31Mi; …",
+                "claim");
+        assertVerdict("", "steady");
+        assertVerdict("40 the node's disk is running out of space. …shop/claim…", "logs");
+    }
+
+    @Test
+    void youngGrowthIsOnlyANoteForThePodThatGrows() throws IOException {
+        minutes(6, (summary, minute) -> {
             available(summary, 1_400 - 100 * minute);
             stats(summary, "claim").withObject("/containers/0/rootfs").put("usedBytes", 100L * (minute + 1) * MIB);
         });
-        assertVerdict(
-                "…80 fills the node's disk: it uses 500Mi and adds 100Mi a minute. … below 79Mi (nodefs.available). … in about 9 min."
-                        + " The pods that use most: shop/claim uses 500Mi and adds 100Mi a minute; shop/grows uses 31Mi; …",
-                "claim");
-        assertVerdict("0 the node's disk is running out of space. …shop/claim…", "steady");
-        assertVerdict("40 the node's disk is running out of space. …shop/claim…", "logs");
+        assertVerdict("…0 fills the node's disk: it uses 600Mi…too early to tell…", "claim");
+        assertVerdict("", "logs");
+    }
+
+    @Test
+    void aSizeLimitComesBeforeTheNodesDisk() throws IOException {
+        change("empty-dir", pod -> pod.withObject("/spec/volumes/0/emptyDir").put("sizeLimit", "1300Mi"));
+        minutes(8, (summary, minute) -> {
+            available(summary, 1_400 - 100 * minute);
+            data(summary, "empty-dir").put("usedBytes", 100L * (minute + 1) * MIB);
+        });
+        assertVerdict("0 uses 800Mi of volume data's sizeLimit of 1300Mi…", "empty-dir");
+        assertVerdict("", "logs");
     }
 
     /** The disk has 3,952 MiB. Without a configuration, the Node shows the threshold: the lab's, or the default of 10 %. */
@@ -201,9 +222,9 @@ class DiskSpaceTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             lab     | 300 | ""
             lab     | 150 | 40 the node's disk is running out of space. The disk has 150Mi of 3.86Gi available. …hostPath volumes.
-            lab     | 0   | 70 the node's disk is out of space. …
+            lab     | 0   | 65 the node's disk is out of space. …
             default | 800 | ""
-            default | 620 | 0 …By default, the kubelet … below 593Mi (imagefs.available). …
+            default | 620 | ""
             default | 450 | 40 …By default, the kubelet … below 395Mi (nodefs.available). …
             {evictionHard: {nodefs.available: 5%}}                                       | 450  | ""
             {evictionHard: {nodefs.available: 5%}, evictionSoft: {nodefs.available: 1Gi}} | 1100 | 40 …The kubelet … below 1Gi …
@@ -219,7 +240,7 @@ class DiskSpaceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"8, ''", "17, '40 the node''s disk is running out of space. …50Mi a minute…'"})
+    @CsvSource({"8, ''", "32, '40 the node''s disk is running out of space. …50Mi a minute…'"})
     void growthThatNoPodExplainsMustOutlastImagePulls(int minutes, String expected) throws IOException {
         minutes(minutes, (summary, minute) -> available(summary, 2_000 - 50 * minute));
         assertVerdict(expected, "steady");
@@ -256,7 +277,7 @@ class DiskSpaceTest {
                     .put("inodesUsed", 500);
         });
         assertVerdict("60 fills the node's disk: it uses 200000 inodes. … (nodefs.inodesFree). …", "steady");
-        assertVerdict("80 claim orders is full. It holds 500 inodes of 500 inodes. …", "claim");
+        assertVerdict("65 claim orders is full. It holds 500 inodes of 500 inodes. …", "claim");
     }
 
     @Test

@@ -25,6 +25,11 @@ public final class PodThrottled implements Check {
     }
 
     @Override
+    public Set<String> acceptedAs() {
+        return Set.of(Throttled.ID);
+    }
+
+    @Override
     public Result run(Facts facts) {
         Measurements.Cpu cpu = facts.measured().cpu();
         Measurements.Throttling pods = cpu.pods();
@@ -33,7 +38,7 @@ public final class PodThrottled implements Check {
         }
         return Result.of(Problem.titled("throttled in " + percent(pods.share()) + " of periods by the pod's CPU limit"
                         + Throttled.of(pods))
-                .severity(70 * Throttled.share(pods))
+                .severity(Throttled.severity(pods))
                 .evidence(Throttled.use(cpu))
                 .fix(fix(facts.spec()))
                 .lacks(Problem.CPU)

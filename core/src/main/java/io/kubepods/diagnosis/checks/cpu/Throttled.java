@@ -15,6 +15,8 @@ import java.util.Set;
 
 public final class Throttled implements Check {
 
+    static final String ID = "throttled";
+
     private static final double OFTEN = 0.05;
 
     /** From this share on, throttling is no matter of bursts. The alerts have the same value. */
@@ -28,7 +30,7 @@ public final class Throttled implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                        "throttled",
+                        ID,
                         Scope.RUNNING_CONTAINER,
                         "The container used up its own CPU limit in at least 5 % of the periods of the last minute, and waited for at least 0.6 s.",
                         "Raise `limits.cpu`, or let the program run fewer threads at once. `advise` has a value.",
@@ -48,12 +50,16 @@ public final class Throttled implements Check {
         }
         Problem.Builder problem = Problem.titled(
                         "throttled in " + percent(own.share()) + " of periods by its CPU limit" + of(own))
-                .severity(70 * share(own))
+                .severity(severity(own))
                 .evidence(use(cpu))
                 .fix("Raise its limits.cpu, or let it run fewer threads at once.")
                 .lacks(Problem.CPU)
                 .chart(Problem.THROTTLED);
         return Result.of(RuntimeEvidence.addToThrottling(problem, facts.measured(), own));
+    }
+
+    static double severity(Measurements.Throttling limit) {
+        return Math.min(Problem.WORST_WARNING, 70 * share(limit));
     }
 
     static boolean isSteady(Measurements.Cpu cpu, Measurements.Throttling limit) {

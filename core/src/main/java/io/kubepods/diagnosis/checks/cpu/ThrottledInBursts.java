@@ -32,6 +32,11 @@ public final class ThrottledInBursts implements Check {
     }
 
     @Override
+    public Set<String> acceptedAs() {
+        return Set.of(Throttled.ID);
+    }
+
+    @Override
     public Result run(Facts facts) {
         Measurements.Cpu cpu = facts.measured().cpu();
         Measurements.Throttling own = cpu.own();

@@ -9,6 +9,8 @@ import io.kubepods.diagnosis.GrowthWords;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.measure.growth.Forecast;
 import io.kubepods.measure.growth.Trend;
+import io.kubepods.measure.growth.Urgency;
+import io.kubepods.model.kubelet.Pod;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +25,19 @@ public final class MemoryGrows implements Check {
         return new Kind(
                 ID,
                 Scope.RUNNING_CONTAINER,
-                "The container's memory that cannot be reclaimed [grows steadily](README.md#memory-that-grows), and will reach the limit of"
-                        + " the container, the pod or the node. It is a note while the limit is far away.",
+                "The container's memory that cannot be reclaimed [grows steadily](README.md#memory-that-grows), and at this rate reaches the limit of"
+                        + " the container, the pod or the node. It is a note while the limit is far away, while the growth may be a warm-up, and if an"
+                        + " option of the program should stop it first.",
                 "Look for a leak, or for a cache without a bound. A higher limit only delays the kill.",
                 Set.of(MemoryNearLimit.class, PodMemoryNearLimit.class));
+    }
+
+    /** True if it deserves an Event and an alert. After a kill by the same leak, the owner already knows. */
+    public static boolean isNews(@Nullable Forecast forecast, @Nullable Pod pod) {
+        return forecast != null
+                && forecast.isWarning()
+                && !forecast.isAgain()
+                && (pod == null || !pod.accepted().contains(ID));
     }
 
     @Override
@@ -34,33 +45,47 @@ public final class MemoryGrows implements Check {
         Forecast forecast = facts.measured().memory().forecast();
         if (forecast == null) {
             Long watched = facts.measured().memory().historySeconds();
-            return watched != null && watched < Forecast.MIN_SECONDS
+            return watched != null && watched < Urgency.MIN_SECONDS
                     ? Result.unknown("growth of memory", "not watched long enough")
                     : Result.FINE;
         }
         Trend trend = forecast.trend();
         String title = "its memory " + (forecast.isAgain() ? "is growing again, by " : "grows by ")
-                + GrowthWords.rate(trend) + (forecast.isWarning() ? ", and will " : ", and would ")
-                + target(forecast.room()) + " in " + GrowthWords.about(forecast.secondsLeft());
+                + GrowthWords.rate(trend) + ", and " + outlook(forecast);
         Problem.Builder problem = Problem.titled(title)
                 .evidence("Its memory " + GrowthWords.course(trend) + ", not counting page cache.")
                 .evidence(shared(facts.measured().memory().shmemBytes(), trend))
                 .evidence(others(forecast));
-        if (!forecast.isWarning()) {
-            return Result.of(problem.fix("This may be a warm-up, so look again later."));
-        }
-        return Result.of(problem.severity(forecast.secondsLeft() < SOON_SECONDS ? 65 : 40)
-                .suspicion("It has a leak, or a cache that is too large for this limit.")
-                .fix(fix(forecast))
-                .lacks(Problem.MEMORY)
-                .chart(Problem.MEMORY));
+        return Result.of(
+                switch (forecast.urgency()) {
+                    case DISTANT ->
+                        problem.fix(forecast.bound() == null ? "This may be a warm-up, so look again later." : "");
+                    case UNCLEAR ->
+                        problem.suspicion(GrowthWords.UNCLEAR)
+                                .fix(
+                                        "Look again in a few minutes. If it still grows, take a heap profile before the kill.")
+                                .chart(Problem.MEMORY);
+                    case WARNING ->
+                        problem.severity(forecast.secondsLeft() < SOON_SECONDS ? Problem.WORST_WARNING : 40)
+                                .suspicion("It has a leak, or a cache that is too large for this limit.")
+                                .fix(fix(forecast))
+                                .lacks(Problem.MEMORY)
+                                .chart(Problem.MEMORY);
+                });
+    }
+
+    private static String outlook(Forecast forecast) {
+        return forecast.bound() != null
+                ? "should stop near its " + forecast.bound() + " of "
+                        + limit(forecast.room().limitBytes())
+                : "at this rate " + target(forecast.room()) + " in " + GrowthWords.about(forecast.secondsLeft());
     }
 
     private static String target(Forecast.Room room) {
         return switch (room.limit()) {
-            case CONTAINER -> "reach its limit of " + limit(room.limitBytes());
-            case POD -> "reach the pod's limit of " + limit(room.limitBytes());
-            case NODE -> "use up the node's memory";
+            case CONTAINER -> "reaches its limit of " + limit(room.limitBytes());
+            case POD -> "reaches the pod's limit of " + limit(room.limitBytes());
+            case NODE -> "uses up the node's memory";
         };
     }
 

@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis.checks.memory;
 
+import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 import static java.util.Objects.requireNonNullElse;
@@ -10,16 +11,25 @@ import io.kubepods.diagnosis.MemoryParts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.measure.LimitUse;
 import io.kubepods.measure.node.Measurements;
+import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.runtime.MemoryBound;
+import io.kubepods.model.runtime.RuntimeSettings;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 public final class MemoryNearLimit implements Check {
+    private static final double LOOKS_FULL = 0.8;
+
     @Override
     public Kind kind() {
         return new Kind(
                 "memory_near_limit",
                 Scope.RUNNING_CONTAINER,
-                "The container's memory is at 90 % of its limit, not counting the page cache and slab that the kernel can free. An OOM kill is close.",
+                "The container's memory is at 90 % of its limit, not counting the page cache and slab that the kernel can free. An OOM kill is close."
+                        + " It is a note if an option of the program, such as `-Xmx` or `GOMEMLIMIT`, should keep it below the limit. Another note"
+                        + " explains a high working set that is mostly cache.",
                 "Raise `limits.memory`, or let the program use less.");
     }
 
@@ -30,16 +40,48 @@ public final class MemoryNearLimit implements Check {
         if (limit != null && memory.workingSetBytes() == null) {
             return Result.unknown("memory", "its files cannot be read");
         }
-        if (limit == null || !isNear(facts.measured(), facts.spec())) {
+        if (limit == null) {
             return Result.FINE;
         }
+        long workingSet = Objects.requireNonNull(memory.workingSetBytes());
+        long held = workingSet
+                - requireNonNullElse(memory.activeFileBytes(), 0L)
+                - requireNonNullElse(memory.reclaimableSlabBytes(), 0L);
+        if (!isNear(facts.measured(), facts.spec())) {
+            return ofCache(workingSet, held, limit);
+        }
+        RuntimeSettings settings =
+                facts.spec().container(facts.measured().container()).runtime();
+        MemoryBound bound = MemoryBound.holding(facts.measured().runtime(), settings, held, limit);
         double share = share(memory.workingSetBytes(), null, null, limit);
-        return Result.of(Problem.titled("at " + percent(share) + " of its memory limit of " + limit(limit))
-                .severity(60 * Math.min(1, share))
+        Problem.Builder problem = Problem.titled("at " + percent(share) + " of its memory limit of " + limit(limit));
+        if (bound != null && !wasOomKilled(facts)) {
+            return Result.of(problem.evidence(
+                    "Its " + bound.option() + " of " + limit(bound.bytes()) + " should keep it below the limit."));
+        }
+        return Result.of(problem.severity(60 * Math.min(1, share))
                 .evidence(parts(memory))
                 .fix("Raise its limits.memory, or let it use less.")
                 .lacks(Problem.MEMORY)
                 .chart(Problem.MEMORY));
+    }
+
+    private static boolean wasOomKilled(Facts facts) {
+        return Stream.ofNullable(facts.pod())
+                .flatMap(pod -> pod.containers().values().stream())
+                .filter(each -> each.name().equals(facts.container()))
+                .flatMap(each -> Stream.ofNullable(each.exit()))
+                .anyMatch(ContainerExit::isOomKilled);
+    }
+
+    /** top and kubectl top show the working set, which looks alarming. */
+    private static Result ofCache(long workingSet, long held, long limit) {
+        if (workingSet < LOOKS_FULL * limit || held >= LOOKS_FULL * limit || workingSet - held < limit / 10) {
+            return Result.FINE;
+        }
+        return Result.of(Problem.titled("its working set is " + bytes(workingSet) + " of " + limit(limit)
+                        + ", but the program holds only " + bytes(Math.max(0, held)))
+                .evidence("The rest is cache, which the kernel can free."));
     }
 
     static boolean isNear(Measurements container, PodSpec spec) {

@@ -4,6 +4,7 @@ import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 import static java.util.Objects.requireNonNullElse;
 
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.measure.LimitUse;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.measure.node.Reclaim;
@@ -155,7 +156,7 @@ record MemoryShortage(Measurements measured, Reclaim reclaim, double waiting) {
     }
 
     double severity() {
-        return 35 + 35 * waiting();
+        return Math.min(Problem.WORST_WARNING, 35 + 35 * waiting());
     }
 
     /** Says what the shortage has cost beside the {@link #symptom}; "" if nothing is known. */

@@ -26,7 +26,7 @@ public final class Reclaiming implements Check {
 
     private static final double OFTEN_THROTTLED = 0.05;
     /** Above any throttling. */
-    private static final double BEFORE_THROTTLING = 71;
+    private static final double BEFORE_THROTTLING = Problem.WORST_WARNING + 1;
 
     @Override
     public Kind kind() {

@@ -49,7 +49,7 @@ public final class HeapFull implements Check {
         }
         String takes = "garbage collection takes " + percent(threads.collectorShare()) + " of its CPU time";
         Problem.Builder problem = Problem.titled("its heap is full: " + takes)
-                .severity(75 * threads.collectorShare())
+                .severity(Math.min(Problem.WORST_WARNING, 75 * threads.collectorShare()))
                 .evidence("The JVM's collector used " + cores(threads.collectorCores()) + ".")
                 .lacks(Problem.MEMORY);
         Heap heap = runtime.isProven() ? runtime.heap() : null;

@@ -1,6 +1,7 @@
 package io.kubepods.diagnosis.checks.storage;
 
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.measure.growth.Urgency;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.measure.storage.NodeDisk;
 import io.kubepods.measure.storage.PodDisk;
@@ -15,10 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A disk of the node that is near the kubelet's eviction threshold, or will be soon.
  *
- * @param left the time until the threshold; null without steady growth
+ * @param outlook for the threshold; null unless steady growth reaches it soon
  */
-record DiskShortage(
-        NodeDisk disk, Collection<PodDisk> pods, @Nullable Duration left) {
+record DiskShortage(NodeDisk disk, Collection<PodDisk> pods, Use.@Nullable Outlook outlook) {
     /** These three are shares of the disk's capacity. */
     private static final double NEAR = 0.03;
 
@@ -33,21 +33,42 @@ record DiskShortage(
     /** The nearest to its threshold first. */
     static Stream<DiskShortage> all(DiskSpace space) {
         return space.disks().stream()
-                .map(disk -> of(disk, space.pods().values()))
-                .filter(each -> each.left != null || each.room() < NEAR)
+                .map(disk -> of(disk, space))
+                .filter(each -> each.outlook != null || each.isNear())
                 .sorted(Comparator.comparingDouble(DiskShortage::room));
     }
 
-    private static DiskShortage of(NodeDisk disk, Collection<PodDisk> pods) {
-        Duration left = disk.taken().timeUntil(disk.capacity() - disk.threshold());
-        boolean lasts = left != null
-                && (disk.taken().seconds() >= LONGER_THAN_PULLS.toSeconds()
+    private static DiskShortage of(NodeDisk disk, DiskSpace space) {
+        Collection<PodDisk> pods = space.pods().values();
+        long full = disk.capacity() - disk.threshold();
+        Use taken = disk.taken();
+        List<PodDisk> bounded = pods.stream()
+                .filter(pod -> space.enforcesLimitsOf(pod) && disk.isLimitedBefore(pod, full - taken.amount()))
+                .toList();
+        double rate = taken.perSecond()
+                - bounded.stream()
+                        .mapToDouble(pod -> disk.useOf(pod).perSecond())
+                        .sum();
+        Use.Outlook outlook =
+                2 * rate < taken.perSecond() ? null : new Use(taken.amount(), rate, taken.seconds()).outlook(full);
+        boolean lasts = outlook != null
+                && outlook.urgency() != Urgency.DISTANT
+                && (taken.seconds() >= LONGER_THAN_PULLS.toSeconds()
                         || pods.stream().anyMatch(pod -> causesGrowth(disk, pod)));
-        return new DiskShortage(disk, pods, lasts ? left : null);
+        return new DiskShortage(disk, pods, lasts ? outlook : null);
     }
 
     private static boolean causesGrowth(NodeDisk disk, PodDisk pod) {
         return disk.useOf(pod).perSecond() >= disk.taken().perSecond() / 2;
+    }
+
+    private boolean isNear() {
+        return room() < NEAR;
+    }
+
+    /** True if there is only growth, and that may stop by itself. */
+    boolean isUnclear() {
+        return !isNear() && outlook != null && !outlook.isWarning();
     }
 
     private double room() {
@@ -64,8 +85,8 @@ record DiskShortage(
 
     boolean isCausedBy(PodDisk pod) {
         long request = disk.signal().isInodes() ? 0 : pod.spec().request();
-        return disk.useOf(pod).amount() - request >= MUCH * disk.capacity()
-                || (left != null && causesGrowth(disk, pod));
+        return (!isUnclear() && disk.useOf(pod).amount() - request >= MUCH * disk.capacity())
+                || (outlook != null && causesGrowth(disk, pod));
     }
 
     /** "the node's disk" */
@@ -94,12 +115,12 @@ record DiskShortage(
         return problem.evidence("The disk has " + amount(disk.available()) + " of " + amount(disk.capacity())
                         + " available. " + rule)
                 .evidence(
-                        left == null || isBelowThreshold()
+                        outlook == null || isBelowThreshold()
                                 ? ""
                                 : DiskWords.growth(disk.taken(), disk.signal().isInodes())
                                         + " At this rate, "
                                         + (disk.threshold() == 0 ? "the disk is full " : "it reaches the threshold ")
-                                        + DiskWords.in(left) + ".")
+                                        + DiskWords.in(outlook.left()) + ".")
                 .evidence(users());
     }
 

@@ -5,7 +5,9 @@ import static io.kubepods.diagnosis.HumanUnits.duration;
 
 import io.kubepods.diagnosis.Check.Result;
 import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.GrowthWords;
 import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.measure.storage.PodDisk;
 import io.kubepods.measure.storage.Use;
@@ -54,7 +56,16 @@ final class DiskWords {
 
     /** A measurement is up to two minutes old. */
     static String in(Duration left) {
-        return left.toMinutes() < 2 ? "within minutes" : "in about " + left.toMinutes() + " min";
+        return left.toMinutes() < 2 ? "within minutes" : "in " + GrowthWords.about(left.toSeconds());
+    }
+
+    /** Gives the severity of a warning to growth that is due, and otherwise makes it a note. */
+    static Problem.Builder weigh(Problem.Builder problem, Use.Outlook outlook) {
+        return switch (outlook.urgency()) {
+            case WARNING -> problem.severity(outlook.left().toMinutes() < 15 ? Problem.WORST_WARNING : 60);
+            case UNCLEAR -> problem.severity(0).suspicion(GrowthWords.UNCLEAR);
+            case DISTANT -> problem.severity(0);
+        };
     }
 
     static String parts(PodDisk pod, Predicate<PodDisk.Part> which) {

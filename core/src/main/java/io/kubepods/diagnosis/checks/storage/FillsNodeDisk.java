@@ -2,6 +2,7 @@ package io.kubepods.diagnosis.checks.storage;
 
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.GrowthWords;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.measure.storage.PodDisk;
@@ -40,7 +41,13 @@ public final class FillsNodeDisk implements Check {
                                 shortage.disk().signal().isInodes()
                                         ? "Each file and directory takes an inode."
                                         : DiskWords.parts(pod, part -> kinds.contains(part.kind()))))
-                .severity(shortage.left() != null || shortage.isBelowThreshold() ? 80 : 60)
+                .severity(
+                        shortage.isUnclear()
+                                ? 0
+                                : shortage.outlook() != null || shortage.isBelowThreshold()
+                                        ? Problem.WORST_WARNING
+                                        : 60)
+                .suspicion(shortage.isUnclear() ? GrowthWords.UNCLEAR : null)
                 .fix(
                         "Let it write less or delete old files, or move them to a PersistentVolumeClaim. Set requests.ephemeral-storage and"
                                 + " limits.ephemeral-storage to what it needs.");

@@ -15,9 +15,9 @@ public final class NodeDiskShort implements Check {
         return new Kind(
                 "node_disk_short",
                 Scope.POD,
-                "A disk of the node is within 3 % of the kubelet's eviction threshold for space or inodes, or its use grows steadily and will"
-                        + " soon reach it. It is only a note in its first minute, if the kubelet would first evict the pod that fills the disk, or if deleting"
-                        + " images probably helps. This check needs `--kubelet.stats`.",
+                "A disk of the node is within 3 % of the kubelet's eviction threshold for space or inodes, or its use grows steadily and"
+                        + " soon reaches it at this rate. A pod gets no verdict when the kubelet would first evict the pod that fills the disk, or when deleting images"
+                        + " probably helps. It is a note in its first minute. This check needs `--kubelet.stats`.",
                 "Free space on the node, or enlarge its disk.");
     }
 
@@ -35,23 +35,23 @@ public final class NodeDiskShort implements Check {
             return Result.FINE; // FillsNodeDisk reports it
         }
         // The kubelet measures disks and pods at different times. So one reading can show a full disk without the pod
-        // that has just
-        // filled it, or has just ended.
+        // that has just filled it, or has just ended.
         DiskSpace before = space.before();
         boolean lasts = before == null || DiskShortage.all(before).anyMatch(shortage -> isAtRisk(facts, shortage, pod));
         return DiskShortage.all(space)
-                .map(shortage -> problem(shortage, lasts && isAtRisk(facts, shortage, pod)))
+                .filter(shortage -> shortage.isFull() || isAtRisk(facts, shortage, pod))
+                .map(shortage -> problem(shortage, lasts))
                 .max(Comparator.comparingInt(Problem::severity))
                 .map(worst -> Result.of(worst.toBuilder()))
                 .orElse(Result.FINE);
     }
 
-    private static Problem problem(DiskShortage shortage, boolean isAtRisk) {
+    private static Problem problem(DiskShortage shortage, boolean lasts) {
         boolean hasCause = shortage.pods().stream().anyMatch(shortage::isCausedBy);
         String what = shortage.disk().signal().isInodes() ? "inodes" : "space";
         return shortage.describe(Problem.titled(
                         shortage.name() + (shortage.isFull() ? " is out of " : " is running out of ") + what))
-                .severity(shortage.isFull() ? 70 : isAtRisk ? 40 : 0)
+                .severity(shortage.isFull() ? Problem.WORST_WARNING : lasts ? 40 : 0)
                 .fix(
                         hasCause
                                 ? "Stop or limit the pod that fills the disk, or enlarge the disk."
@@ -65,7 +65,7 @@ public final class NodeDiskShort implements Check {
         // By default, the kubelet deletes images only when 15 % are left. So healthy nodes come close to this
         // threshold.
         boolean isRoutine = disk.signal() == NodeDisk.Signal.IMAGE_BYTES
-                && shortage.left() == null
+                && shortage.outlook() == null
                 && (disk.isAssumed() || !shortage.isBelowThreshold());
         // rankDiskPressureFunc of pkg/kubelet/eviction/helpers.go: pods above their request first, then by priority.
         boolean isWithinRequest = pod != null
@@ -75,6 +75,9 @@ public final class NodeDiskShort implements Check {
                 .filter(other -> shortage.isCausedBy(other) && !other.priority().isCritical())
                 .anyMatch(cause -> isWithinRequest
                         || cause.priority().value() <= facts.spec().priority().value());
-        return !isRoutine && !isCauseFirst && !facts.spec().priority().isCritical();
+        return !isRoutine
+                && !shortage.isUnclear()
+                && !isCauseFirst
+                && !facts.spec().priority().isCritical();
     }
 }

@@ -10,7 +10,6 @@ import io.kubepods.measure.storage.PodDisk;
 import io.kubepods.measure.storage.PodDisk.Part;
 import io.kubepods.measure.storage.Use;
 import io.kubepods.model.kubelet.StorageSpec;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +26,7 @@ public final class StorageNearLimit implements Check {
         return new Kind(
                 "storage_near_limit",
                 Scope.POD,
-                "The pod uses 90 % of a limit at which the kubelet evicts it, or its use grows steadily and will soon reach one. These are"
+                "The pod uses 90 % of a limit at which the kubelet evicts it, or its use [grows steadily](README.md#memory-that-grows) and soon reaches one at this rate. These are"
                         + " `limits.ephemeral-storage` of a container, their sum for the pod, and the `sizeLimit` of an emptyDir. This check"
                         + " needs `--kubelet.stats`.",
                 "Let it write less or delete old files, or raise the limit.");
@@ -39,7 +38,12 @@ public final class StorageNearLimit implements Check {
      */
     private record Limit(String name, long bytes, Use use, Predicate<Part> counts, String rule, String setting) {
         boolean isNear() {
-            return LimitUse.isNear(share()) || use.timeUntil(bytes) != null;
+            return LimitUse.isNear(share()) || use.outlook(bytes) != null;
+        }
+
+        boolean isNote() {
+            Use.Outlook outlook = use.outlook(bytes);
+            return !LimitUse.isNear(share()) && (outlook == null || !outlook.isWarning());
         }
 
         double share() {
@@ -73,7 +77,9 @@ public final class StorageNearLimit implements Check {
         List<Limit> all = limits(facts, space, pod);
         List<Limit> near = all.stream()
                 .filter(Limit::isNear)
-                .sorted(Comparator.comparingDouble(Limit::secondsLeft).thenComparingDouble(limit -> -limit.share()))
+                .sorted(Comparator.comparing(Limit::isNote)
+                        .thenComparingDouble(Limit::secondsLeft)
+                        .thenComparingDouble(limit -> -limit.share()))
                 .toList();
         if (near.isEmpty()) {
             return all.stream().allMatch(limit -> pod.parts().stream().anyMatch(limit.counts()))
@@ -85,17 +91,17 @@ public final class StorageNearLimit implements Check {
 
     private static Problem.Builder problem(PodDisk pod, List<Limit> near) {
         Limit first = near.get(0);
-        Duration left = first.use().timeUntil(first.bytes());
+        Use.Outlook outlook = first.use().outlook(first.bytes());
         Problem.Builder problem = Problem.titled("uses " + first.usage()
-                        + (left == null ? "" : ", and will be evicted " + DiskWords.in(left) + " at this rate"))
-                .severity(left == null ? 60 * Math.min(1, first.share()) : left.toMinutes() < 15 ? 80 : 60)
+                        + (outlook == null ? "" : ", and at this rate is evicted " + DiskWords.in(outlook.left())))
+                .severity(60 * Math.min(1, first.share()))
                 .evidence(DiskWords.growth(first.use(), false))
                 .evidence(DiskWords.parts(pod, first.counts()))
                 .evidence("The kubelet evicts the pod above this limit.")
                 .evidence(first.rule())
                 .fix("Let it write less or delete old files, or raise " + first.setting() + ".");
         near.stream().skip(1).limit(2).forEach(other -> problem.evidence("It also uses " + other.usage() + "."));
-        return problem;
+        return outlook != null && (outlook.isWarning() || first.isNote()) ? DiskWords.weigh(problem, outlook) : problem;
     }
 
     private static List<Limit> limits(Facts facts, DiskSpace space, PodDisk pod) {

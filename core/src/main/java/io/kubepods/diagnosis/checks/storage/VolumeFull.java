@@ -13,7 +13,6 @@ import io.kubepods.measure.storage.PodDisk;
 import io.kubepods.measure.storage.Use;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.StorageSpec;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -36,7 +35,7 @@ public final class VolumeFull implements Check {
                         "volume_full",
                         Scope.POD,
                         "A PersistentVolumeClaim, or a memory volume with a `sizeLimit`, has used 95 % of its space or inodes, or its use grows"
-                                + " steadily and will soon fill it. Then writes fail. This check needs `--kubelet.stats`. Without it, the agent can only"
+                                + " steadily and soon fills it at this rate. Then writes fail. This check needs `--kubelet.stats`. Without it, the agent can only"
                                 + " suspect that a pod's only memory volume is full.",
                         "Delete files, or enlarge the claim or the `sizeLimit`.")
                 .with(Trait.MAY_BE_UNPROVEN);
@@ -60,14 +59,15 @@ public final class VolumeFull implements Check {
                         problem(volume, volume.inodes(), volume.maxInodes(), true)))
                 .sorted(Comparator.comparingInt(Problem::severity).reversed())
                 .toList();
+        boolean hasProblem = !found.isEmpty() && !found.get(0).isNote();
+        Result byKernel = !hasProblem && hasJustExited(facts) ? withoutMeasurement(facts, volumes) : Result.FINE;
+        if (byKernel.problem() != null) {
+            return byKernel;
+        }
         if (!found.isEmpty()) {
             Problem.Builder worst = found.get(0).toBuilder();
             found.stream().skip(1).limit(2).forEach(other -> worst.evidence("Also, " + other.title() + "."));
             return Result.of(worst);
-        }
-        Result byKernel = hasJustExited(facts) ? withoutMeasurement(facts, volumes) : Result.FINE;
-        if (byKernel.problem() != null) {
-            return byKernel;
         }
         return names.stream()
                 .filter(name -> pod.fixedVolumes().stream()
@@ -116,16 +116,18 @@ public final class VolumeFull implements Check {
     }
 
     private static Stream<Problem> problem(PodDisk.FixedVolume volume, Use use, long size, boolean isInodes) {
-        Duration left = use.timeUntil(size);
-        if (size <= 0 || (use.amount() < NEARLY_FULL * size && left == null)) {
+        Use.Outlook outlook = use.outlook(size);
+        boolean isNearlyFull = use.amount() >= NEARLY_FULL * size;
+        if (size <= 0 || (!isNearlyFull && outlook == null)) {
             return Stream.empty();
         }
         boolean isFull = use.amount() >= FULL * size;
         boolean isClaim = !volume.claim().isEmpty();
-        String state = left == null ? "is nearly full" : "will be full " + DiskWords.in(left) + " at this rate";
-        return Stream.of(Problem.titled((isClaim ? "claim " + volume.claim() : "memory volume " + volume.name()) + " "
-                        + (isFull ? "is full" : state))
-                .severity(isFull ? 80 : left == null ? 50 : 60)
+        String state = outlook == null ? "is nearly full" : "is full " + DiskWords.in(outlook.left()) + " at this rate";
+        Problem.Builder problem = Problem.titled(
+                        (isClaim ? "claim " + volume.claim() : "memory volume " + volume.name()) + " "
+                                + (isFull ? "is full" : state))
+                .severity(isFull ? Problem.WORST_WARNING : 50)
                 .evidence("It holds " + DiskWords.amount(use.amount(), isInodes) + " of "
                         + DiskWords.amount(size, isInodes) + ".")
                 .evidence(DiskWords.growth(use, isInodes))
@@ -133,7 +135,10 @@ public final class VolumeFull implements Check {
                 .fix(
                         isClaim
                                 ? "Delete files, or raise the claim's requests.storage if its storage class allows expansion."
-                                : MEMORY_FIX)
-                .build());
+                                : MEMORY_FIX);
+        if (outlook != null && !isFull && (outlook.isWarning() || !isNearlyFull)) {
+            DiskWords.weigh(problem, outlook);
+        }
+        return Stream.of(problem.build());
     }
 }

@@ -23,7 +23,7 @@ class ThrottledTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            pod cpu=/500m; app | cpu.pods.limitCores=0.5, cpu.pods.share=1 | 70 throttled in 100 % of periods by the pod's CPU limit of 500m. Raise the pod's spec.resources.limits.cpu.
+            pod cpu=/500m; app | cpu.pods.limitCores=0.5, cpu.pods.share=1 | 65 throttled in 100 % of periods by the pod's CPU limit of 500m. Raise the pod's spec.resources.limits.cpu.
             app cpu=/500m | cpu.pods.limitCores=0.5, cpu.pods.share=1 | …sum of the containers' limits.cpu…
             pod cpu=/500m; app | cpu.pods.limitCores=0.5, cpu.pods.share=0.04 | fine
             app cpu=/500m | cpu.pods.limitCores=0.5, cpu.pods.share=1, cpu.own.limitCores=0.5, cpu.own.share=1 | fine

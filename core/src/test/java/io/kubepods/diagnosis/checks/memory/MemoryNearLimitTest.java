@@ -16,6 +16,8 @@ class MemoryNearLimitTest {
                 "app mem=/100Mi | " + FULL + ", memory.activeFileBytes=6Mi | fine",
                 "app mem=/100Mi | " + FULL + ", memory.reclaimableSlabBytes=6Mi | fine",
                 "app mem=/100Mi | memory.workingSetBytes=89Mi, memory.limitBytes=100Mi | fine",
+                "app mem=/100Mi | " + FULL
+                        + ", memory.activeFileBytes=65Mi | 0 its working set is 95Mi of 100Mi, but the program holds only 30Mi. The rest is cache…",
                 "pod mem=/100Mi; app | " + FULL + " | fine",
                 "app mem=/100Mi | memory.limitBytes=100Mi | not checked: memory (its files cannot be read)",
             })

@@ -54,7 +54,7 @@ class ReclaimingTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            cpu.cores=0.1 cpu.own.share=0.9 | 71 …adds to the throttling…
+            cpu.cores=0.1 cpu.own.share=0.9 | 66 …adds to the throttling…
             cpu.cores=2 cpu.own.share=0.9   | 35 …it uses 47Mi. Raise its limits.memory.
             cpu.cores=0.1 cpu.own.share=0   | 35 …it uses 47Mi. Raise its limits.memory.
             """)

@@ -1,0 +1,44 @@
+package io.kubepods.model.runtime;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An option of a program that should stop its memory from growing.
+ *
+ * @param isHeap true for a heap's hard maximum. The others are soft, or do not cover all that the program stores
+ */
+public record MemoryBound(long bytes, String option, boolean isHeap) {
+    private static final long USUALLY_BESIDE_HEAP = 256 << 20;
+
+    /** A bound above this share leaves too little for what it does not cover. */
+    private static final double MOST_OF_LIMIT = 0.95;
+
+    /** Returns null unless the program has a bound that fits below the limit, and is still within it. */
+    public static @Nullable MemoryBound holding(
+            @Nullable RuntimeFacts runtime, RuntimeSettings spec, long usedBytes, long limitBytes) {
+        Heap heap = runtime == null || !runtime.isProven() ? null : runtime.heap();
+        MemoryBound bound =
+                heap == null ? ofCache(spec) : new MemoryBound(heap.bytes(), heap.option(), !heap.isWholeRuntime());
+        if (bound == null
+                || bound.bytes > MOST_OF_LIMIT * limitBytes
+                || (heap != null && heap.isTooLargeFor(limitBytes))) {
+            return null;
+        }
+        // Redis and memcached took 8 % more than their option in the exam. GOMEMLIMIT covers all but the kernel's
+        // memory.
+        long usual = bound.isHeap ? USUALLY_BESIDE_HEAP : bound.bytes / (heap == null ? 6 : 25);
+        long beside = Math.min(usual, (limitBytes - bound.bytes) * 3 / 4);
+        return usedBytes <= bound.bytes + beside ? bound : null;
+    }
+
+    private static @Nullable MemoryBound ofCache(RuntimeSettings spec) {
+        for (Option option : List.of(Option.REDIS_MEMORY, Option.MEMCACHED_MEMORY)) {
+            double bytes = spec.environment().getOrDefault(option, 0.0);
+            if (bytes > 0) {
+                return new MemoryBound((long) bytes, option.text(), false);
+            }
+        }
+        return null;
+    }
+}

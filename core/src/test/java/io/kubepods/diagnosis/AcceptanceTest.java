@@ -1,0 +1,25 @@
+package io.kubepods.diagnosis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AcceptanceTest {
+    @ParameterizedTest
+    @CsvSource({
+        "throttled, throttled, true",
+        "throttled, throttled_in_bursts, true",
+        "throttled, pod_throttled, true",
+        "throttled_in_bursts, throttled, false",
+        "not_started, not_running, true",
+        "not_running, not_started, true",
+        "throttled, oom_killed, false",
+        "unschedulable, unschedulable, true"
+    })
+    void anIdAlsoAcceptsOtherFormsOfTheSameProblem(String accepted, String id, boolean isNote) {
+        Problem problem = Problem.titled("a problem").id(id).severity(50).build();
+        assertEquals(isNote, Acceptance.apply(problem, List.of(accepted)).isNote());
+    }
+}
