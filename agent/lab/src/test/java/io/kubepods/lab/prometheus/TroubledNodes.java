@@ -55,7 +55,7 @@ final class TroubledNodes {
     private static final int RESTART = 1_500;
     private static final int STEP = 10;
     private static final long LIMIT = 100 << 20;
-    private static final List<String> PODS = List.of("once", "unseen", "victim", "full", "full-pod", "bursts");
+    private static final List<String> PODS = List.of("once", "unseen", "victim", "full", "full-pod", "bursts", "leaks");
 
     private final Path directory;
     private final Instant start;
@@ -147,8 +147,8 @@ final class TroubledNodes {
         return containerPath(PODS.indexOf(pod), PODS.indexOf(pod));
     }
 
-    private void setMemory(String cgroup, int percent) {
-        long used = LIMIT * percent / 100;
+    private void setMemory(String cgroup, double percent) {
+        long used = (long) (LIMIT * percent / 100);
         plain.write(cgroup, "memory.max", LIMIT + "\n");
         plain.write(cgroup, "memory.current", used + "\n");
         plain.write(cgroup, "memory.stat", "anon " + used + "\nfile 0\nshmem 0\ninactive_file 0\nactive_file 0\n");
@@ -230,6 +230,7 @@ final class TroubledNodes {
                 "cpu.stat",
                 PlainNode.cpuStat(second * 50_000L, second * 10L, throttled, throttled * 80_000));
         if (second % STEP == 0) {
+            setMemory(container("leaks"), Math.min(85, 10 + second / 50.0));
             // One minute in four. The first stall makes the series exist, because the small profiles leave out zeros.
             boolean isStalled = second == 0 || (second > RECLAIM && (second - RECLAIM) / 60 % 4 == 0);
             stalledMicros += isStalled ? STEP * 400_000L : 0;
