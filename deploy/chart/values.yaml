@@ -168,6 +168,8 @@ plugin:
   rbac: true
   # Who gets these roles, as in a RoleBinding: [{kind: Group, name: on-call}]
   subjects: []
+  # Also let them read the logs of all pods, from which explain shows the cause of a crash. Logs can hold secrets.
+  logs: false
   # The Service from which advise reads the history: monitoring/prometheus-operated:9090
   # A role for it allows every GET request, not only queries. So they get one only for the usual Services of Prometheus and Thanos Query, where
   # a GET changes nothing.

@@ -32,3 +32,11 @@ scope_of() { cgroup_of "$1" | sed 's:/container$::'; }                          
 
 # Sends requests to a program on the node's network, for as long as a healthy wave takes. traces/runs.py has the loads.
 load() { timeout 2400 chroot /host /usr/bin/python3 -B "${PWD#/host}/agent/lab/traces/client.py" "$1" "$2" >>"$out/loads" 2>&1 & } # PORT LOAD
+
+# Makes the log of the pod main 1 GB long. Most of it is a hole, because the guest would take an hour to write that much.
+enlarge_log() {
+  local file=("/var/log/pods/${namespace}"_main_*/main/0.log) text
+  text=$(<"${file[0]}")
+  truncate --size=1GB "${file[0]}"
+  { yes "${text%% *} stdout F $(printf '%01000d' 0)" | head -n 3000; echo "$text"; } >>"${file[0]}"
+}

@@ -16,7 +16,7 @@ install_agent() {
     install -D deploy/chart/values.yaml /run/oldest/files/values.yaml
     cp deploy/released-values/7c3463d.yaml /run/oldest/values.yaml
     chart=/run/oldest upgrade --set web.privateReports=true,nameOverride=node-agent,plugin.prometheus=lab/prometheus-operated:9090 \
-      --set-json 'plugin.subjects=[{"kind": "ServiceAccount", "name": "oncall", "namespace": "lab"}]' --set kubelet.stats=true,kubeEvents=true
+      --set-json 'plugin.subjects=[{"kind": "ServiceAccount", "name": "oncall", "namespace": "lab"}]' --set kubelet.stats=true,kubeEvents=true,plugin.logs=true
   fi
   await agent_address >/dev/null
 }

@@ -26,8 +26,11 @@ rules:
 {{- $name := printf "%s-plugin" (include "kubepods-exporter.name" .) }}
 {{- if and .Values.rbac.create $plugin.rbac }}
 {{- include "kubepods-exporter.role" (list . $name "" $plugin.subjects) }}
-  - {apiGroups: [""], resources: [pods, nodes, namespaces, events, limitranges, services], verbs: [list]}
-  - {apiGroups: [apps], resources: [deployments, replicasets, statefulsets, daemonsets], verbs: [list]}
+  - {apiGroups: [""], resources: [pods, nodes, namespaces, events, limitranges, services, persistentvolumeclaims], verbs: [list]}
+{{- if $plugin.logs }}
+  - {apiGroups: [""], resources: [pods/log], verbs: [get]}
+{{- end }}
+  - {apiGroups: [apps], resources: [deployments, replicasets, statefulsets, daemonsets, controllerrevisions], verbs: [list]}
   - {apiGroups: [batch], resources: [jobs, cronjobs], verbs: [list]}
   - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], verbs: [list]}
   - {apiGroups: [autoscaling.k8s.io], resources: [verticalpodautoscalers], verbs: [list]}

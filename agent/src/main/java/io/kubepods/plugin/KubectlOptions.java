@@ -241,6 +241,17 @@ final class KubectlOptions {
         return hasNamespace() ? namespace : config().namespace();
     }
 
+    /** The flags with which a printed command reaches the same cluster. Credentials are left out. */
+    List<String> flagsForCommands() {
+        return Stream.of(
+                        "--kubeconfig=" + kubeconfig,
+                        "--context=" + context,
+                        "--cluster=" + cluster,
+                        "--server=" + server.replaceFirst("//[^/]*@", "//"))
+                .filter(flag -> flag.indexOf('=') < flag.length() - 1)
+                .toList();
+    }
+
     Duration agentTimeout() {
         return timeout == null ? AGENT_TIMEOUT : timeout;
     }

@@ -13,14 +13,17 @@ import io.kubepods.plugin.fetch.Agents;
 import io.kubepods.plugin.fetch.Cluster;
 import io.kubepods.plugin.fetch.Collector;
 import io.kubepods.plugin.fetch.Coverage;
+import io.kubepods.plugin.fetch.RolloutCollector;
 import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Target;
+import io.kubepods.plugin.objects.Kubectl;
 import io.kubepods.plugin.print.ClusterText;
 import io.kubepods.plugin.print.ExplanationText;
 import io.kubepods.plugin.print.KustomizeText;
 import io.kubepods.plugin.print.Terminal;
 import io.kubepods.plugin.print.WorkloadText;
+import io.kubepods.plugin.workload.Gate;
 import io.kubepods.report.ContainerOrder;
 import java.io.IOException;
 import java.time.Duration;
@@ -117,6 +120,7 @@ final class PluginCommands {
             footer = {
                 "  kubectl kubepods explain cart-0 -n shop",
                 "  kubectl kubepods explain deploy/cart -c app",
+                "  kubectl kubepods explain deploy/cart --wait",
                 "  kubectl kubepods explain job/backup -o json"
             })
     int explain(
@@ -126,24 +130,44 @@ final class PluginCommands {
                             hideParamSyntax = true,
                             description = "A pod, also a deleted one, or a workload such as deploy/cart.")
                     List<String> words,
-            @Option(
-                            names = {"-c", "--container"},
-                            paramLabel = "NAME",
-                            defaultValue = "",
-                            description = "Only the problems of this container and of the whole pod.")
-                    String container)
+            @Mixin ExplainOptions options)
             throws IOException, InterruptedException {
         try (Cluster cluster = connect()) {
             Target target = target(words);
-            Snapshot snapshot = collector(cluster).collect(target);
-            Explanation report = Explanation.of(snapshot, target, container);
-            int columns = terminal.size().columns();
-            int code = print(report, report.coverage(), () -> printText(report, columns, container, snapshot.time()));
+            if (options.waits) {
+                RolloutWatcher watcher = new RolloutWatcher(new RolloutCollector(cluster, CLOCK), terminal);
+                Gate gate = watcher.await(target, options.timeout);
+                printExplanation(cluster, target, options, gate);
+                return watcher.finish(gate);
+            }
+            Explanation report = printExplanation(cluster, target, options, null);
             if (report.error() != null) {
                 throw new IOException(report.error());
             }
-            return code;
+            return exitCode(report.coverage());
         }
+    }
+
+    private Explanation printExplanation(Cluster cluster, Target target, ExplainOptions options, @Nullable Gate gate)
+            throws IOException, InterruptedException {
+        Snapshot snapshot = collector(cluster)
+                .collect(target, options.extras(cluster.logs(kubectl.agentTimeout()), CLOCK.instant()));
+        String flags = Kubectl.arguments(kubectl.flagsForCommands());
+        Explanation report = Explanation.of(snapshot, target, options.container)
+                .with(gate)
+                .map(problem -> problem.toBuilder()
+                        .log(options.allowsLogs() ? problem.log() : List.of()) // a termination message can be a log too
+                        .commands(problem.commands().stream()
+                                .map(command -> command + flags)
+                                .toList())
+                        .build());
+        int columns = terminal.size().columns();
+        print(
+                report,
+                report.coverage(),
+                options.asksForLogs(),
+                () -> printText(report, columns, options.container, snapshot.time()));
+        return report;
     }
 
     private void printText(Explanation report, int columns, String container, Instant now) {
@@ -330,7 +354,7 @@ final class PluginCommands {
         try (Cluster cluster = connect()) {
             Collector collector = collector(cluster);
             Target target = target(words);
-            Snapshot snapshot = collector.collect(target);
+            Snapshot snapshot = collector.collect(target, Collector.Extras.NONE);
             Explanation found = Explanation.of(snapshot, target, "");
             Explanation.Replica pod = found.pods().stream()
                     .filter(each -> each.report() != null)
@@ -393,8 +417,13 @@ final class PluginCommands {
     }
 
     private int print(Record report, Coverage coverage, Runnable asText) {
+        return print(report, coverage, false, asText);
+    }
+
+    private int print(Record report, Coverage coverage, boolean withLogs, Runnable asText) {
         if (format == Format.JSON || format == Format.YAML) {
-            terminal.out.println(format == Format.JSON ? ReportJson.indented(report) : ReportJson.yaml(report));
+            terminal.out.println(
+                    format == Format.JSON ? ReportJson.indented(report, withLogs) : ReportJson.yaml(report, withLogs));
             text().gaps(coverage).forEach(terminal::error);
         } else {
             asText.run();

@@ -49,6 +49,9 @@ class ArchitectureTest {
 
     private static final List<String> PLUGIN = List.of(
             "plugin.objects..",
+            "plugin.log..",
+            "plugin.scheduling..",
+            "plugin.workload..",
             "plugin.check..",
             "plugin.fetch..",
             "plugin.answers..",
@@ -97,10 +100,16 @@ class ArchitectureTest {
     void thePluginJudgesWithoutRequestsAndClocks() {
         noClasses()
                 .that()
-                .resideInAnyPackage("..plugin.answers", "..plugin.check", "..plugin.objects")
+                .resideInAnyPackage(
+                        "..plugin.answers",
+                        "..plugin.check",
+                        "..plugin.objects",
+                        "..plugin.log",
+                        "..plugin.scheduling",
+                        "..plugin.workload")
                 .should()
                 .dependOnClassesThat(nameMatching(
-                        "(io.kubepods|java.time).*\\.(Cluster|ObjectSource|Agents|Collector|InstantSource)"))
+                        "(io.kubepods|java.time).*\\.(Cluster|ObjectSource|LogSource|Agents|Collector|InstantSource)"))
                 .check(OURS);
         noClasses()
                 .that()

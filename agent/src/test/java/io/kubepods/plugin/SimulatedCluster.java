@@ -109,6 +109,9 @@ public final class SimulatedCluster implements AutoCloseable {
     public final Queue<String> asked = new ConcurrentLinkedQueue<>();
     /** The URLs behind each Service, by NAMESPACE/NAME:PORT. Requests reach them in turn. */
     public final Map<String, List<String>> services = new ConcurrentHashMap<>();
+    /** Returns any pod's log for the parameters of a request. */
+    volatile Function<UnaryOperator<String>, String> logs = query -> "";
+
     /** Paths that match get the status 403. */
     public volatile String forbidden = "";
     /** The first request whose path ends with one of these gets the status 429. */
@@ -302,6 +305,8 @@ public final class SimulatedCluster implements AutoCloseable {
                         list(resource, path.group("namespace"), query));
             } else if (uri.path().endsWith("/observing/serviceaccounts/agent-plugin/token")) {
                 answer(context, 201, "{\"status\": {\"token\": \"reader\"}}");
+            } else if (path.group("part").equals("log")) {
+                answer(context, 200, logs.apply(query));
             } else if (path.group("part").equals("portforward")) {
                 asked.add(path.group("name"));
                 new WebSocketServerHandshakerFactory("", "v4.channel.k8s.io", false)

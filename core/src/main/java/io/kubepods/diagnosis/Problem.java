@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * @param time when the container or pod ended; null for a problem that lasts now
  * @param count the number of such ends that are known, of which this is the last; 1 for other problems
  * @param before the problems just before the end
+ * @param changed what a rollout has changed. Only the plugin sets this and the following components
+ * @param log the lines of the container's log that hold the cause. They may have secrets
+ * @param commands for a shell, which apply the fix
  */
 public record Problem(
         String id,
@@ -39,7 +42,10 @@ public record Problem(
         @Nullable String chart,
         @Nullable Instant time,
         int count,
-        List<Problem> before) {
+        List<Problem> before,
+        List<String> changed,
+        List<String> log,
+        List<String> commands) {
     /** Who can change the pod's spec or its program. */
     public static final String OWNER = "owner";
 
@@ -89,7 +95,10 @@ public record Problem(
                 .chart(chart)
                 .time(time)
                 .count(count)
-                .before(before);
+                .before(before)
+                .changed(changed)
+                .log(log)
+                .commands(commands);
         evidence.forEach(copy::evidence);
         return copy;
     }
@@ -109,6 +118,9 @@ public record Problem(
         private @Nullable Instant time;
         private int count = 1;
         private List<Problem> before = List.of();
+        private List<String> changed = List.of();
+        private List<String> log = List.of();
+        private List<String> commands = List.of();
 
         private Builder() {}
 
@@ -182,6 +194,21 @@ public record Problem(
             return this;
         }
 
+        public Builder changed(List<String> value) {
+            changed = List.copyOf(value);
+            return this;
+        }
+
+        public Builder log(List<String> value) {
+            log = List.copyOf(value);
+            return this;
+        }
+
+        public Builder commands(List<String> value) {
+            commands = List.copyOf(value);
+            return this;
+        }
+
         public Problem build() {
             return new Problem(
                     id,
@@ -197,7 +224,10 @@ public record Problem(
                     chart,
                     time,
                     count,
-                    before);
+                    before,
+                    changed,
+                    log,
+                    commands);
         }
     }
 }

@@ -71,9 +71,15 @@ public record ProblemText(int columns, Instant now, List<Timeline> history) {
                 lines.addAll(chart(problem, label));
             }
             for (int i = 0; i < sentences.size(); i++) {
-                lines.addAll(wrapped(LABEL.formatted(i == 0 ? label : ""), sentences.get(i)));
+                String start = LABEL.formatted(i == 0 ? label : "");
+                lines.addAll(
+                        label.equals("Log")
+                                ? List.of(start + SafeText.of(sentences.get(i)))
+                                : wrapped(start, sentences.get(i)));
             }
         });
+        // A command stays on one line, so that it can be pasted.
+        problem.commands().forEach(command -> lines.add(LABEL.formatted("") + SafeText.of(command)));
         return lines;
     }
 
@@ -97,6 +103,8 @@ public record ProblemText(int columns, Instant now, List<Timeline> history) {
         parts.put(
                 "Before",
                 problem.before().stream().map(each -> before(each, problem)).toList());
+        parts.put("Changed", problem.changed().isEmpty() ? List.of() : List.of(String.join("; ", problem.changed())));
+        parts.put("Log", problem.log());
         parts.put("Suspicion", Stream.ofNullable(problem.suspicion()).toList());
         parts.put("Fix", problem.fix().isEmpty() ? List.of() : List.of(problem.fix()));
         parts.values().removeIf(List::isEmpty);

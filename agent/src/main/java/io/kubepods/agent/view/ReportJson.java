@@ -2,6 +2,7 @@ package io.kubepods.agent.view;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -9,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.kubepods.agent.text.SafeText;
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.model.Code;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodReport;
@@ -34,6 +36,7 @@ public final class ReportJson {
             .withConfigOverride(
                     List.class, lists -> lists.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
             .addMixIn(Code.class, AsText.class)
+            .addMixIn(Problem.class, WithoutLog.class)
             .addMixIn(PodReport.class, PodFields.class)
             .addMixIn(PodReport.Qos.class, QosFields.class)
             .addMixIn(IncidentReport.class, DroppedField.class)
@@ -53,6 +56,21 @@ public final class ReportJson {
         @JsonInclude(Include.NON_EMPTY)
         List<?> restarts();
     }
+
+    interface ProblemFields {
+        @JsonInclude(Include.NON_EMPTY)
+        List<?> changed();
+
+        @JsonInclude(Include.NON_EMPTY)
+        List<?> log();
+
+        @JsonInclude(Include.NON_EMPTY)
+        List<?> commands();
+    }
+
+    /** A log can hold secrets, and JSON is often stored or passed on. */
+    @JsonIgnoreProperties(value = "log", allowSetters = true)
+    interface WithoutLog extends ProblemFields {}
 
     interface DroppedField {
         @JsonInclude(Include.NON_EMPTY)
@@ -76,14 +94,24 @@ public final class ReportJson {
     }
 
     public static String indented(Record report) {
-        return forTerminal(MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(report));
+        return indented(report, false);
     }
 
-    public static String yaml(Record report) {
+    public static String indented(Record report, boolean withLogs) {
+        return forTerminal(mapper(withLogs).writerWithDefaultPrettyPrinter().writeValueAsString(report));
+    }
+
+    public static String yaml(Record report, boolean withLogs) {
         YAMLMapper yaml = YAMLMapper.builder()
                 .disable(YAMLWriteFeature.SPLIT_LINES, YAMLWriteFeature.WRITE_DOC_START_MARKER)
                 .build();
-        return forTerminal(yaml.writeValueAsString(MAPPER.convertValue(report, Object.class)));
+        return forTerminal(yaml.writeValueAsString(mapper(withLogs).convertValue(report, Object.class)));
+    }
+
+    private static JsonMapper mapper(boolean withLogs) {
+        return withLogs
+                ? MAPPER.rebuild().addMixIn(Problem.class, ProblemFields.class).build()
+                : MAPPER;
     }
 
     /** Escapes the control characters that JSON and YAML allow in quoted strings. */

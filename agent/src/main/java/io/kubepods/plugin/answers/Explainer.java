@@ -6,16 +6,25 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.ends.Ended;
+import io.kubepods.diagnosis.checks.ends.Exited;
+import io.kubepods.diagnosis.checks.ends.Failed;
+import io.kubepods.diagnosis.checks.ends.ProbeFailed;
+import io.kubepods.diagnosis.checks.ends.StartFailed;
 import io.kubepods.plugin.answers.Explanation.Replica;
 import io.kubepods.plugin.answers.Incidents.Incident;
 import io.kubepods.plugin.check.PodDiagnosis;
+import io.kubepods.plugin.check.Related;
 import io.kubepods.plugin.check.WorkloadProblems;
+import io.kubepods.plugin.fetch.ClusterPod;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
 import io.kubepods.plugin.fetch.Snapshot.OnNode;
 import io.kubepods.plugin.fetch.Target;
+import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.workload.RolloutVerdict;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodReport;
 import java.util.ArrayList;
@@ -25,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -34,6 +44,9 @@ import tools.jackson.databind.node.MissingNode;
 /** Joins what the API server and the agents know about each pod of a target. */
 final class Explainer {
     private static final int MAX_OOMS = 3;
+    private static final int RANDOM_SUFFIX = 5;
+    private static final Set<String> OF_REVISION =
+            Set.of(Failed.ID, StartFailed.ID, Exited.ID, Ended.ID, ProbeFailed.ID);
 
     /** @param node "" if the pod has none */
     private record Place(String pod, String node) {}
@@ -44,6 +57,7 @@ final class Explainer {
     private final Map<Place, ListedPod> existing = new LinkedHashMap<>();
     private final Map<Place, PodReport> reports = new HashMap<>();
     private final Map<Place, List<Incident>> ooms = new HashMap<>();
+    private final Map<Place, Diagnosis> diagnoses = new HashMap<>();
 
     Explainer(Snapshot snapshot, Target target, String container) {
         this.snapshot = snapshot;
@@ -69,7 +83,8 @@ final class Explainer {
                 places().stream().flatMap(place -> replica(place).stream()).toList();
         List<Problem> found = new ArrayList<>();
         api.workloads()
-                .forEach((workload, events) -> found.addAll(WorkloadProblems.of(workload, events, snapshot.time())));
+                .forEach(each -> found.addAll(
+                        WorkloadProblems.of(each.controller(), each.events(), each.dependents(), snapshot.time())));
         Diagnosis ofWorkload = Diagnosis.ordered(found, api.notChecked());
 
         Coverage coverage = snapshot.coverage();
@@ -81,13 +96,59 @@ final class Explainer {
             }
             coverage = coverage.with(api.notFound());
         }
+        Optional<RolloutVerdict> rollout = Optional.ofNullable(
+                        api.surroundings().rollout())
+                .flatMap(each -> RolloutVerdict.of(each, this::problemsOf, snapshot.time()));
         return new Explanation(
                 coverage,
                 ofWorkload.problems(),
                 ofWorkload.notes(),
                 ofWorkload.notChecked(),
-                replicas,
-                snapshot.agents().error());
+                replicas.stream()
+                        .map(pod -> rollout.map(verdict -> pod.map(problem -> verdict.addTo(problem, pod.pod())))
+                                .orElse(pod))
+                        .map(pod -> isReplaced(pod) ? pod.map(Explainer::settle) : pod)
+                        .toList(),
+                snapshot.agents().error(),
+                rollout.map(RolloutVerdict::summary).orElse(null),
+                null);
+    }
+
+    /** Only the status is known of a pod that the user has not asked about. */
+    private List<Problem> problemsOf(ApiPod pod) {
+        return diagnoses
+                .computeIfAbsent(
+                        new Place(pod.parsed().name(), pod.node()),
+                        place -> PodDiagnosis.ofStatus(
+                                pod.json(), pod.events(), Related.NONE, name -> false, snapshot.time()))
+                .problems();
+    }
+
+    /** True for a deleted pod of a Deployment, if all remaining pods are of other revisions and have no problem. */
+    private boolean isReplaced(Replica pod) {
+        return pod.isDeleted()
+                && !existing.isEmpty()
+                && existing.entrySet().stream().allMatch(each -> {
+                    ClusterPod other = each.getValue().pod();
+                    return other.controller().kind().equals("ReplicaSet")
+                            && !pod.pod()
+                                    .regionMatches(
+                                            0, other.pod(), 0, other.pod().length() - RANDOM_SUFFIX)
+                            && other.status().equals("Running")
+                            && Objects.requireNonNull(diagnoses.get(each.getKey()))
+                                    .problems()
+                                    .isEmpty();
+                });
+    }
+
+    /** An OOM kill is over only with a higher limit. */
+    private static Problem settle(Problem problem) {
+        return OF_REVISION.contains(problem.id())
+                ? problem.toBuilder()
+                        .severity(0)
+                        .fix("Nothing. Another revision has replaced this pod.")
+                        .build()
+                : problem;
     }
 
     /** A mistyped name must not look like "no problem". */
@@ -129,8 +190,7 @@ final class Explainer {
         Diagnosis all = new PodDiagnosis(
                         json,
                         pod == null ? events.ofPodsOn(place.node) : events,
-                        snapshot.api().nodes().getOrDefault(place.node, MissingNode.getInstance()),
-                        snapshot.api().owners(),
+                        snapshot.api().surroundings().of(place.pod, place.node),
                         report,
                         kills.stream()
                                 .limit(MAX_OOMS)
@@ -138,6 +198,7 @@ final class Explainer {
                                 .toList(),
                         snapshot.time())
                 .diagnosis();
+        diagnoses.put(place, all);
         if (pod == null && report == null && all.problems().isEmpty()) {
             return Optional.empty();
         }

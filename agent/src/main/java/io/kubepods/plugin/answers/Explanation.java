@@ -6,9 +6,15 @@ import io.kubepods.plugin.answers.Incidents.Incident;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Target;
+import io.kubepods.plugin.workload.Gate;
+import io.kubepods.plugin.workload.RolloutVerdict;
 import io.kubepods.report.PodName;
 import io.kubepods.report.PodReport;
 import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param problems of the workload, like {@code notes}
  * @param notChecked the objects that could not be read, with the reason in parentheses
  * @param error why no agent could be asked; null if they were found
+ * @param rollout null unless the newest revision of the workload fails
+ * @param gate null without {@code --wait}
  */
 public record Explanation(
         Coverage coverage,
@@ -24,7 +32,9 @@ public record Explanation(
         List<Problem> notes,
         List<String> notChecked,
         List<Replica> pods,
-        @Nullable String error) {
+        @Nullable String error,
+        RolloutVerdict.@Nullable Summary rollout,
+        @Nullable Gate gate) {
     static final String DELETED = "Deleted";
 
     /**
@@ -54,6 +64,25 @@ public record Explanation(
         public Diagnosis diagnosis() {
             return new Diagnosis(problems, notes, notChecked);
         }
+
+        /** A problem may become a note. */
+        Replica map(UnaryOperator<Problem> change) {
+            Map<Boolean, List<Problem>> byIsNote = Stream.concat(problems.stream(), notes.stream())
+                    .map(change)
+                    .collect(Collectors.groupingBy(Problem::isNote));
+            return new Replica(
+                    namespace,
+                    pod,
+                    node,
+                    status,
+                    message,
+                    restarts,
+                    byIsNote.getOrDefault(false, List.of()),
+                    byIsNote.getOrDefault(true, List.of()),
+                    notChecked,
+                    report,
+                    ooms);
+        }
     }
 
     /**
@@ -62,5 +91,22 @@ public record Explanation(
      */
     public static Explanation of(Snapshot snapshot, Target target, String container) {
         return new Explainer(snapshot, target, container).explain();
+    }
+
+    public Explanation with(@Nullable Gate outcome) {
+        return new Explanation(coverage, problems, notes, notChecked, pods, error, rollout, outcome);
+    }
+
+    /** Changes the problems of the workload and of its pods. */
+    public Explanation map(UnaryOperator<Problem> change) {
+        return new Explanation(
+                coverage,
+                problems.stream().map(change).toList(),
+                notes,
+                notChecked,
+                pods.stream().map(pod -> pod.map(change)).toList(),
+                error,
+                rollout,
+                gate);
     }
 }

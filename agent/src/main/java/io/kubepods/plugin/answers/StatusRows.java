@@ -9,6 +9,7 @@ import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.NotReady;
 import io.kubepods.model.kubelet.ContainerSpec;
 import io.kubepods.plugin.check.PodDiagnosis;
+import io.kubepods.plugin.check.Related;
 import io.kubepods.plugin.fetch.ClusterPod;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.objects.Events;
@@ -54,13 +55,16 @@ final class StatusRows {
                 .forEach(each -> add(
                         each.pod(),
                         each.json(),
-                        snapshot.api().eventsOf(each.pod().podPath())));
+                        snapshot.api().eventsOf(each.pod().podPath()),
+                        snapshot.api()
+                                .surroundings()
+                                .of(each.pod().pod(), each.pod().node())));
     }
 
-    private void add(ClusterPod pod, JsonNode json, Events events) {
+    private void add(ClusterPod pod, JsonNode json, Events events, Related related) {
         listed.add(pod.podPath());
         Diagnosis diagnosis =
-                PodDiagnosis.ofStatus(json, events, name -> idle.contains(pod.podPath() + "/" + name), now);
+                PodDiagnosis.ofStatus(json, events, related, name -> idle.contains(pod.podPath() + "/" + name), now);
         if (diagnosis.hasFailure()) {
             failed.add(pod.podPath());
         }

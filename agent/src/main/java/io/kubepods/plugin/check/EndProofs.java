@@ -10,19 +10,24 @@ import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.Restarted;
 import io.kubepods.diagnosis.checks.ends.Ended;
+import io.kubepods.diagnosis.checks.ends.ExitCodes;
+import io.kubepods.diagnosis.checks.ends.Failed;
 import io.kubepods.diagnosis.checks.ends.Stopped;
 import io.kubepods.diagnosis.checks.limits.SharedMemoryFull;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Lifecycle;
+import io.kubepods.plugin.log.LogEvidence;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -42,17 +47,20 @@ final class EndProofs {
     private static final Set<TerminationCause> EXITS =
             Set.of(TerminationCause.KILLED, TerminationCause.ERROR, TerminationCause.EXITED, TerminationCause.UNKNOWN);
 
+    private static final int BOOT_SEVERITY = 30;
     private static final String HOOK_TITLE = "killed because its postStart hook failed";
     private static final Pattern PLANNED = Pattern.compile("definition changed|resize requires restart");
 
     /** If the status never shows an end, the kubelet has noticed it late. Its Events can be this late too. */
     private static final Duration LATE_NOTICE = Duration.ofSeconds(30);
 
+    private static final Pattern NO_PROGRAM = Pattern.compile("exec: \"|executable file");
     private static final Pattern NO_SPACE = Pattern.compile("No space left on device|[Bb]us error");
     private static final Pattern SHARED_MEMORY = Pattern.compile("/dev/shm|shared memory");
 
     private final @Nullable ApiPod pod;
     private final Events all;
+    private final Described node;
     private final Instant now;
     private final Set<String> notChecked;
 
@@ -61,9 +69,10 @@ final class EndProofs {
      * @param all of all pods with its name
      * @param notChecked gets what Events cannot decide
      */
-    EndProofs(@Nullable ApiPod pod, Events all, Instant now, Set<String> notChecked) {
+    EndProofs(@Nullable ApiPod pod, Events all, Described node, Instant now, Set<String> notChecked) {
         this.pod = pod;
         this.all = all;
+        this.node = node;
         this.now = now;
         this.notChecked = notChecked;
     }
@@ -73,11 +82,17 @@ final class EndProofs {
         ApiPod same = pod != null && pod.parsed().uid().equals(uid) ? pod : null;
         Events events = same == null ? all.about(uid) : same.events();
         EndedContainer instance = end.instance();
+        Optional<Problem.Builder> boot = Optional.ofNullable(instance)
+                .filter(each -> !EndedContainer.NODE_RESTART.equals(each.stoppedFor()))
+                .flatMap(each -> ExitHints.nodeRestart(each, end.facts().time(), node, now));
         Problem.Builder problem;
         if (instance == null) {
             problem = ofPod(end, events);
         } else if (instance.killer() != null && instance.killer().isProven()) {
             problem = end.problem().toBuilder();
+        } else if (boot.isPresent()) {
+            problem = replace(end, instance, boot.get())
+                    .severity(Math.min(end.problem().severity(), BOOT_SEVERITY));
         } else if (instance.stoppedFor() != null) {
             problem = ofStopped(end, instance, events);
         } else if (EXITS.contains(end.facts().cause()) && instance.gracePeriodSeconds() == null) {
@@ -94,8 +109,8 @@ final class EndProofs {
             if (instance != null
                     && instance.killer() == null
                     && EXITS.contains(end.facts().cause())) {
+                addExitCode(problem, same, instance);
                 addSharedMemory(problem, same, instance);
-                problem.fix((problem.build().fix() + logCommand(same, instance)).strip());
             }
         }
         if (pod != null && same == null && !uid.isEmpty()) {
@@ -198,6 +213,12 @@ final class EndProofs {
                     .suspicion(
                             "The kubelet has killed it for this probe at other times. No Event shows the time of this end, because Kubernetes merges repeated Events.");
         }
+        Event failures = probe.failuresWithoutKill(now).orElse(null);
+        if (failures != null) {
+            return replace(end, instance, probe.problem(failures, "probably killed", problem.before(), now))
+                    .suspicion(
+                            "The probe has failed often enough for a kill. The Event of the kill may have expired, or the kubelet has dropped it.");
+        }
         return (isTooEarly(end, instance) ? provisional(end) : unproven(end, probe)).evidence(sandbox.sentence(now));
     }
 
@@ -268,25 +289,40 @@ final class EndProofs {
         }
     }
 
-    /** Returns "" if the instance has no log. The kubelet keeps that of the last ended one. */
-    private static String logCommand(ApiPod pod, EndedContainer instance) {
-        JsonNode terminated = pod.terminated(instance.containerId());
-        JsonNode status = pod.statusOf(instance.container());
-        boolean isCurrent = terminated.equals(status.at("/state/terminated"));
+    private static void addExitCode(Problem.Builder problem, ApiPod pod, EndedContainer instance) {
         ContainerExit exit = instance.exit();
-        if (terminated.isMissingNode() || exit == null || exit.isStartError() || exit.isLost()) {
-            return "";
+        Problem plain = problem.build();
+        if (exit != null && plain.id().equals(Failed.ID) && plain.suspicion() == null) {
+            ExitCodes.explain(problem, exit.code(), ExitHints.runtime(pod.specOf(instance.container())));
         }
-        return " Run: kubectl logs -n " + pod.parsed().namespace() + " "
-                + pod.parsed().name() + " -c " + instance.container() + (isCurrent ? "" : " --previous");
+    }
+
+    /** The runtime quotes the program that it cannot find. That is the whole command line, with any secrets, if the spec has it in one string. */
+    private static void addStartError(Problem.Builder problem, String message, JsonNode spec) {
+        String program = spec.at(spec.has("command") ? "/command/0" : "/args/0")
+                .asString("")
+                .strip();
+        String[] words = program.split("\\s", 2);
+        if (words.length == 2
+                && message.contains(words[0])
+                && NO_PROGRAM.matcher(message).find()) {
+            problem.evidence(
+                            "The executable file was not found: its command has the program and the arguments in one string.")
+                    .fix("Give each argument its own item in command or args, or run the line with sh -c.");
+        } else {
+            problem.evidence(Api.says(message));
+        }
     }
 
     private static void addStatus(Problem.Builder problem, ApiPod pod, EndedContainer instance) {
         JsonNode terminated = pod.terminated(instance.containerId());
         ContainerExit exit = instance.exit();
         boolean isOfRuntime = exit != null && (exit.isStartError() || exit.isLost());
-        problem.evidence(
-                Api.quote(isOfRuntime ? "Kubernetes says" : "Its termination message", text(terminated, "message")));
+        if (isOfRuntime) {
+            addStartError(problem, text(terminated, "message"), pod.specOf(instance.container()));
+        } else if (!LogEvidence.hasLogInStatus(pod, instance.container())) {
+            problem.evidence(Api.quote("Its termination message", text(terminated, "message")));
+        }
         JsonNode status = pod.statusOf(instance.container());
         JsonNode waiting = status.at("/state/waiting");
         if (terminated.equals(status.at("/lastState/terminated")) && !terminated.isMissingNode()) {

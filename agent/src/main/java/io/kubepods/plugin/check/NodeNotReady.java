@@ -33,7 +33,7 @@ final class NodeNotReady implements PodCheck {
         }
         return Stream.of(NODE_NOT_READY
                 .problem(
-                        90,
+                        100, // before any termination, which may be out of date
                         "its node has not been ready for "
                                 + pod.since(Api.time(ready, "lastTransitionTime", pod.now())))
                 .evidence(Api.says(text(ready, "message")))

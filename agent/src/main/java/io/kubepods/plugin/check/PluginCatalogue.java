@@ -22,8 +22,12 @@ public final class PluginCatalogue {
             new KeptRunning());
 
     /** Each gets the result of the one before. */
-    static final List<Amendment> AMENDMENTS =
-            List.of(new TemplateDifference(), new OutdatedReplica(), new PendingResize(), new Warnings());
+    static final List<Amendment> AMENDMENTS = List.of(
+            new TemplateDifference(),
+            new OutdatedReplica(),
+            new PendingResize(),
+            Startup::addVolumeDeadlock,
+            new Warnings());
 
     /** The kinds of problems that only the plugin finds. */
     public static final List<Kind> KINDS = Stream.of(

@@ -10,8 +10,9 @@ import io.kubepods.diagnosis.checks.NotReady;
 import io.kubepods.diagnosis.checks.ends.Ended;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.model.kubelet.Pod;
+import io.kubepods.plugin.log.LogEvidence;
 import io.kubepods.plugin.objects.ApiPod;
-import io.kubepods.plugin.objects.Controller;
+import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Events;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
@@ -32,40 +33,37 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /**
  * All that is known about one pod.
  *
  * @param pod its object in the API; a missing node if it no longer exists
  * @param events of all pods with its name
- * @param node its object in the API; a missing node if it is unknown
- * @param owners workloads, among which may be its controller
  * @param report null if no agent gave one
  * @param ooms the agent's OOM kills of a pod without a report
  */
 public record PodDiagnosis(
         JsonNode pod,
         Events events,
-        JsonNode node,
-        List<Controller> owners,
+        Related related,
         @Nullable PodReport report,
         List<Problem> ooms,
         Instant now) {
     /** An agent records an end within seconds. An older end that it lacks was planned, such as the restart for a new image. */
     public static final Duration UNRECORDED = Duration.ofMinutes(1);
 
-    /** Returns what needs no report and no other object. {@code isIdle} tests the name of a container. */
-    public static Diagnosis ofStatus(JsonNode pod, Events events, Predicate<String> isIdle, Instant now) {
-        return new PodDiagnosis(pod, events, MissingNode.getInstance(), List.of(), null, List.of(), now)
-                .diagnosis(isIdle);
+    /** Returns what needs no report. {@code isIdle} tests the name of a container. */
+    public static Diagnosis ofStatus(
+            JsonNode pod, Events events, Related related, Predicate<String> isIdle, Instant now) {
+        return new PodDiagnosis(pod, events, related, null, List.of(), now).diagnosis(isIdle);
     }
 
     /** Returns the problem of one end that an agent has recorded. */
     public static Problem ofEnd(TerminationReport.Entry entry, JsonNode pod, Events events, Instant now) {
         ApiPod api = ApiPod.of(pod, events, now).orElse(null);
-        return new EndProofs(api, events, now, new HashSet<>())
+        Problem problem = new EndProofs(api, events, Described.UNKNOWN, now, new HashSet<>())
                 .join(AgentVerdicts.of(entry, api, now)).toBuilder().count(1).build();
+        return api == null ? problem : LogEvidence.withoutLog(api, problem);
     }
 
     /** @param cores the average of the last minute */
@@ -85,7 +83,7 @@ public record PodDiagnosis(
         found.addAll(agent.others());
         step("terminations", found, notChecked, copy -> addTerminations(agent, api, copy, notChecked));
         if (api != null) {
-            KnownPod known = new KnownPod(api, node, owners, List.copyOf(found), isIdle);
+            KnownPod known = new KnownPod(api, related, List.copyOf(found), isIdle);
             for (PodCheck check : PluginCatalogue.CHECKS) {
                 step(
                         check.getClass().getSimpleName(),
@@ -96,13 +94,14 @@ public record PodDiagnosis(
             for (Amendment amendment : api.hasEnded() ? List.<Amendment>of() : PluginCatalogue.AMENDMENTS) {
                 step(amendment.getClass().getSimpleName(), found, notChecked, copy -> amendment.apply(known, copy));
             }
+            step("logs", found, notChecked, copy -> LogEvidence.add(api, related.logs(), copy, notChecked));
             notChecked.addAll(gaps(api, found));
         }
         found.addAll(Warnings.forgottenVerdicts(events, report, ooms, now));
         if (api != null) {
             found.replaceAll(each -> Acceptance.apply(each, api.parsed().accepted()));
         }
-        if (CompletedJob.owns(owners, pod)) {
+        if (CompletedJob.owns(related.owners(), pod)) {
             found.replaceAll(CompletedJob::settle);
         }
         return Diagnosis.ordered(found, notChecked);
@@ -133,10 +132,10 @@ public record PodDiagnosis(
         } else if (ends.stream().noneMatch(end -> end.facts().disruption() != null)) {
             ends.addAll(End.ofEvents(events, now));
         }
-        EndProofs evidence = new EndProofs(api, events, now, notChecked);
+        EndProofs evidence = new EndProofs(api, events, related.node(), now, notChecked);
         found.addAll(merged(ends.stream().map(evidence::join).toList()));
         if (report != null) {
-            found.replaceAll(each -> LaterRaise.addTo(each, report, api, owners));
+            found.replaceAll(each -> LaterRaise.addTo(each, report, api, related.owners()));
         }
         if (api != null) {
             addKilledCompletions(api, found);
@@ -174,7 +173,7 @@ public record PodDiagnosis(
 
     /** Only an Event can prove that the kubelet has killed a container that exited with 0 and is not restarted. */
     private void addKilledCompletions(ApiPod api, List<Problem> found) {
-        EndProofs evidence = new EndProofs(api, events, now, new HashSet<>());
+        EndProofs evidence = new EndProofs(api, events, related.node(), now, new HashSet<>());
         for (End end : End.ofCompletions(api)) {
             Problem problem = evidence.join(end);
             if (PluginCatalogue.has(problem, Trait.KILLED_BY_KUBELET)

@@ -33,6 +33,12 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
 
     private static final Duration TIME_TO_STOP = Duration.ofMinutes(2);
 
+    /** At its rate limit, the kubelet sends one Event every five minutes, which may be about something else. */
+    private static final Duration RARE_EVENTS = Duration.ofMinutes(15);
+
+    /** So many failures point to the probe, whatever the other Events say. */
+    private static final int COUNTLESS = 100;
+
     private Events kills() {
         return events.ofContainer(container)
                 .withReason("Killing")
@@ -48,15 +54,34 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
     /** Returns the kill of other instances, if that of this one may be hidden in its count or was dropped by the rate limit. */
     Optional<Event> precedent() {
         return kills().where(event -> event.first().isBefore(endedAt))
-                .where(event -> (event.last().isAfter(endedAt) && event.count() > 2) || events.mayBeRateLimited())
+                .where(event -> (event.last().isAfter(endedAt) && event.count() > 2) || events.mayLackNormal(endedAt))
                 .where(event -> canHaveEnded(probe(event)))
                 .newest();
     }
 
+    /** Returns the failures of a probe during this run, if they are enough for a kill whose own Event may be lost. */
+    Optional<Event> failuresWithoutKill(Instant now) {
+        boolean mayBeLost = events.mayLackNormal(endedAt) || events.mayHaveExpired(endedAt, now);
+        return killingProbes()
+                .filter(probe -> probe.exists()
+                        && canHaveEnded(probe)
+                        && probe.failures().occurrences() >= probe.times().threshold())
+                .flatMap(
+                        probe -> probe
+                                .failures()
+                                .since(endedAt.minus(events.mayBeRateLimited() ? RARE_EVENTS : TIME_TO_STOP))
+                                .all()
+                                .stream())
+                .filter(event -> !event.first().isAfter(endedAt) && (mayBeLost || event.count() >= COUNTLESS))
+                .findFirst();
+    }
+
+    private Stream<Probe> killingProbes() {
+        return Stream.of("liveness", "startup").map(type -> Probe.of(type, spec, events.ofContainer(container)));
+    }
+
     boolean isPossible() {
-        return Stream.of("liveness", "startup")
-                .map(type -> Probe.of(type, spec, events))
-                .anyMatch(probe -> probe.exists() && canHaveEnded(probe));
+        return killingProbes().anyMatch(probe -> probe.exists() && canHaveEnded(probe));
     }
 
     /** Both times of the age are rounded down, so it may be a second too low. */
@@ -80,16 +105,20 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
             return "its Events may not have arrived yet";
         }
         // A crash loop reaches the rate limit by itself, but its first rounds would show a failed probe.
-        boolean isPlainCrashLoop = events.withReason("Unhealthy").isEmpty()
+        boolean isPlainCrashLoop = events.withReason("Unhealthy")
+                        .where(event -> !event.message().startsWith("Readiness"))
+                        .isEmpty()
                 && !events.ofContainer(container).withReason("BackOff").isEmpty();
-        return events.mayBeRateLimited() && !isPlainCrashLoop
+        return events.mayLackNormal(endedAt) && !isPlainCrashLoop
                 ? "the kubelet may have dropped Events, because the pod had many"
                 : null;
     }
 
     private Probe probe(Event kill) {
         return Probe.of(
-                kill.message().contains("failed startup") ? "startup" : "liveness",
+                kill.message().contains("failed startup") || kill.message().startsWith("Startup")
+                        ? "startup"
+                        : "liveness",
                 spec,
                 events.ofContainer(container));
     }
@@ -119,6 +148,10 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
         }
         if (timedOut || (failure == null && ProbeFailed.slowness(before).isPresent())) {
             return Probe.fixTimeout(problem, before);
+        }
+        Optional<String> mismatch = Optional.ofNullable(failure).flatMap(Probe::mismatch);
+        if (mismatch.isPresent()) {
+            return problem.fix(mismatch.get());
         }
         boolean neverListened = failure != null
                 && Probe.wasRefused(failure)

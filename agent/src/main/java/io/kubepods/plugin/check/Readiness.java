@@ -104,8 +104,14 @@ final class Readiness implements PodCheck {
         if (failure != null && Probe.timedOut(failure)) {
             return Optional.of(Probe.fixTimeout(problem, known.measured(name)));
         }
-        return Optional.of(problem.fix(
-                "Read its log to see why it fails the probe, and check the probe's port, path or command."));
+        if (failure != null && Probe.wasRefused(failure)) {
+            return Optional.of(
+                    problem.fix(
+                            "Nothing accepts the probe's connection. Check its port, and that the program listens on 0.0.0.0 and not only on 127.0.0.1."));
+        }
+        return Optional.of(problem.fix(Optional.ofNullable(failure)
+                .flatMap(Probe::mismatch)
+                .orElse("Read its log to see why it fails the probe, and check the probe's port, path or command.")));
     }
 
     private static boolean blocksOthers(ApiPod pod, String container) {

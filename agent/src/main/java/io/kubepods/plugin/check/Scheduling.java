@@ -10,8 +10,12 @@ import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.kubelet.QuantityText;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Described;
+import io.kubepods.plugin.scheduling.PendingClaim;
+import io.kubepods.plugin.scheduling.Refusal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -21,10 +25,11 @@ final class Scheduling implements PodCheck {
     static final Kind UNSCHEDULABLE = new Kind(
             "unschedulable",
             Check.Scope.POD,
-            "The pod has no node: none fits, it has scheduling gates, or no scheduler has handled it for 30 s.",
+            "The pod has no node: none fits, its claim has no volume, it has scheduling gates, or no scheduler has handled it for 30 s.",
             "The verdict quotes the scheduler. Change what the pod asks for, or add a node that fits.");
 
     private static final Duration USUAL = Duration.ofSeconds(30);
+    private static final Duration PROVISIONING = Duration.ofMinutes(1);
     private static final int SEVERITY = 70;
 
     @Override
@@ -34,10 +39,12 @@ final class Scheduling implements PodCheck {
 
     @Override
     public Stream<Problem> run(KnownPod pod) {
-        return pod.shouldRun() && pod.api().node().isEmpty() ? Stream.of(problem(pod.api())) : Stream.empty();
+        return pod.shouldRun() && pod.api().node().isEmpty()
+                ? Stream.of(problem(pod.api(), pod.related().claims()))
+                : Stream.empty();
     }
 
-    private static Problem problem(ApiPod pod) {
+    private static Problem problem(ApiPod pod, Map<String, Described> claims) {
         String waited = "not scheduled for " + pod.since(pod.created());
         List<String> gates = objects(pod.spec(), "schedulingGates")
                 .map(gate -> text(gate, "name"))
@@ -50,6 +57,18 @@ final class Scheduling implements PodCheck {
                     .build();
         }
         JsonNode refusal = Api.condition(pod.json(), "PodScheduled", "False");
+        PendingClaim claim =
+                PendingClaim.of(pod, claims, text(refusal, "message")).orElse(null);
+        if (claim != null) {
+            String title = waited + ": its claim " + claim.name() + " has no volume";
+            if (refusal.isMissingNode() && !pod.isOlder(pod.created(), claim.hasFailed() ? USUAL : PROVISIONING)) {
+                return Startup.STARTING.note(title + " yet").build();
+            }
+            return claim.addTo(
+                            UNSCHEDULABLE.problem(SEVERITY, title).evidence(Api.says(text(refusal, "message"))),
+                            pod.now())
+                    .build();
+        }
         if (!refusal.isMissingNode()) {
             String nominated = text(pod.status(), "nominatedNodeName");
             boolean isFull = text(refusal, "reason").equals("Unschedulable");
@@ -61,7 +80,7 @@ final class Scheduling implements PodCheck {
                     .evidence(pod.events()
                             .where(event -> !event.reason().equals("FailedScheduling"))
                             .sentence(pod.now()))
-                    .fix(fix(text(refusal, "message")))
+                    .fix(Refusal.fix(text(refusal, "message")))
                     .build();
         }
         if (!pod.isOlder(pod.created(), USUAL)) {
@@ -70,17 +89,11 @@ final class Scheduling implements PodCheck {
         return UNSCHEDULABLE
                 .problem(SEVERITY, waited + ": no scheduler has decided on it")
                 .evidence(pod.events().sentence(pod.now()))
-                .fix("Check that the scheduler "
+                .fix((claims.keySet().containsAll(pod.claims()) ? "Check" : "Check that its claims have volumes, and")
+                        + " that the scheduler "
                         + pod.spec().path("schedulerName").asString("default-scheduler") + " runs.")
                 .fixedBy(Problem.OPERATOR)
                 .build();
-    }
-
-    /** The words are those of the scheduler's plugin NodePorts. */
-    private static String fix(String message) {
-        return message.contains("didn't have free ports")
-                ? "Only one pod on a node can have a host port. If the old pod of a rollout holds it, set maxSurge: 0 or the strategy Recreate."
-                : "Change or provide what the message names: requests, selectors, tolerations or volumes.";
     }
 
     /** The scheduler's message has no values. */
@@ -98,10 +111,7 @@ final class Scheduling implements PodCheck {
                 .properties()
                 .forEach(label -> demands.add("the node label " + label.getKey() + "="
                         + label.getValue().asString("")));
-        objects(pod.spec(), "volumes")
-                .map(volume -> text(volume.path("persistentVolumeClaim"), "claimName"))
-                .filter(claim -> !claim.isEmpty())
-                .forEach(claim -> demands.add("the claim " + claim));
+        pod.claims().forEach(claim -> demands.add("the claim " + claim));
         objects(pod.spec(), "containers")
                 .flatMap(container -> objects(container, "ports"))
                 .filter(port -> port.has("hostPort"))

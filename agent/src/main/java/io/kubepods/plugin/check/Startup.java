@@ -14,6 +14,7 @@ import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.workload.VolumeDeadlock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,6 +61,15 @@ final class Startup implements PodCheck {
                 .flatMap(each -> Stream.ofNullable(each.container()))
                 .collect(Collectors.toSet());
         return pod.shouldRunOnNode() ? problems(pod.api(), ended).stream() : Stream.empty();
+    }
+
+    static void addVolumeDeadlock(KnownPod pod, List<Problem> problems) {
+        Optional.ofNullable(pod.related().rollout())
+                .flatMap(rollout -> VolumeDeadlock.of(rollout, pod.api()))
+                .ifPresent(deadlock ->
+                        problems.replaceAll(each -> NOT_STARTED.matches(each) || Scheduling.UNSCHEDULABLE.matches(each)
+                                ? deadlock.addTo(each)
+                                : each));
     }
 
     /** @param ended the containers whose end is a problem already */

@@ -13,6 +13,8 @@ import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.workload.AutoscalerProblems;
+import io.kubepods.plugin.workload.HangingJob;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,7 +45,13 @@ public final class WorkloadProblems {
             "A note: the workload is suspended, paused, scaled to 0, or has nothing to run now.",
             "Nothing, if that is intended.");
 
-    static final List<Kind> KINDS = List.of(DEADLINE_EXCEEDED, WORKLOAD_FAILED, PODS_NOT_CREATED, WORKLOAD_IDLE);
+    static final List<Kind> KINDS = List.of(
+            DEADLINE_EXCEEDED,
+            WORKLOAD_FAILED,
+            PODS_NOT_CREATED,
+            HangingJob.JOB_HANGS,
+            AutoscalerProblems.NOT_SCALING,
+            WORKLOAD_IDLE);
 
     private static final int FAILED = 80;
     private static final int WAITS = 40;
@@ -66,14 +74,21 @@ public final class WorkloadProblems {
         status = workload.json().path("status");
     }
 
-    /** Returns problems and notes. Each title names the workload. */
-    public static List<Problem> of(Controller workload, Events events, Instant now) {
+    /**
+     * Returns problems and notes. Each title names the workload.
+     *
+     * @param dependents the Jobs of a CronJob, or the autoscalers of another workload
+     */
+    public static List<Problem> of(Controller workload, Events events, List<Controller> dependents, Instant now) {
         WorkloadProblems problems = new WorkloadProblems(workload, events, now);
         switch (workload.kind()) {
             case "Job" -> problems.job();
-            case "CronJob" -> problems.cronJob();
+            case "CronJob" -> problems.cronJob(dependents);
             case "DaemonSet" -> problems.daemonSet();
-            default -> problems.replicated();
+            default -> {
+                problems.replicated();
+                dependents.forEach(each -> AutoscalerProblems.of(each, now).ifPresent(problems.found::add));
+            }
         }
         JsonNode ofPods = workload.kind().equals("CronJob") ? problems.spec.at("/jobTemplate/spec") : problems.spec;
         List<String> accepted = PodReader.accepted(ofPods.at("/template/metadata"));
@@ -189,7 +204,7 @@ public final class WorkloadProblems {
         };
     }
 
-    private void cronJob() {
+    private void cronJob(List<Controller> jobs) {
         if (spec.path("suspend").asBoolean(false)) {
             idle("is suspended");
             return;
@@ -201,7 +216,10 @@ public final class WorkloadProblems {
         Events obstacles = since.withReason(
                         "FailedCreate", "MissSchedule", "UnparseableSchedule", "InvalidSchedule", "UnknownTimeZone")
                 .where(event -> event.last().isAfter(created));
-        if (!obstacles.isEmpty()) {
+        Optional<Problem> hanging = HangingJob.of(workload, jobs, now);
+        if (hanging.isPresent()) {
+            found.add(hanging.get());
+        } else if (!obstacles.isEmpty()) {
             add(WORKLOAD_FAILED
                     .problem(FAILED, workload + " has not started its Job")
                     .evidence(obstacles.sentence(now))

@@ -97,6 +97,18 @@ public final class Cluster implements ObjectSource, AutoCloseable {
         return api.get(new ApiRequest(path, "", timeout, timeout.compareTo(TIMEOUT) > 0 ? timeout : TIMEOUT));
     }
 
+    /** @param patience for the start of each response, and again for its body */
+    public LogSource logs(Duration patience) {
+        return request -> {
+            String path = "/api/v1/namespaces/" + encode(request.namespace()) + "/pods/" + encode(request.pod())
+                    + "/log?timestamps=true" + parameter("container", request.container()) + "&previous="
+                    + request.isPrevious() + "&tailLines=" + request.lines() + "&limitBytes=" + LogSource.MAX_BYTES;
+            try (InputStream body = api.get(new ApiRequest(path, "", patience, patience))) {
+                return body.readNBytes(LogSource.MAX_BYTES);
+            }
+        };
+    }
+
     private static String parameter(String name, String value) {
         return value.isEmpty() ? "" : "&" + name + "=" + encode(value);
     }

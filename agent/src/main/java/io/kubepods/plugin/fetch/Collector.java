@@ -4,12 +4,27 @@ import io.kubepods.report.ContainerOrder;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
 
 /** Fetches what the commands need, from the API server and the agents. */
 public record Collector(ObjectSource cluster, Agents agents, InstantSource clock) {
+    /**
+     * What {@code explain} fetches beside objects and reports.
+     *
+     * @param logs null to read none
+     * @param container whose logs are read; "" for all
+     * @param since if set, all agents are asked for the deleted pods that have ended since then
+     */
+    public record Extras(
+            @Nullable LogSource logs,
+            String container,
+            @Nullable Instant since) {
+        public static final Extras NONE = new Extras(null, "", null);
+    }
+
     /** For {@code explain}. */
-    public Snapshot collect(Target target) throws IOException, InterruptedException {
-        return new TargetCollector(this, target).collect();
+    public Snapshot collect(Target target, Extras extras) throws IOException, InterruptedException {
+        return new TargetCollector(this, target, extras).collect();
     }
 
     /** For {@code top}. */

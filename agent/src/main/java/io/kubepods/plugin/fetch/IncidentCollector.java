@@ -33,7 +33,7 @@ final class IncidentCollector {
 
     private static final String RETENTION =
             "Older incidents may be missing. An agent keeps 100 OOM kills and five ends of each container,"
-                    + " forgets other ends an hour after the pod, and needs its state file to survive a restart.";
+                    + " forgets other ends three days after the pod, and needs its state file to survive a restart.";
 
     private final Collector sources;
     private final Selection selection;
@@ -63,6 +63,7 @@ final class IncidentCollector {
                         .ask(ClusterPod.nodes(pods), question)
                         .with("Labels match only pods that still exist.")
                 : selection.askNodes(sources.agents(), question);
+        coverage = objects.withNodes(coverage);
         if (oldAgents.get() > 0) {
             coverage = coverage.with(
                     "Older agents know OOM kills, but no other ends: " + oldAgents + " of " + coverage.nodes() + ".");

@@ -4,10 +4,17 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.model.kubelet.Workload;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
+import io.kubepods.plugin.log.ContainerLog;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
+import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.workload.AutoscalerProblems;
+import io.kubepods.plugin.workload.Rollout;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,10 +26,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** Gathers the API server's objects for a snapshot. An answer can do without Events, workloads and nodes, and then says so. */
@@ -41,11 +50,14 @@ final class ObjectCollector {
     private final ObjectSource cluster;
     private final Map<String, ListedPod> pods = new LinkedHashMap<>();
     private final Map<String, Events> podEvents = new LinkedHashMap<>();
-    private final Map<Controller, Events> workloads = new LinkedHashMap<>();
+    private final List<Snapshot.NamedWorkload> workloads = new ArrayList<>();
     private final List<Controller> owners = new ArrayList<>();
-    private final Map<String, JsonNode> nodes = new HashMap<>();
+    private final Map<String, Described> nodes = new HashMap<>();
+    private final Map<String, Described> claims = new HashMap<>();
+    private final Map<String, List<ContainerLog>> logs = new HashMap<>();
     private final Map<Workload, List<Controller>> loaded = new HashMap<>();
     private final Map<Listing, String> failures = new LinkedHashMap<>();
+    private @Nullable Rollout rollout;
 
     /** @param what its name for the user */
     private record Listing(String what, String resource, String namespace) {}
@@ -55,7 +67,13 @@ final class ObjectCollector {
     }
 
     Snapshot.FromApi result(String notFound) {
-        return new Snapshot.FromApi(pods(), podEvents, workloads, owners, nodes, notChecked(), notFound);
+        return new Snapshot.FromApi(
+                pods(),
+                podEvents,
+                workloads,
+                new Snapshot.Surroundings(nodes, owners, claims, logs, rollout),
+                notChecked(),
+                notFound);
     }
 
     List<String> notChecked() {
@@ -80,7 +98,66 @@ final class ObjectCollector {
     }
 
     void addNodes(Set<String> names) throws InterruptedException {
-        nodes.putAll(byName(new Listing("nodes", "nodes", ""), names));
+        Set<String> missing = new TreeSet<>(names);
+        missing.removeAll(nodes.keySet());
+        byName(new Listing("nodes", "nodes", ""), missing)
+                .forEach((name, json) -> nodes.put(name, new Described(json, Events.UNREADABLE)));
+    }
+
+    /** Adds the nodes without an answer. If one is not ready, that replaces the error of the connection. */
+    Coverage withNodes(Coverage coverage) throws InterruptedException {
+        addNodes(coverage.unanswered().keySet());
+        Map<String, String> reasons = new TreeMap<>(coverage.unanswered());
+        reasons.replaceAll((node, reason) -> isDown(node) ? "the node is not ready" : reason);
+        return new Coverage(coverage.nodes(), reasons, coverage.notes());
+    }
+
+    private boolean isDown(String node) {
+        return !nodes.getOrDefault(node, Described.UNKNOWN).unreadiness().isMissingNode();
+    }
+
+    /** Adds these nodes with the Events about their boots, which are in the namespace default. */
+    void addBoots(Set<String> names) throws InterruptedException {
+        if (!names.isEmpty()) {
+            addNodes(names);
+            Events boots = events(
+                    new Listing("restarts of nodes", "events", "default"),
+                    "involvedObject.kind=Node,reason=Rebooted",
+                    event -> true);
+            nodes.replaceAll((name, node) ->
+                    new Described(node.json(), boots.where(event -> event.name().equals(name))));
+        }
+    }
+
+    /** Adds the claims of the pods that have no node. Use it for one namespace only. */
+    void addClaims(String namespace, Instant now) throws InterruptedException {
+        Set<String> names = pods.values().stream()
+                .filter(each -> each.pod().node().isEmpty())
+                .flatMap(each -> ApiPod.of(each.json(), Events.UNREADABLE, now).stream())
+                .flatMap(pod -> pod.claims().stream())
+                .collect(Collectors.toSet());
+        Map<String, JsonNode> found = byName(new Listing("claims", "persistentvolumeclaims", namespace), names);
+        if (!found.isEmpty()) {
+            Events events = events(
+                    namespace, "involvedObject.kind=PersistentVolumeClaim", event -> names.contains(event.name()));
+            found.forEach((name, json) ->
+                    claims.put(name, new Described(json, events.about(text(json.path("metadata"), "uid")))));
+        }
+    }
+
+    /** A request to a node that is down would only time out. */
+    void addLogs(LogCollector collector, List<ApiPod> selected, String container) throws InterruptedException {
+        logs.putAll(collector.collect(
+                selected.stream().filter(pod -> !isDown(pod.node())).toList(), container));
+    }
+
+    void addRollout(RolloutCollector collector, String namespace, Workload name, Events events)
+            throws InterruptedException {
+        for (Controller workload : controllers(namespace, List.of(name))) {
+            attempt(
+                    new Listing("what the last rollout has changed", RolloutCollector.revisionsOf(workload), namespace),
+                    () -> rollout = collector.collect(workload, events));
+        }
     }
 
     /** Returns the Events about pods. {@link #addEvents} keeps them. */
@@ -102,9 +179,13 @@ final class ObjectCollector {
     }
 
     private Events events(String namespace, String fields, Predicate<Event> isWanted) throws InterruptedException {
+        return events(new Listing("Events", "events", namespace), fields, isWanted);
+    }
+
+    private Events events(Listing listing, String fields, Predicate<Event> isWanted) throws InterruptedException {
         List<Event> found = new ArrayList<>();
         boolean isRead = list(
-                new Listing("Events", "events", namespace),
+                listing,
                 fields,
                 json -> Stream.of(Event.of(json)).filter(isWanted).forEach(found::add));
         return isRead ? Events.of(found) : Events.UNREADABLE;
@@ -158,19 +239,49 @@ final class ObjectCollector {
 
     /** Adds these workloads and the newest Job of a CronJob, with their Events. */
     void addWorkloads(String namespace, List<Controller> named) throws InterruptedException {
-        List<Controller> all = new ArrayList<>(named);
         for (Controller workload : named) {
+            String fields = "involvedObject.kind=" + workload.kind() + ",involvedObject.name=" + workload.name();
+            List<Controller> dependents = dependents(namespace, workload);
+            workloads.add(new Snapshot.NamedWorkload(workload, events(namespace, fields, event -> true), dependents));
             if (workload.kind().equals("CronJob")) {
-                controllers(namespace, "Job", "").stream()
-                        .filter(job -> job.isOwnedBy(workload))
-                        .max(Comparator.comparing(job -> text(job.json().path("metadata"), "creationTimestamp")))
-                        .ifPresent(all::add);
+                addWorkloads(
+                        namespace,
+                        dependents.stream()
+                                .max(Comparator.comparing(
+                                        job -> text(job.json().path("metadata"), "creationTimestamp")))
+                                .stream()
+                                .toList());
             }
         }
-        for (Controller each : all) {
-            String fields = "involvedObject.kind=" + each.kind() + ",involvedObject.name=" + each.name();
-            workloads.put(each, events(namespace, fields, event -> true));
-        }
+    }
+
+    boolean hasFailedJob() {
+        return workloads.stream()
+                .anyMatch(each -> !Api.condition(each.controller().json(), "Failed", "True")
+                        .isMissingNode());
+    }
+
+    private List<Controller> dependents(String namespace, Controller workload) throws InterruptedException {
+        return switch (workload.kind()) {
+            case "CronJob" ->
+                controllers(namespace, "Job", "").stream()
+                        .filter(job -> job.isOwnedBy(workload))
+                        .toList();
+            case "Deployment", "StatefulSet" -> autoscalers(namespace, workload);
+            default -> List.of();
+        };
+    }
+
+    private List<Controller> autoscalers(String namespace, Controller workload) throws InterruptedException {
+        List<Controller> found = new ArrayList<>();
+        list(new Listing("autoscalers", "autoscaling/v2/horizontalpodautoscalers", namespace), "", json -> {
+            JsonNode target = json.at("/spec/scaleTargetRef");
+            if (text(target, "kind").equalsIgnoreCase(workload.kind())
+                    && text(target, "name").equals(workload.name())) {
+                found.add(new Controller(AutoscalerProblems.AUTOSCALER, json));
+            }
+        });
+        return found;
     }
 
     private Map<String, JsonNode> byName(Listing listing, Set<String> names) throws InterruptedException {
@@ -190,10 +301,18 @@ final class ObjectCollector {
 
     /** Returns false if the list could not be read. */
     private boolean list(Listing listing, String fields, Consumer<JsonNode> items) throws InterruptedException {
+        return attempt(listing, () -> cluster.list(listing.resource, listing.namespace, "", fields, items));
+    }
+
+    private interface Requests {
+        void send() throws IOException, InterruptedException;
+    }
+
+    private boolean attempt(Listing listing, Requests requests) throws InterruptedException {
         String resource = listing.resource;
         try {
             if (!failures.containsKey(listing)) {
-                cluster.list(resource, listing.namespace, "", fields, items);
+                requests.send();
             }
         } catch (Cluster.ForbiddenException e) {
             failures.put(listing, "you may not list " + resource.substring(resource.lastIndexOf('/') + 1));

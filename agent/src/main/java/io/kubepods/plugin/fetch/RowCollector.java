@@ -79,7 +79,9 @@ final class RowCollector {
                 : sources.agents().ask(ClusterPod.nodes(pods), question);
         if (!selection.namespace().isEmpty()) {
             objects.addEvents(selection.namespace(), podsThatNeedEvents());
+            objects.addClaims(selection.namespace(), sources.clock().instant());
         }
+        coverage = objects.withNodes(coverage);
         return new Snapshot(
                 sources.clock().instant(),
                 coverage,

@@ -1,7 +1,11 @@
 package io.kubepods.plugin.fetch;
 
+import io.kubepods.plugin.check.Related;
+import io.kubepods.plugin.log.ContainerLog;
 import io.kubepods.plugin.objects.Controller;
+import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.workload.Rollout;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.NodeReport;
@@ -26,22 +30,46 @@ public record Snapshot(Instant time, Coverage coverage, FromApi api, FromAgents 
     /**
      * @param pods those that the user has selected, and those of incidents
      * @param events by the path of a pod, which may be deleted. It has no entry if its Events were not listed
-     * @param workloads those that the user has named, and the newest Job of a CronJob, each with its Events
-     * @param owners the controllers of the pods
-     * @param nodes by name
+     * @param workloads those that the user has named, and the newest Job of a CronJob
      * @param notChecked what could not be listed, with the reason in parentheses
      * @param notFound says that the user's name matches nothing, and what was probably meant; "" if it matches
      */
     public record FromApi(
             List<ListedPod> pods,
             Map<String, Events> events,
-            Map<Controller, Events> workloads,
-            List<Controller> owners,
-            Map<String, JsonNode> nodes,
+            List<NamedWorkload> workloads,
+            Surroundings surroundings,
             List<String> notChecked,
             String notFound) {
         public Events eventsOf(String podPath) {
             return events.getOrDefault(podPath, Events.UNREADABLE);
+        }
+    }
+
+    /** @param dependents the Jobs of a CronJob, or the autoscalers of another workload */
+    public record NamedWorkload(Controller controller, Events events, List<Controller> dependents) {}
+
+    /**
+     * The objects around the pods. Each is fetched only if a pod's state calls for it.
+     *
+     * @param nodes by name
+     * @param owners the controllers of the pods
+     * @param claims by name, if one namespace is selected
+     * @param logs by the name of the pod
+     */
+    public record Surroundings(
+            Map<String, Described> nodes,
+            List<Controller> owners,
+            Map<String, Described> claims,
+            Map<String, List<ContainerLog>> logs,
+            @Nullable Rollout rollout) {
+        public Related of(String pod, String node) {
+            return new Related(
+                    nodes.getOrDefault(node, Described.UNKNOWN),
+                    owners,
+                    claims,
+                    logs.getOrDefault(pod, List.of()),
+                    rollout);
         }
     }
 

@@ -1,31 +1,34 @@
 package io.kubepods.plugin.fetch;
 
-import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
-
-import io.kubepods.agent.kubernetes.kube.KubernetesJson;
+import io.kubepods.model.kubelet.ContainerExit;
+import io.kubepods.model.kubelet.Workload;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
 import io.kubepods.plugin.fetch.Snapshot.OnNode;
+import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.workload.Rollout;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /** Fetches what the API server and the agents know about one pod or workload. */
 final class TargetCollector {
@@ -36,10 +39,11 @@ final class TargetCollector {
     private static final int MAX_DELETED = 5;
 
     private static final String REMEMBERED =
-            " Agents remember a deleted pod for an hour, and only if it ended abnormally.";
+            " Agents remember a deleted pod for three days, and only if it ended abnormally.";
 
     private final Collector sources;
     private final Target target;
+    private final Collector.Extras extras;
     private final String namespace;
     private final ObjectCollector objects;
     private final List<ClusterPod> others = new ArrayList<>();
@@ -48,7 +52,8 @@ final class TargetCollector {
     private final AtomicInteger skipped = new AtomicInteger();
     private @Nullable String error;
 
-    TargetCollector(Collector sources, Target target) {
+    TargetCollector(Collector sources, Target target, Collector.Extras extras) {
+        this.extras = extras;
         this.sources = sources;
         this.target = target;
         namespace = target.namespace();
@@ -66,13 +71,18 @@ final class TargetCollector {
         List<ClusterPod> pods = objects.pods().stream().map(ListedPod::pod).toList();
         Events events = addEvents(pods, isOnePod);
         List<Controller> workloads = isOnePod ? List.of() : objects.named(target);
-        Coverage coverage = askAgents(podsByNode(pods, events), pods.isEmpty() && workloads.isEmpty());
-        if (pods.isEmpty() && workloads.isEmpty() && target.mayBePod()) {
+        boolean hasNoObject = pods.isEmpty() && workloads.isEmpty();
+        if (hasNoObject && target.mayBePod()) {
             workloads = objects.jobOf(namespace, target.name());
         }
-        addOwners(pods);
-        addNodes();
         objects.addWorkloads(namespace, workloads);
+        Coverage coverage = objects.withNodes(askAgents(podsByNode(pods, events), hasNoObject));
+        if (pods.isEmpty() && events.isEmpty() && extras.since() == null && objects.hasFailedJob()) {
+            coverage = coverage.with(
+                    "Its pods and their Events are gone. Add --since 3d to ask all agents how they ended.");
+        }
+        addOwners(pods);
+        addSurroundings(events);
         if (skipped.get() > 0) {
             coverage = coverage.with("Older deleted pods with terminations are left out: " + skipped
                     + ". See kubectl kubepods incidents.");
@@ -122,7 +132,7 @@ final class TargetCollector {
     }
 
     /**
-     * Finds where pods run and ran. Events last an hour by default, as an agent's record of a deleted pod does. They matter for an existing pod
+     * Finds where pods run and ran. Events last an hour by default. They matter for an existing pod
      * too, because that of a StatefulSet keeps its name when it moves to another node.
      */
     private static Map<String, Set<String>> podsByNode(List<ClusterPod> pods, Events events) {
@@ -136,12 +146,20 @@ final class TargetCollector {
         return byNode;
     }
 
-    /** Asks all agents if nothing else is known about the name. */
+    /** Asks all agents if the user wants that, or if nothing else is known about the name. */
     private Coverage askAgents(Map<String, Set<String>> byNode, boolean hasNoObject)
             throws IOException, InterruptedException {
-        Agents.Question question = (node, agent) -> ask(agent, node, byNode.getOrDefault(node, Set.of(target.name())));
+        Instant since = extras.since();
+        Agents.Question question = (node, agent) -> {
+            Set<String> pods =
+                    new LinkedHashSet<>(byNode.getOrDefault(node, since == null ? Set.of(target.name()) : Set.of()));
+            if (since != null) {
+                pods.addAll(endedSince(agent, since));
+            }
+            ask(agent, node, pods);
+        };
         try {
-            return byNode.isEmpty() && hasNoObject && target.mayBePod()
+            return since != null || (byNode.isEmpty() && hasNoObject && target.mayBePod())
                     ? sources.agents().askAll(question)
                     : sources.agents().ask(byNode.keySet(), question);
         } catch (IOException e) {
@@ -154,6 +172,17 @@ final class TargetCollector {
             byNode.keySet().forEach(node -> unanswered.put(node, "no agent was found"));
             return new Coverage(byNode.size(), unanswered, List.of());
         }
+    }
+
+    private List<String> endedSince(Agents.Connection agent, Instant since) throws IOException, InterruptedException {
+        Optional<TerminationReport> report = agent.find("/api/v1/terminations", TerminationReport.class);
+        return report.stream()
+                .flatMap(all -> all.terminations().stream())
+                .filter(end -> namespace.equals(end.namespace()) && !end.time().isBefore(since))
+                .map(end -> String.valueOf(end.pod()))
+                .filter(pod -> target.mayHaveOwned(pod)
+                        && others.stream().noneMatch(other -> other.pod().equals(pod)))
+                .toList();
     }
 
     private void ask(Agents.Connection agent, String node, Set<String> pods) throws IOException, InterruptedException {
@@ -206,26 +235,45 @@ final class TargetCollector {
                         .toList());
     }
 
-    /** A node may be down only if its pod is not ready, or its agent gave no report. */
-    private void addNodes() throws InterruptedException {
-        Set<OnNode<String>> reported = reports.stream()
-                .map(each -> new OnNode<>(each.node(), each.value().pod()))
-                .collect(Collectors.toSet());
-        objects.addNodes(ClusterPod.nodes(objects.pods().stream()
-                .filter(each -> !isReady(each.json())
-                        || !reported.contains(
-                                new OnNode<>(each.pod().node(), each.pod().pod())))
-                .map(ListedPod::pod)
-                .toList()));
+    /** Healthy pods need none of these requests. A node may be down only if its pod is not ready, or its agent gave no answer. */
+    private void addSurroundings(Events events) throws InterruptedException {
+        Instant now = sources.clock().instant();
+        List<ApiPod> troubled = objects.pods().stream()
+                .flatMap(each -> ApiPod.of(each.json(), events, now).stream())
+                .filter(pod -> !pod.isReady()
+                        || pod.statuses().stream()
+                                .anyMatch(each -> each.path("restartCount").asInt(0) > 0))
+                .toList();
+        objects.addNodes(nodes(troubled, pod -> !pod.isReady()));
+        objects.addBoots(nodes(
+                troubled,
+                pod -> pod.parsed().containers().values().stream()
+                        .flatMap(each -> Stream.ofNullable(each.exit()))
+                        .anyMatch(ContainerExit::mayBeOfBoot)));
+        objects.addClaims(namespace, now);
+        List<Workload> workloads =
+                troubled.stream().map(pod -> pod.parsed().workload()).distinct().toList();
+        if (workloads.size() == 1 && Rollout.KINDS.contains(workloads.get(0).kind())) {
+            objects.addRollout(
+                    new RolloutCollector(sources.cluster(), sources.clock()), namespace, workloads.get(0), events);
+        }
+        LogSource logs = extras.logs();
+        if (logs != null) {
+            objects.addLogs(new LogCollector(logs, sources.clock()), troubled, extras.container());
+        }
     }
 
-    private static boolean isReady(JsonNode pod) {
-        return text(KubernetesJson.find(pod.path("status"), "conditions", "type", "Ready"), "status")
-                .equals("True");
+    private static Set<String> nodes(List<ApiPod> pods, Predicate<ApiPod> which) {
+        return pods.stream()
+                .filter(which)
+                .map(ApiPod::node)
+                .filter(node -> !node.isEmpty())
+                .collect(Collectors.toSet());
     }
 
     private String elsewhere() throws InterruptedException {
-        String otherwise = " Check -n." + REMEMBERED;
+        String otherwise =
+                " Check -n." + (extras.since() == null ? " For a deleted workload, add --since 3d." : "") + REMEMBERED;
         try {
             return sources.cluster().pods("", "", "metadata.name=" + target.name()).stream()
                     .map(pod -> " There is such a pod with -n " + pod.namespace() + ".")

@@ -1,6 +1,7 @@
 package io.kubepods.plugin.objects;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.elements;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import static io.kubepods.diagnosis.HumanUnits.duration;
 
@@ -99,5 +100,24 @@ public record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
                 .filter(each -> text(each, "name").equals(name))
                 .findFirst()
                 .orElse(MissingNode.getInstance());
+    }
+
+    public boolean isReady() {
+        return !Api.condition(json, "Ready", "True").isMissingNode();
+    }
+
+    /** The names of its PersistentVolumeClaims. That of an ephemeral volume is named after the pod. */
+    public List<String> claims() {
+        return objects(spec(), "volumes")
+                .map(volume -> volume.has("ephemeral")
+                        ? parsed.name() + "-" + text(volume, "name")
+                        : text(volume.path("persistentVolumeClaim"), "claimName"))
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+
+    /** Returns the status of the container's last instance that has ended, or a missing node. */
+    public static JsonNode lastExit(JsonNode status) {
+        return status.at(status.path("state").has("terminated") ? "/state/terminated" : "/lastState/terminated");
     }
 }

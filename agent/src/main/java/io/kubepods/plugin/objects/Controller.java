@@ -3,6 +3,8 @@ package io.kubepods.plugin.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.find;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
+import java.util.Locale;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -14,6 +16,30 @@ public record Controller(String kind, JsonNode json) {
 
     public String uid() {
         return text(json.path("metadata"), "uid");
+    }
+
+    public String namespace() {
+        return text(json.path("metadata"), "namespace");
+    }
+
+    /** Returns a command for this object. */
+    public String kubectl(String verb, String... flags) {
+        String type = kind.equals("Deployment") ? "deploy" : kind.toLowerCase(Locale.ROOT);
+        return Kubectl.command(verb, type + "/" + name(), namespace(), flags);
+    }
+
+    /** True if an operator owns it, which would revert a change. */
+    public boolean hasOwner() {
+        return !find(json.path("metadata"), "ownerReferences", "controller", "true")
+                .isMissingNode();
+    }
+
+    /** Selects at least all of its pods and revisions. */
+    public String labelSelector() {
+        return json.at("/spec/selector/matchLabels")
+                .propertyStream()
+                .map(label -> label.getKey() + "=" + label.getValue().asString(""))
+                .collect(Collectors.joining(","));
     }
 
     public boolean isOwnedBy(Controller owner) {

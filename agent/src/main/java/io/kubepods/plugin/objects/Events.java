@@ -86,6 +86,16 @@ public record Events(List<Event> all, boolean isReadable) {
         return where(event -> !event.node().isEmpty()).occurrences() >= BURST;
     }
 
+    /**
+     * For the Events of one pod: true if one of the type Normal, such as Killing, may have been dropped at this time. Since 1.32, each type has a limit
+     * of its own (getSpamKey). A later Normal Event shows that the warnings have not used up a common one.
+     */
+    public boolean mayLackNormal(Instant time) {
+        Events normal = where(event -> !event.isWarning() && !event.node().isEmpty());
+        return normal.mayBeRateLimited()
+                || (mayBeRateLimited() && normal.since(time).isEmpty());
+    }
+
     /** For the Events of one pod. The kubelet writes some for each start, so a pod without any has lost them. */
     public boolean mayHaveExpired(Instant time, Instant now) {
         Events ofKubelet = where(event -> !event.node().isEmpty());

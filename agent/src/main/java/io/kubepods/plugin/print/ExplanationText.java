@@ -8,17 +8,25 @@ import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.SpecText;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.NotReady;
+import io.kubepods.diagnosis.checks.ends.Ended;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.Explanation.Replica;
 import io.kubepods.plugin.check.TemplateDifference;
 import io.kubepods.plugin.check.WorkloadProblems;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.workload.AutoscalerProblems;
+import io.kubepods.plugin.workload.HangingJob;
+import io.kubepods.plugin.workload.RolloutVerdict;
 import io.kubepods.report.PodReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,13 +38,20 @@ import java.util.stream.Stream;
 public record ExplanationText(Terminal terminal, boolean isWide, int columns, String container, Instant now) {
     private static final int MAX_PODS = 5;
 
+    /** These problems of a workload can follow from those of its pods. */
+    private static final Set<String> CONSEQUENCES = Set.of(
+            WorkloadProblems.WORKLOAD_FAILED.id(), HangingJob.JOB_HANGS.id(), AutoscalerProblems.NOT_SCALING.id());
+
     public void print(Explanation explanation) {
         ProblemText text = new ProblemText(columns, now, List.of());
         List<Replica> pods = explanation.pods();
-        // A failed Job or rollout follows from the problems of its pods.
+        RolloutVerdict.Summary rollout = explanation.rollout();
+        if (rollout != null) {
+            text.wrapped("", rollout.sentence()).forEach(terminal::heading);
+            terminal.line("");
+        }
         boolean isConsequence = pods.stream().anyMatch(pod -> !pod.problems().isEmpty())
-                && explanation.problems().stream()
-                        .allMatch(each -> each.id().equals(WorkloadProblems.WORKLOAD_FAILED.id()));
+                && explanation.problems().stream().allMatch(each -> CONSEQUENCES.contains(each.id()));
         if (!isConsequence && (!explanation.problems().isEmpty() || pods.isEmpty())) {
             terminal.problems(ofWorkload(text, explanation));
         }
@@ -122,7 +137,7 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
                         .thenComparing(pod -> pod.diagnosis().first().isEmpty()))
                 .toList();
         for (List<Replica> same : ClusterText.groups(worstFirst, ExplanationText::kindOfVerdict)) {
-            Replica first = same.get(0);
+            Replica first = Collections.max(same, Comparator.comparingInt(ExplanationText::detail));
             List<String> states = same.stream().map(Replica::status).distinct().toList();
             terminal.heading(same.size() + " of " + count(pods.size(), "pod") + " (" + String.join(", ", states) + "): "
                     + ClusterText.names(same.stream().map(Replica::pod).toList(), MAX_PODS));
@@ -137,12 +152,31 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
         terminal.line("Details: kubectl kubepods explain " + worst.pod() + " -n " + worst.namespace());
     }
 
+    /** Only a few pods have their log, and only those of the newest revision have its changes. */
+    private static int detail(Replica pod) {
+        boolean hasChanges =
+                pod.problems().stream().anyMatch(each -> !each.changed().isEmpty());
+        boolean hasLog =
+                pod.diagnosis().first().stream().anyMatch(each -> !each.log().isEmpty());
+        return (hasChanges ? 2 : 0) + (hasLog ? 1 : 0);
+    }
+
+    /** Such a problem comes and goes in a crash loop. */
+    private static boolean isPhaseOfLoop(Problem problem, Replica pod) {
+        return (problem.id().equals(NotReady.ID) || problem.id().equals(Ended.ID))
+                && pod.problems().stream()
+                        .anyMatch(end -> end.time() != null
+                                && !end.id().equals(Ended.ID)
+                                && Objects.equals(end.container(), problem.container()));
+    }
+
     /** A pod that was not checked must not be counted among the healthy ones. */
     private static Object kindOfVerdict(Replica pod) {
         if (pod.diagnosis().first().isEmpty()) {
             return Arrays.asList(pod.status(), pod.report() == null);
         }
         return pod.diagnosis().first().stream()
+                .filter(each -> !isPhaseOfLoop(each, pod))
                 .map(each -> Arrays.asList(each.id(), each.container(), each.isNote()))
                 .collect(Collectors.toSet());
     }

@@ -11,6 +11,7 @@ import io.kubepods.agent.view.PodSearch;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.model.kubelet.Pod;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +68,7 @@ class EvictionsTest extends EndsNode {
     }
 
     @Test
-    void anEvictionNamesThoseThatGrewAndOutlivesThePodByAnHour() throws IOException {
+    void anEvictionNamesThoseThatGrewAndOutlivesThePodByThreeDays() throws IOException {
         node.write(PlainNode.KUBEPODS, "memory.max", (610 << 20) + "\n");
         run(2);
         node.write(containerPath(1, 1), "memory.max", "max\n"); // as in the spec
@@ -102,8 +103,13 @@ class EvictionsTest extends EndsNode {
         assertHas("shop/p2 grew", ExplainText.of(PodSearch.explain(sampler, "shop/p1"), ProblemText.MAX_COLUMNS));
         node.clock.advanceSeconds(200);
         ticks(1);
-        assertEquals("", causes());
         assertEquals(0, counted());
+        node.clock.advance(Duration.ofHours(70));
+        ticks(1);
+        assertHas("shop/p2 grew", ExplainText.of(PodSearch.explain(sampler, "shop/p1"), ProblemText.MAX_COLUMNS));
+        node.clock.advance(Duration.ofHours(2));
+        ticks(1);
+        assertEquals("", causes());
     }
 
     @ParameterizedTest

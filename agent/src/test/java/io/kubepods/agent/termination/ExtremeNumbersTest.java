@@ -17,6 +17,7 @@ import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.Routes;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.plugin.check.PodDiagnosis;
+import io.kubepods.plugin.check.Related;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
 import io.kubepods.report.PodReport;
@@ -29,7 +30,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Gives extreme but valid numbers to the fields of a pod. No route of the agent and no check of the plugin may fail. */
@@ -111,9 +111,8 @@ class ExtremeNumbersTest extends EndsNode {
                     .map(reason -> Event.of(filled(EVENT.formatted(uid(1), reason))))
                     .toList();
             PodReport report = random.nextBoolean() ? PodSearch.explain(sampler, "shop/p1") : null;
-            Diagnosis diagnosis = new PodDiagnosis(
-                            pod, Events.of(events), MissingNode.getInstance(), List.of(), report, List.of(), now())
-                    .diagnosis();
+            Diagnosis diagnosis =
+                    new PodDiagnosis(pod, Events.of(events), Related.NONE, report, List.of(), now()).diagnosis();
             assertFalse(diagnosis.hasFailure(), () -> diagnosis.notChecked() + " for " + pod);
             assertFalse(new ProblemText(100, now(), List.of()).of(diagnosis).isEmpty());
         }

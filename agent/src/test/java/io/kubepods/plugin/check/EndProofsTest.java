@@ -3,6 +3,7 @@ package io.kubepods.plugin.check;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.plugin.objects.Controller;
+import io.kubepods.plugin.objects.Event;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -138,15 +139,16 @@ class EndProofsTest {
 
     @Test
     void aRateLimitMakesEarlierKillsASuspicion() {
-        Scene scene = failed().event("Unhealthy", GOT_500, 500, 200, 20).event("Killing", KILL, 490, 200, 6);
+        Scene scene = failed().event("Unhealthy", GOT_500, 500, 200, 20).event("Killing", KILL, 490, 200, 24);
         scene.expect("probe_failed", "probably killed", "500", "at other times");
         scene.spec("livenessProbe: {initialDelaySeconds: 45}").expect("error");
     }
 
     @Test
     void missingEventsRefuteNothing() {
-        suspected(failed().event("Unhealthy", "Readiness probe failed: 503", 500, 200, 90))
-                .expect("probe_failed", "Too slow", "may have dropped Events");
+        Scene commonLimit = suspected(failed().event("Unhealthy", "Readiness probe failed: 503", 500, 200, 90));
+        commonLimit.events.removeIf(event -> event.reason().equals("Started"));
+        commonLimit.expect("probe_failed", "Too slow", "may have dropped Events");
         suspected(failed().event("BackOff", "Back-off restarting failed container", 500, 200, 90))
                 .expect("error");
         Scene expired = suspected(failed());
@@ -426,5 +428,89 @@ class EndProofsTest {
                         + "}");
         scene.pod.removeAll();
         scene.expect(id);
+    }
+
+    @Test
+    void manyWarningsHideNoKillIfNormalEventsStillArrive() {
+        suspected(failed().event("Unhealthy", "Readiness probe failed: 503", 100, 61, 40))
+                .expect("error", "!may have dropped");
+    }
+
+    @Test
+    void failuresWithoutTheEventOfTheKillAreASuspicion() {
+        failed().event("Unhealthy", GOT_500, 90_000, 200, 4_688)
+                .expect("probe_failed", "probably killed", "4688 times", "Suspicion");
+        failed().event("Unhealthy", GOT_500, 90_000, 3_000, 4_688).expect("error");
+        failed().event("Unhealthy", GOT_500, 500, 70, 5).expect("error");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        timeout: failed to connect service "10.0.0.2:9" within 1s: context deadline exceeded | !timeoutSeconds
+        timeout: health rpc did not complete within 1s                                       | timeoutSeconds
+        dial tcp 10.0.0.2:9: connect: connection refused                                     | !timeoutSeconds
+        dial tcp 10.0.0.2:9: i/o timeout                                                     | timeoutSeconds
+        command timed out: "check" timed out after 1s                                        | timeoutSeconds
+        Get "https://10.0.0.2:9/": http: server gave HTTP response to HTTPS client           | scheme
+        HTTP probe failed with statuscode: 404                                               | Correct the path
+        HTTP probe failed with statuscode: 401                                               | no authentication
+        """)
+    void theFixFollowsTheTextOfTheProbe(String output, String part) {
+        killedFor("Liveness probe failed: " + output).expect("probe_failed", part);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        127 | image: a                                                               | was not found
+        126 | image: a                                                               | could not be executed
+        3   | env: [{name: JAVA_TOOL_OPTIONS, value: -XX:+ExitOnOutOfMemoryError}]   | JVM ran out of heap
+        3   | command: [gunicorn]                                                    | !heap
+        139 | command: [/usr/bin/node, app.js]                                       | !SIGSEGV
+        134 | args: [npm start]                                                      | Node.js ran out of heap
+        139 | command: [node_exporter]                                               | SIGSEGV
+        """)
+    void exitCodesWithoutALog(int code, String spec, String part) {
+        new Scene()
+                .spec(spec)
+                .restartedAfter("reason: Error, exitCode: " + code)
+                .expect("error", part);
+    }
+
+    @Test
+    void aStartErrorQuotesNoArgument() {
+        new Scene()
+                .spec("command: [app --password=hunter2]")
+                .restartedAfter(
+                        "exitCode: 128, reason: StartError, message: 'exec: \"app --password=hunter2\": executable file not found in $PATH'")
+                .expect("start_failed", "its own item", "!hunter2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Unknown, 9000, 50, stopped",
+        "Error, 9000, 50, stopped",
+        "Error, 65, 50, error",
+        "Error, 9000, 900, error"
+    })
+    void code255AtTheBootIsARestartOfTheNode(String reason, int startAge, int bootAge, String id) {
+        Scene scene = new Scene()
+                .status("restartCount: 1, ready: true, state: {running: {startedAt: @40}}, lastState: {terminated: "
+                        + "{containerID: 'c://old', exitCode: 255, reason: %s, startedAt: @%d, finishedAt: @60}}"
+                                .formatted(reason, startAge));
+        String restarted = (id.equals("stopped") ? "" : "!") + "its node restarted";
+        scene.node = Scene.yaml(
+                "status: {conditions: [{type: Ready, status: 'True', lastTransitionTime: @" + bootAge + "}]}");
+        scene.expect(id, restarted);
+        scene.nodeEvents.add(Event.of(Scene.yaml("{reason: Rebooted, firstTimestamp: @" + bootAge + "}")));
+        scene.expect(id, restarted, "!probably");
+    }
+
+    @Test
+    void aNodeThatIsNotReadyComesBeforeAnOomKill() {
+        Scene scene = new Scene()
+                .status(
+                        "state: {terminated: {containerID: 'containerd://new', exitCode: 137, reason: OOMKilled, startedAt: @100, finishedAt: @60}}");
+        scene.node = Scene.yaml("status: {conditions: [{type: Ready, status: Unknown, lastTransitionTime: @30}]}");
+        scene.expect("node_not_ready oom_killed");
     }
 }

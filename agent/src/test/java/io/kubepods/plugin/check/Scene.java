@@ -6,13 +6,17 @@ import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.ReportJson;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.plugin.log.ContainerLog;
 import io.kubepods.plugin.objects.Controller;
+import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
 import io.kubepods.report.PodReport;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,8 +27,8 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Builds a pod with the container app and its Events from YAML, in which @90 is the time 90 seconds ago. */
-final class Scene {
-    static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
+public final class Scene {
+    public static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
 
     final ObjectNode pod = (ObjectNode) yaml("""
             metadata: {namespace: shop, name: web, uid: u, creationTimestamp: @600}
@@ -34,12 +38,15 @@ final class Scene {
     final List<Event> events = new ArrayList<>();
     final List<Controller> owners = new ArrayList<>();
     JsonNode node = MissingNode.getInstance();
+    final List<Event> nodeEvents = new ArrayList<>();
+    final Map<String, Described> claims = new HashMap<>();
+    final List<ContainerLog> logs = new ArrayList<>();
     boolean canListEvents = true;
 
     @Nullable
     PodReport report;
 
-    static JsonNode yaml(String text) {
+    public static JsonNode yaml(String text) {
         return YAMLMapper.shared()
                 .readTree(Pattern.compile("@(-?\\d+)")
                         .matcher(text)
@@ -99,8 +106,7 @@ final class Scene {
         return new PodDiagnosis(
                         pod,
                         canListEvents ? Events.of(events) : Events.UNREADABLE,
-                        node,
-                        owners,
+                        new Related(new Described(node, Events.of(nodeEvents)), owners, claims, logs, null),
                         report,
                         List.of(),
                         NOW)

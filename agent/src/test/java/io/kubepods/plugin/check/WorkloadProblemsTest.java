@@ -45,7 +45,9 @@ class WorkloadProblemsTest {
         Controller workload = new Controller(
                 kind, Scene.yaml("{metadata: {name: web, uid: w}, spec: {" + spec + "}, status: {" + status + "}}"));
         Scene.expect(
-                Diagnosis.ordered(WorkloadProblems.of(workload, Events.of(events), Scene.NOW), List.of()), ids, part);
+                Diagnosis.ordered(WorkloadProblems.of(workload, Events.of(events), List.of(), Scene.NOW), List.of()),
+                ids,
+                part);
     }
 
     @ParameterizedTest
@@ -65,7 +67,8 @@ class WorkloadProblemsTest {
                 Scene.yaml("{metadata: {name: web, uid: w}, spec: {strategy: {type: %s}}, status: {replicas: %d}}"
                         .formatted(strategy, replicas)));
         Scene.expect(
-                Diagnosis.ordered(WorkloadProblems.of(workload, Events.of(List.of(scaled)), Scene.NOW), List.of()),
+                Diagnosis.ordered(
+                        WorkloadProblems.of(workload, Events.of(List.of(scaled)), List.of(), Scene.NOW), List.of()),
                 ids);
     }
 }

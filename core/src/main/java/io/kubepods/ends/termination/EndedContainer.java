@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param throttledRatio the share of the periods of its last 30 seconds
  * @param contentionRatio the share of its last minute in which it waited for CPUs that others used
  * @param probes those that can have ended it, the likeliest first
- * @param stoppedFor why the kubelet has stopped it: {@link #SANDBOX} or {@link #POST_START_HOOK}
+ * @param stoppedFor why the kubelet has stopped it: {@link #SANDBOX} or {@link #POST_START_HOOK}; or {@link #NODE_RESTART}
  * @param gracePeriodSeconds of its pod's deletion, if it was killed because it still ran after that time
  * @param earlierOomKills from before the agent's first start, if one of them has ended it or may have
  * @param killer null also if nothing points to one
@@ -40,6 +40,9 @@ public record EndedContainer(
     public static final String SANDBOX = "sandbox";
 
     public static final String POST_START_HOOK = "post_start_hook";
+
+    /** It was still running when its node went down. */
+    public static final String NODE_RESTART = "node_restart";
 
     /** For an end of which only the pod's status is known. */
     public static EndedContainer ofStatus(String id, Pod.Container status, @Nullable String stoppedFor) {

@@ -170,6 +170,16 @@ final class Examiner {
         if (cause == null || known.wasReplaced(exit.id, exit.status, time)) {
             return;
         }
+        Instant startedAt = exit.container.startedAt();
+        if (exit.status.mayBeOfBoot()
+                && startedAt != null
+                && !clock.wasRunning(time)
+                && clock.hasBooted(startedAt, time)) {
+            EndedContainer lost =
+                    ended(exit, time).stoppedFor(EndedContainer.NODE_RESTART).build();
+            record(exit.pod, time, TerminationCause.UNKNOWN, lost, null);
+            return;
+        }
         String stoppedFor = earlierKills == 0 && Causes.hasEndedWithSandbox(exit.pod, exit.container, time)
                 ? EndedContainer.SANDBOX
                 : known.stoppedFor(exit.id, exit.status, time);

@@ -4,6 +4,7 @@ import io.kubepods.model.FairShare;
 import io.kubepods.model.Gap;
 import io.kubepods.model.Gaps;
 import io.kubepods.model.kubelet.Pod;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -11,12 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a limited number of terminations and their counts, until an hour after their pods are gone. */
+/** Keeps a limited number of terminations until three days after their pods are gone, and their counts until an hour after. */
 public final class TerminationLog {
     public static final int MAX_RECORDS = 128;
     public static final int MAX_COUNTS = 500;
@@ -26,7 +27,10 @@ public final class TerminationLog {
 
     public static final int MAX_OF_CONTAINER = 5;
     private static final int MAX_SLOW_DELETIONS = 32;
-    private static final long KEPT_NANOS = TimeUnit.HOURS.toNanos(1);
+    private static final Duration RECENT = Duration.ofHours(1);
+
+    /** From Friday evening until Monday. */
+    private static final Duration RECORDS_KEPT = Duration.ofDays(3);
 
     /** Failing Jobs cannot push out an eviction, and a crash loop cannot push out another pod. */
     private static final FairShare<Kept<Termination>> FAIR_RECORDS = FairShare.<Kept<Termination>>byNamespace(
@@ -77,6 +81,7 @@ public final class TerminationLog {
         T value;
         final String podUid;
         long podSeenAt;
+        boolean isPodGone;
 
         Kept(T value, String podUid, long now) {
             this.value = value;
@@ -173,16 +178,31 @@ public final class TerminationLog {
                 .toList();
     }
 
-    /** Rollouts can bring any number of slow deletions. They use only free room, and their loss is no gap. */
+    /**
+     * Rollouts can bring any number of slow deletions. They use only free room, and their loss is no gap. Old records of deleted pods use the room
+     * that is left then, so that they never push out a recent one.
+     */
     private void trimRecords() {
-        List<Kept<Termination>> slow = new ArrayList<>(records);
-        slow.removeIf(each -> !each.value.isSlowDeletion());
-        int free = Math.max(0, MAX_RECORDS - (records.size() - slow.size()));
-        records.removeAll(FAIR_RECORDS.trim(slow, Math.min(free, MAX_SLOW_DELETIONS)));
-        for (Kept<Termination> dropped : FAIR_RECORDS.trim(records, MAX_RECORDS)) {
-            Termination end = dropped.value;
-            gaps.add(end.namespace(), end.pod(), latestTime(end));
+        List<Kept<Termination>> slow = new ArrayList<>();
+        List<Kept<Termination>> old = new ArrayList<>();
+        List<Kept<Termination>> recent = new ArrayList<>();
+        for (Kept<Termination> each : records) {
+            if (each.value.isSlowDeletion()) {
+                slow.add(each);
+            } else if (each.isPodGone && clock.isOlder(each.value.time(), RECENT)) {
+                old.add(each);
+            } else {
+                recent.add(each);
+            }
         }
+        FAIR_RECORDS.trim(recent, MAX_RECORDS).forEach(this::drop);
+        records.removeAll(FAIR_RECORDS.trim(slow, Math.min(MAX_RECORDS - recent.size(), MAX_SLOW_DELETIONS)));
+        FAIR_RECORDS.trim(old, MAX_RECORDS - recent.size() - slow.size()).forEach(this::drop);
+    }
+
+    private void drop(Kept<Termination> record) {
+        records.remove(record);
+        gaps.add(record.value.namespace(), record.value.pod(), latestTime(record.value));
     }
 
     /** The next agent has only the pod's status, whose times may be later than the record's. */
@@ -240,9 +260,9 @@ public final class TerminationLog {
 
     /** An evicted pod can stay in the API for weeks. It keeps its record, but its series would only cost money. */
     void expire(Predicate<String> exists, Predicate<String> hasCgroup, long now) {
-        isUnsaved |= expire(records, exists, now);
+        isUnsaved |= expire(records, exists, end -> end.isSlowDeletion() ? RECENT : RECORDS_KEPT, now);
         boolean hasMoved = moveCountsToPast();
-        if (expire(counts, hasCgroup, now) || hasMoved) {
+        if (expire(counts, hasCgroup, count -> RECENT, now) || hasMoved) {
             exported = null;
             isUnsaved = true;
         }
@@ -262,13 +282,15 @@ public final class TerminationLog {
         return hasMoved;
     }
 
-    private static <T> boolean expire(List<Kept<T>> all, Predicate<String> isPodThere, long now) {
+    private static <T> boolean expire(
+            List<Kept<T>> all, Predicate<String> isPodThere, Function<T, Duration> keptFor, long now) {
         int before = all.size();
         for (int i = before - 1; i >= 0; i--) {
             Kept<T> each = all.get(i);
-            if (isPodThere.test(each.podUid)) {
+            each.isPodGone = !isPodThere.test(each.podUid);
+            if (!each.isPodGone) {
                 each.podSeenAt = now;
-            } else if (now - each.podSeenAt > KEPT_NANOS) {
+            } else if (now - each.podSeenAt > keptFor.apply(each.value).toNanos()) {
                 all.remove(i);
             }
         }

@@ -10,6 +10,8 @@ final class WallClock {
     /** A smaller difference between the two clocks may come from a slow tick. */
     private static final long JUMP_MILLIS = 10_000;
 
+    private static final Duration LONGEST_BOOT = Duration.ofMinutes(10);
+
     private static final long INEXACT_MILLIS = StoppedPod.INEXACT.toMillis();
 
     /** The same moment on the monotonic clock and the wall clock. */
@@ -72,6 +74,12 @@ final class WallClock {
     /** The same moment on the monotonic clock. */
     long nanos(Instant time) {
         return nowNanos - TimeUnit.MILLISECONDS.toNanos(age(time).toMillis());
+    }
+
+    /** True if the node has booted between these times, and shortly before the second. The monotonic clock starts at the boot. */
+    boolean hasBooted(Instant after, Instant before) {
+        Instant boot = now().minusNanos(nowNanos);
+        return after.isBefore(boot) && boot.isBefore(before) && before.isBefore(boot.plus(LONGEST_BOOT));
     }
 
     /** True if this agent was running at that time. */

@@ -46,4 +46,9 @@ public record ContainerExit(
     public boolean isLost() {
         return reason.equals("ContainerStatusUnknown") || reason.equals("Unknown");
     }
+
+    /** After a boot, containerd and Docker give 255 to the containers that were running, with the time at which they notice. */
+    public boolean mayBeOfBoot() {
+        return code == 255 || isLost();
+    }
 }

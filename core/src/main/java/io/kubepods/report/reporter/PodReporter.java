@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -51,8 +52,8 @@ public final class PodReporter {
             "The list of pods does not have this pod. If the pod is new, try again in a few seconds.";
 
     private static final int MAX_OOMS = 3;
-    /** A gap that names no pod would otherwise cast doubt on all later pods of its namespace. */
-    private static final Duration WIDE_GAP_MATTERS = Duration.ofHours(1);
+    /** An older gap matters only for a pod that it names, and that has ended. */
+    private static final Duration GAP_MATTERS = Duration.ofHours(1);
 
     private PodReporter() {}
 
@@ -81,7 +82,9 @@ public final class PodReporter {
                 .filter(end -> end.belongsTo(pod.uid(), pod.namespace(), pod.name()))
                 .filter(end -> only == null || end.concerns(only))
                 .toList();
-        Instant dropped = droppedUntil(pod.namespace(), pod.name(), incidents, terminations);
+        Instant dropped = Optional.ofNullable(droppedUntil(pod.namespace(), pod.name(), incidents, terminations))
+                .filter(terminations.now().minus(GAP_MATTERS)::isBefore)
+                .orElse(null);
         Cgroup whole = only == null ? pod.cgroup() : null;
         boolean isBypassed = pod.containers().stream()
                 .anyMatch(each -> each.cgroup().isOutsidePod() && !each.cgroup().isEmpty());
@@ -179,7 +182,7 @@ public final class PodReporter {
                 .map(Termination::time);
         Instant lastKept =
                 Stream.concat(killed, ended).max(Comparator.naturalOrder()).orElse(Instant.MIN);
-        Instant lately = terminations.now().minus(WIDE_GAP_MATTERS);
+        Instant lately = terminations.now().minus(GAP_MATTERS);
         return Stream.concat(ooms.gaps().all().stream(), terminations.log().gaps().all().stream())
                 .filter(gap -> gap.mayInclude(namespace, pod)
                         && (gap.pod() != null || gap.until().isAfter(lately)))

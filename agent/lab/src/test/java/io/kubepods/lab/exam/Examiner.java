@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import io.kubepods.agent.logging.Logging;
 import io.kubepods.lab.exam.Expectation.Answer;
 import io.kubepods.plugin.Plugin;
+import io.kubepods.plugin.workload.Gate;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -46,6 +47,9 @@ public final class Examiner {
     /** A trouble stays at least so long after its answer. The replay's agents read at other moments than the real one. */
     private static final Duration AFTER_ANSWER = Duration.ofSeconds(15);
 
+    /** Troubles put this into logs, variables and arguments. */
+    private static final String SECRET = "hunter2";
+
     private static final Duration HEALTHY_LIFE = Duration.ofMinutes(30);
 
     /** With more troubles at once, their crash loops and probes leave no CPU for the questions. */
@@ -81,7 +85,7 @@ public final class Examiner {
             Stage.run(install);
         }
         for (List<Trouble> wave : waves.values()) {
-            if (wave.get(0).isInHealthyWave()) {
+            if (wave.stream().anyMatch(Trouble::runsRealPrograms)) {
                 Stage.run(List.of("bash", "-ec", "give_pods 5000"));
                 examiner.run(wave, install);
                 Stage.run(List.of("bash", "-ec", "give_pods 1000"));
@@ -170,6 +174,14 @@ public final class Examiner {
     /** Asks again while the plugin is silent. A wrong answer counts at once. */
     private Grade grade(Trouble trouble) throws IOException, InterruptedException {
         Path directory = Files.createDirectories(out.resolve("troubles").resolve(trouble.name()));
+        if (trouble.gate() != null) {
+            String output = explain(trouble, "--wait", "--timeout=6m");
+            Files.writeString(directory.resolve("wait.txt"), output);
+            log(trouble, "has left the gate");
+            if (trouble.gate() == Gate.State.PASSED ? output.startsWith("exit ") : !output.startsWith("exit 3")) {
+                return new Grade(Grade.Mark.WRONG, List.of("--wait gives " + output));
+            }
+        }
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         Grade grade;
         while (true) {
@@ -194,6 +206,9 @@ public final class Examiner {
             String json = explain(trouble, "-o", "json");
             String text = json;
             Files.writeString(directory.resolve("explain.json"), json);
+            if (json.contains(SECRET)) {
+                return Answer.of("", "the JSON has the secret");
+            }
             if (trouble.expected().isAboutText()) {
                 text = explain(trouble);
                 Files.writeString(directory.resolve("explain.txt"), text);

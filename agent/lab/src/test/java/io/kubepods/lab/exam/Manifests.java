@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Adds the fields that the manifests of the troubles leave out. */
 final class Manifests {
     private static final String NAME = "main";
-    private static final String PROGRAMS = "lab/programs:1";
+    static final String PROGRAMS = "lab/programs:1";
     private static final Map<String, String> API_VERSIONS = Map.of(
             "Deployment",
             "apps/v1",

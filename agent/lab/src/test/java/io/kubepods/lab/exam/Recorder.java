@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Records the raw inputs of agent and plugin, one wave at a time. recorder.c writes the file {@link #KERNEL}. The file {@link #API} has lines of
- * {@code TIME TYPE CONTENT}: the events of watches, the kubelet's pages, and the steps of the exam. Times are monotonic, in milliseconds.
+ * {@code TIME TYPE CONTENT}: the events of watches, the kubelet's pages, logs, and the steps of the exam. Times are monotonic, in milliseconds.
  */
 public final class Recorder {
     public static final String KERNEL = "kernel";
@@ -30,6 +30,7 @@ public final class Recorder {
         DELETED,
         CONFIGZ,
         SUMMARY,
+        LOG,
         AGENT_STARTED,
         /** The content of this and the following types is the name of a trouble. Here its fingerprint follows. */
         STAGED,
@@ -40,6 +41,9 @@ public final class Recorder {
     /** Pods and Events come from {@link ClusterState}. */
     private static final List<String> OTHER_RESOURCES = List.of(
             "/api/v1/nodes",
+            "/api/v1/persistentvolumeclaims",
+            "/apis/autoscaling/v2/horizontalpodautoscalers",
+            "/apis/apps/v1/controllerrevisions",
             "/apis/apps/v1/deployments",
             "/apis/apps/v1/replicasets",
             "/apis/apps/v1/statefulsets",
@@ -49,9 +53,11 @@ public final class Recorder {
 
     private static final String KUBELET = "/api/v1/nodes/node-lab/proxy";
     private static final int SUMMARY_SECONDS = 30;
+    private static final int LOG_SECONDS = 5;
 
     private final ExamApi api;
     private final Path program;
+    private final LogFiles logs = new LogFiles();
     /** The objects with which the next recording begins, by uid. */
     private final Map<String, JsonNode> existing = new LinkedHashMap<>();
 
@@ -83,6 +89,15 @@ public final class Recorder {
             existing.values().forEach(object -> write(Type.ADDED, object.toString()));
         }
         var unused = summaries.scheduleAtFixedRate(this::readSummary, 0, SUMMARY_SECONDS, TimeUnit.SECONDS);
+        var unusedToo = summaries.scheduleAtFixedRate(this::readLogs, 0, LOG_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private synchronized void readLogs() {
+        existing.values().forEach(this::readLogs);
+    }
+
+    private void readLogs(JsonNode pod) {
+        logs.changed(pod).forEach(log -> write(Type.LOG, log.toString()));
     }
 
     private void readSummary() {
@@ -110,6 +125,7 @@ public final class Recorder {
         } else {
             existing.put(metadata.path("uid").asString(), object);
         }
+        readLogs(object);
         write(type, object.toString());
     }
 

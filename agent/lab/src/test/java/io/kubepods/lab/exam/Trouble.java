@@ -1,5 +1,6 @@
 package io.kubepods.lab.exam;
 
+import io.kubepods.plugin.workload.Gate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
  * @param name also its namespace
  * @param steps the last one waits until the trouble has happened
  * @param within the right answer must come so soon after that
+ * @param gate the outcome of {@code explain --wait}; null if that is not asked
  */
 public record Trouble(
         String wave,
@@ -32,6 +34,7 @@ public record Trouble(
         String target,
         Expectation expected,
         Duration within,
+        Gate.@Nullable State gate,
         @Nullable Trouble twin) {
     static final String BEFORE_AGENT = "before-agent";
 
@@ -54,6 +57,7 @@ public record Trouble(
             "never",
             "describe",
             "twin",
+            "gate",
             "within");
 
     enum Action {
@@ -100,6 +104,7 @@ public record Trouble(
                     target,
                     Expectation.of(card.path("twin")),
                     within,
+                    null,
                     null);
         }
         return new Trouble(
@@ -110,6 +115,9 @@ public record Trouble(
                 target,
                 Expectation.of(card),
                 within,
+                card.has("gate")
+                        ? Gate.State.valueOf(card.path("gate").asString().toUpperCase(Locale.ROOT))
+                        : null,
                 twin);
     }
 
@@ -162,6 +170,10 @@ public record Trouble(
 
     public boolean isSelectedBy(String regex) {
         return (wave + "/" + name).matches(regex);
+    }
+
+    public boolean runsRealPrograms() {
+        return objects.toString().contains(Manifests.PROGRAMS);
     }
 
     /** Such a wave runs real programs for half an hour. */

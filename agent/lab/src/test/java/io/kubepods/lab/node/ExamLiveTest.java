@@ -25,7 +25,7 @@ class ExamLiveTest {
         String only = System.getProperty("exam.only", ".*");
         Files.writeString(lab.share.resolve("only"), only);
         if (Trouble.readAll(Lab.DIRECTORY.resolve("exam/troubles")).stream()
-                .anyMatch(each -> each.isSelectedBy(only) && each.isInHealthyWave())) {
+                .anyMatch(each -> each.isSelectedBy(only) && each.runsRealPrograms())) {
             Lab.run(
                     new ProcessBuilder(
                             Lab.DIRECTORY.resolve("exam/build-programs").toString(),

@@ -6,8 +6,11 @@ import io.kubepods.lab.exam.Expectation;
 import io.kubepods.lab.exam.Grade;
 import io.kubepods.lab.exam.Trouble;
 import io.kubepods.plugin.answers.Explanation;
+import io.kubepods.plugin.fetch.Collector;
+import io.kubepods.plugin.fetch.RolloutCollector;
 import io.kubepods.plugin.fetch.Target;
 import io.kubepods.plugin.print.PluginTexts;
+import io.kubepods.plugin.workload.Gate;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,6 +41,7 @@ final class Observer {
 
     private @Nullable Instant happenedAt;
     private @Nullable Instant rightAt;
+    private Gate.State gate = Gate.State.WAITING;
     private boolean isRemoved;
     private int answers;
     private Grade lastGrade = new Grade(Grade.Mark.SILENT, List.of("was never asked"));
@@ -71,7 +75,8 @@ final class Observer {
         Instant now = clock.instant();
         Explanation explanation;
         try {
-            explanation = Explanation.of(variant.collector.collect(target), target, "");
+            explanation = Explanation.of(
+                    variant.collector.collect(target, new Collector.Extras(variant.cluster, "", null)), target, "");
         } catch (IllegalArgumentException | IOException e) {
             grade(new Expectation.Answer(null, e::getMessage));
             return;
@@ -82,6 +87,10 @@ final class Observer {
                 .flatMap(List::stream)
                 .toList();
         grade(new Expectation.Answer(problems, () -> PluginTexts.of(explanation, now)));
+        if (trouble.gate() != null && happenedAt != null && gate == Gate.State.WAITING) {
+            gate = Gate.of(new RolloutCollector(variant.cluster, clock).collect(target), now)
+                    .state();
+        }
         if (variant.agent.isRunning()) {
             answers++;
             agreement.contradictions(explanation, now).forEach(this::add);
@@ -118,6 +127,9 @@ final class Observer {
         List<String> all = new ArrayList<>();
         faults.forEach((fault, time) -> all.add(after(time) + ", " + fault));
 
+        if (trouble.gate() != null && gate != trouble.gate() && (variant.isPlain() || gate != Gate.State.WAITING)) {
+            all.add("the gate has the state " + gate);
+        }
         if (answers == 0) {
             all.add("never gets an answer with the agent");
         } else if (!variant.isPlain()) {

@@ -1,8 +1,14 @@
 package io.kubepods.lab.replay;
 
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.elements;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kubepods.agent.server.http.Request;
+import io.kubepods.plugin.fetch.LogSource;
 import io.kubepods.plugin.fetch.ObjectSource;
+import io.kubepods.plugin.objects.ApiPod;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,9 +22,12 @@ import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
 
 /** The API server's objects at one moment of a recording. */
-final class RecordedCluster implements ObjectSource {
+final class RecordedCluster implements ObjectSource, LogSource {
     /** By the plural of their kind, their namespace and their name. */
     private final Map<String, Map<String, Map<String, JsonNode>>> objects = new HashMap<>();
+
+    /** By container id. */
+    final Map<String, String> logs = new HashMap<>();
 
     void apply(Change change) {
         JsonNode metadata = change.object().path("metadata");
@@ -48,6 +57,25 @@ final class RecordedCluster implements ObjectSource {
                 namespace.isEmpty() ? byNamespace.values() : List.of(byNamespace.getOrDefault(namespace, Map.of()))) {
             byName.values().stream().filter(isSelected).forEach(items);
         }
+    }
+
+    /** Chooses the instance as the kubelet's validateContainerLogStatus does. */
+    @Override
+    public byte[] tail(Request request) throws IOException {
+        List<JsonNode> statuses = new ArrayList<>();
+        list(
+                "pods",
+                request.namespace(),
+                "",
+                "metadata.name=" + request.pod(),
+                pod -> statuses.addAll(elements(pod.path("status"), "initContainerStatuses", "containerStatuses")));
+        JsonNode status = ApiPod.named(statuses, request.container());
+        boolean isLast = request.isPrevious() || status.path("state").has("waiting");
+        String log = logs.get(text(isLast ? status.at("/lastState/terminated") : status, "containerID"));
+        if (log == null) {
+            throw new IOException("it is not in the recording");
+        }
+        return log.getBytes(UTF_8);
     }
 
     private static Predicate<JsonNode> selector(String terms, UnaryOperator<String> pointerOfKey) {

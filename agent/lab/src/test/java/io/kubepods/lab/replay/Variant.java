@@ -141,6 +141,9 @@ final class Variant implements AutoCloseable {
             case ADDED, MODIFIED, DELETED ->
                 receive(new Change(content, line.type() == Recorder.Type.DELETED), line.time());
             case CONFIGZ -> kubeletConfig = readsKubeletConfig ? content.path("kubeletconfig") : kubeletConfig;
+            case LOG ->
+                cluster.logs.put(
+                        content.path("id").asString(), content.path("text").asString());
             case SUMMARY -> summary = line.content();
             case AGENT_STARTED -> {
                 startAt = line.time();

@@ -7,6 +7,7 @@ import io.kubepods.agent.kubernetes.pods.PodEvents.PodEvent;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.ends.Evicted;
+import io.kubepods.diagnosis.checks.ends.ExitCodes;
 import io.kubepods.diagnosis.checks.ends.Exited;
 import io.kubepods.diagnosis.checks.ends.Failed;
 import io.kubepods.diagnosis.checks.ends.GracePeriodExceeded;
@@ -128,11 +129,14 @@ public final class VerdictEvents {
         boolean hadOomKillInStatus = end.containers().stream()
                 .flatMap(each -> Stream.ofNullable(each.exit()))
                 .anyMatch(exit -> exit.isOomKilled());
+        boolean isOfShell = end.containers().stream()
+                .flatMap(each -> Stream.ofNullable(each.exit()))
+                .anyMatch(exit -> ExitCodes.isOfShell(exit.code()));
         boolean hadFullHeap =
                 problem.before().stream().anyMatch(each -> each.id().equals(HeapFull.ID));
         return switch (problem.id()) {
             case ProbeFailed.ID -> ProbeFailed.slowness(problem.before()).isPresent() || hadOomKillInStatus;
-            case Failed.ID -> problem.suspicion() != null || hadFullHeap || hadOomKillInStatus;
+            case Failed.ID -> (problem.suspicion() != null && !isOfShell) || hadFullHeap || hadOomKillInStatus;
             case Killed.ID, Exited.ID -> hadFullHeap || hadOomKillInStatus;
             default -> false;
         };

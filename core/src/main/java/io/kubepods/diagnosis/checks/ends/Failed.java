@@ -5,6 +5,7 @@ import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.model.kubelet.ContainerExit;
 
 public final class Failed implements Check {
     public static final String ID = "error";
@@ -15,7 +16,7 @@ public final class Failed implements Check {
                 ID,
                 Scope.END,
                 "The program exited with an error, or crashed.",
-                "Read its log. The plugin shows its termination message.");
+                "Run `explain`. It shows the cause from the log, and what the last rollout has changed.");
     }
 
     @Override
@@ -27,6 +28,11 @@ public final class Failed implements Check {
         Problem.Builder problem = Problem.titled("failed" + ExitEvidence.withCode(container))
                 .severity(80)
                 .fix("Read its log.");
+        ContainerExit exit = container.exit();
+        if (exit != null) {
+            ExitCodes.explain(
+                    problem, exit.code(), facts.measured().runtimeOrUnknown().name());
+        }
         return Result.of(LimitEvidence.add(ExitEvidence.add(problem, facts, container), facts));
     }
 }

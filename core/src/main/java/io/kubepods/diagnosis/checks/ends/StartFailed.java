@@ -8,10 +8,12 @@ import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.model.kubelet.ContainerExit;
 
 public final class StartFailed implements Check {
+    public static final String ID = "start_failed";
+
     @Override
     public Kind kind() {
         return new Kind(
-                "start_failed",
+                ID,
                 Scope.END,
                 "The container runtime could not start the container's command.",
                 "Check the command, the image and the mounts. The plugin shows the runtime's message.");

@@ -16,7 +16,7 @@ public final class Stopped implements Check {
         return new Kind(
                 ID,
                 Scope.END,
-                "Kubernetes stopped the pod or a container for another reason: a taint, a deadline, the node's shutdown, a failed admission, a"
+                "Kubernetes stopped the pod or a container for another reason: a taint, a deadline, the node's shutdown or restart, a failed admission, a"
                         + " lost sandbox or a failed postStart hook.",
                 "Run `explain`. It names the reason, and what to change for it.");
     }
@@ -86,9 +86,18 @@ public final class Stopped implements Check {
                 .severity(30);
     }
 
+    public static Problem.Builder nodeRestarted() {
+        return byOperator(
+                        "stopped because its node restarted",
+                        "Nothing in the pod. If the restart was not planned, read the end of the node's last journal: journalctl -b -1 -e.")
+                .evidence("The container runtime has made up the exit code after the boot.")
+                .severity(30);
+    }
+
     private static Problem.Builder ofContainer(String stoppedFor) {
         return switch (stoppedFor) {
             case EndedContainer.SANDBOX -> sandboxLost();
+            case EndedContainer.NODE_RESTART -> nodeRestarted();
             case EndedContainer.POST_START_HOOK ->
                 Problem.titled("stopped because its postStart hook failed")
                         .fix(

@@ -1,0 +1,53 @@
+package io.kubepods.plugin;
+
+import io.kubepods.plugin.fetch.Collector;
+import io.kubepods.plugin.fetch.LogSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The flags of {@code explain}. */
+final class ExplainOptions {
+    private static final Duration USUAL_TIMEOUT = Duration.ofMinutes(15);
+
+    @Option(
+            names = {"-c", "--container"},
+            paramLabel = "NAME",
+            description = "Only the problems of this container and of the whole pod.")
+    String container = "";
+
+    @Option(
+            names = "--logs",
+            negatable = true,
+            description = "Show lines of the containers' logs. Default: in text, but not in JSON and YAML.")
+    private @Nullable Boolean logs;
+
+    @Option(
+            names = "--since",
+            paramLabel = "DURATION",
+            description = "Ask all agents for deleted pods that ended within this time, up to 3d.")
+    private @Nullable Duration since;
+
+    @Option(
+            names = "--wait",
+            description =
+                    "Follow the rollout. Exit with 0 when the new pods are healthy, 3 if they cannot become so, and 4 at the timeout.")
+    boolean waits;
+
+    @Option(names = "--timeout", paramLabel = "DURATION", description = "For --wait. Default: 15m")
+    Duration timeout = USUAL_TIMEOUT;
+
+    boolean asksForLogs() {
+        return Objects.requireNonNullElse(logs, false);
+    }
+
+    boolean allowsLogs() {
+        return Objects.requireNonNullElse(logs, true);
+    }
+
+    Collector.Extras extras(LogSource source, Instant now) {
+        return new Collector.Extras(allowsLogs() ? source : null, container, since == null ? null : now.minus(since));
+    }
+}

@@ -1,0 +1,69 @@
+package io.kubepods.plugin;
+
+import io.kubepods.plugin.fetch.RolloutCollector;
+import io.kubepods.plugin.fetch.Target;
+import io.kubepods.plugin.print.Terminal;
+import io.kubepods.plugin.workload.Gate;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+
+/** Follows a rollout for {@code explain --wait}, and prints its progress to stderr. */
+record RolloutWatcher(RolloutCollector collector, Terminal terminal) {
+    private static final Duration INTERVAL = Duration.ofSeconds(3);
+
+    /** A restart of the API server must not fail a pipeline. */
+    private static final Duration LONGEST_OUTAGE = Duration.ofMinutes(1);
+
+    /** Returns a gate that still waits if the time is over. */
+    Gate await(Target target, Duration timeout) throws IOException, InterruptedException {
+        Instant deadline = now().plus(timeout);
+        Gate last = Gate.of(collector.collect(target), now());
+        Instant answeredAt = now();
+        show(last);
+        while (true) {
+            Thread.sleep(INTERVAL.toMillis());
+            try {
+                Gate gate = Gate.of(collector.collect(target), now());
+                // A verdict counts the second time, because the API server's cache may not have had the last change
+                // yet.
+                if ((gate.state() != Gate.State.WAITING && gate.state() == last.state()) || now().isAfter(deadline)) {
+                    return gate;
+                }
+                if (!gate.equals(last)) {
+                    show(gate);
+                }
+                last = gate;
+                answeredAt = now();
+            } catch (IOException e) {
+                if (now().isAfter(deadline) || now().isAfter(answeredAt.plus(LONGEST_OUTAGE))) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Prints the last line, and returns the exit code. */
+    int finish(Gate gate) {
+        return switch (gate.state()) {
+            case PASSED -> finish("Passed", gate, 0);
+            case FAILED -> finish("Failed", gate, 3);
+            case WAITING -> finish("Timed out", gate, 4);
+        };
+    }
+
+    private int finish(String outcome, Gate gate, int code) {
+        terminal.error(outcome + ": " + gate.reason() + ".");
+        return code;
+    }
+
+    private void show(Gate gate) {
+        if (gate.state() == Gate.State.WAITING) {
+            terminal.error("Waiting: " + gate.reason() + ".");
+        }
+    }
+
+    private Instant now() {
+        return collector.clock().instant();
+    }
+}

@@ -1,0 +1,69 @@
+package io.kubepods.plugin.check;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.texts;
+
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.ends.Stopped;
+import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.model.kubelet.ContainerExit;
+import io.kubepods.model.runtime.RuntimeFacts;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.Described;
+import io.kubepods.plugin.objects.Events;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** What a pod's spec and its node say about an exit code. An agent knows this too, but it misses a process that ends within seconds. */
+final class ExitHints {
+    private static final Pattern NODE_JS = Pattern.compile("(^|[\\s/])(node|nodejs|npm|yarn|pnpm)(\\s|$)");
+
+    /** From the start of the container runtime to the kubelet's first report. */
+    private static final Duration KUBELET_START = Duration.ofMinutes(2);
+
+    private ExitHints() {}
+
+    /** Returns the runtime whose exit code for a full heap applies to this container; null if the spec shows none. */
+    static @Nullable String runtime(JsonNode container) {
+        String command =
+                String.join(" ", texts(container, "command")) + " " + String.join(" ", texts(container, "args"));
+        if ((command + container.path("env")).contains("+ExitOnOutOfMemoryError")) {
+            return RuntimeFacts.JVM;
+        }
+        boolean hasVariable =
+                objects(container, "env").anyMatch(each -> text(each, "name").matches("NODE_(OPTIONS|ENV)"));
+        return hasVariable || NODE_JS.matcher(command).find() ? RuntimeFacts.NODE : null;
+    }
+
+    /** Returns the verdict if the node has booted at the end of this instance. */
+    static Optional<Problem.Builder> nodeRestart(
+            EndedContainer instance, Instant endedAt, Described node, Instant now) {
+        ContainerExit exit = instance.exit();
+        Instant startedAt = instance.startedAt();
+        // A program can also exit with 255 by itself, just after the boot.
+        if (exit == null
+                || !exit.mayBeOfBoot()
+                || instance.watched()
+                || startedAt == null
+                || (!exit.isLost() && startedAt.plus(KUBELET_START).isAfter(endedAt))) {
+            return Optional.empty();
+        }
+        Predicate<Instant> isNear =
+                time -> Duration.between(time, endedAt).abs().compareTo(KUBELET_START) <= 0;
+        Problem.Builder problem = Stopped.nodeRestarted().id(Stopped.ID);
+        Events boots = node.events().withReason("Rebooted").where(event -> isNear.test(event.first()));
+        if (!boots.isEmpty()) {
+            return Optional.of(problem.evidence(boots.sentence(now)));
+        }
+        return Optional.ofNullable(Api.time(Api.condition(node.json(), "Ready", "True"), "lastTransitionTime"))
+                .filter(isNear)
+                .map(readyAt -> problem.title("stopped, probably because its node restarted")
+                        .suspicion("The node has booted: it became ready again at that time."));
+    }
+}

@@ -1,0 +1,26 @@
+package io.kubepods.plugin.check;
+
+import io.kubepods.plugin.log.ContainerLog;
+import io.kubepods.plugin.objects.Controller;
+import io.kubepods.plugin.objects.Described;
+import io.kubepods.plugin.workload.Rollout;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is known beside a pod itself.
+ *
+ * @param owners workloads, among which may be its controller
+ * @param claims by name; only those of pods without a node
+ * @param logs of its own containers
+ * @param rollout null if it is unknown
+ */
+public record Related(
+        Described node,
+        List<Controller> owners,
+        Map<String, Described> claims,
+        List<ContainerLog> logs,
+        @Nullable Rollout rollout) {
+    public static final Related NONE = new Related(Described.UNKNOWN, List.of(), Map.of(), List.of(), null);
+}

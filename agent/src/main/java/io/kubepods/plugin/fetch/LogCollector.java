@@ -1,0 +1,162 @@
+package io.kubepods.plugin.fetch;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.kubepods.agent.kubernetes.kube.ApiException;
+import io.kubepods.agent.kubernetes.kube.ErrorMessages;
+import io.kubepods.model.FairShare;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.plugin.log.ContainerLog;
+import io.kubepods.plugin.log.LogLine;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/** Fetches the ends of a few logs: of containers that have failed, and of those that run but are not ready. */
+final class LogCollector {
+    private static final int MAX_LOGS = 6;
+
+    /** Go prints the stacks of all goroutines after the cause. */
+    private static final int MANY_LINES = 2_000;
+
+    /** The runtimes split a line at 16 KiB, so these always fit into a response. */
+    private static final int FEW_LINES = 60;
+
+    /** The status has whole seconds, and the runtime reads a line a little after it was written. */
+    private static final Duration INEXACT = Duration.ofSeconds(3);
+
+    private static final Duration NO_REQUEST_AFTER = Duration.ofSeconds(20);
+
+    private final LogSource source;
+    private final InstantSource clock;
+    private String refusal = "";
+
+    /** @param exit a missing node if it still runs */
+    private record Instance(ApiPod pod, JsonNode status, JsonNode exit) {
+        String container() {
+            return text(status, "name");
+        }
+
+        /** Replicas with the same key probably have the same log. */
+        List<?> key() {
+            JsonNode labels = pod.json().at("/metadata/labels");
+            return List.of(
+                    labels.path("pod-template-hash"),
+                    labels.path("controller-revision-hash"),
+                    container(),
+                    exit.path("exitCode"));
+        }
+
+        Instant endedAt() {
+            return Api.time(exit, "finishedAt", pod.now());
+        }
+
+        ContainerLog log(List<LogLine> lines, String failure) {
+            String id =
+                    text(exit.isMissingNode() ? status : exit, "containerID").replaceFirst(".*://", "");
+            return new ContainerLog(container(), id, exit.isMissingNode() ? null : endedAt(), lines, failure);
+        }
+    }
+
+    LogCollector(LogSource source, InstantSource clock) {
+        this.source = source;
+        this.clock = clock;
+    }
+
+    /**
+     * Returns the logs by the name of their pod.
+     *
+     * @param container "" for all
+     */
+    Map<String, List<ContainerLog>> collect(List<ApiPod> pods, String container) throws InterruptedException {
+        List<Instance> chosen = pods.stream()
+                .flatMap(pod -> pod.statuses().stream().flatMap(status -> instances(pod, status)))
+                .filter(each -> container.isEmpty() || container.equals(each.container()))
+                .sorted(Comparator.comparing(Instance::endedAt).reversed())
+                .collect(Collectors.toCollection(ArrayList::new));
+        FairShare.<Instance>byNamespace(each -> each.pod.parsed().namespace())
+                .thenBy(Instance::key)
+                .trim(chosen, MAX_LOGS);
+        Instant deadline = clock.instant().plus(NO_REQUEST_AFTER);
+        Map<String, List<ContainerLog>> logs = new HashMap<>();
+        for (Instance each : chosen) {
+            if (refusal.isEmpty() && clock.instant().isAfter(deadline)) {
+                refusal = "other logs took too long";
+            }
+            logs.computeIfAbsent(each.pod.parsed().name(), name -> new ArrayList<>())
+                    .add(refusal.isEmpty() ? read(each) : each.log(List.of(), refusal));
+        }
+        return logs;
+    }
+
+    private static Stream<Instance> instances(ApiPod pod, JsonNode status) {
+        JsonNode exit = ApiPod.lastExit(status);
+        boolean isReady = status.path("ready").asBoolean(false);
+        boolean hasCompleted = exit.path("exitCode").asInt(0) == 0
+                && status.path("state").has("terminated")
+                && (isReady || pod.hasEnded());
+        List<Instance> found = new ArrayList<>();
+        if (Api.time(exit, "startedAt") != null && !hasCompleted) {
+            found.add(new Instance(pod, status, exit));
+        }
+        if (status.path("state").has("running") && !isReady && !pod.isDeleted()) {
+            found.add(new Instance(pod, status, MissingNode.getInstance()));
+        }
+        return found.stream();
+    }
+
+    /** A request cannot name an instance, and a crash loop may have moved on since its pod was listed. The times of the lines show that. */
+    private ContainerLog read(Instance instance) throws InterruptedException {
+        boolean isCurrent =
+                instance.exit.isMissingNode() || instance.status.path("state").has("terminated");
+        try {
+            Optional<List<LogLine>> lines = tail(instance, !isCurrent);
+            if (lines.isEmpty() && !instance.exit.isMissingNode()) {
+                lines = tail(instance, isCurrent).filter(other -> !other.isEmpty());
+            }
+            return instance.log(lines.orElse(List.of()), lines.isPresent() ? "" : "the kubelet has removed it");
+        } catch (IOException e) {
+            if (e instanceof ApiException refused && refused.status() == 403) {
+                refusal = "you may not get pods/log";
+                return instance.log(List.of(), refusal);
+            }
+            return instance.log(List.of(), ErrorMessages.of(e));
+        }
+    }
+
+    /** Is empty if the response is not the log of this instance. */
+    private Optional<List<LogLine>> tail(Instance instance, boolean isPrevious)
+            throws IOException, InterruptedException {
+        Pod pod = instance.pod.parsed();
+        for (int count : List.of(MANY_LINES, FEW_LINES)) {
+            byte[] response = source.tail(
+                    new LogSource.Request(pod.namespace(), pod.name(), instance.container(), isPrevious, count));
+            if (response.length < LogSource.MAX_BYTES) {
+                return Optional.of(LogLine.parse(new String(response, UTF_8)))
+                        .filter(lines -> lines.isEmpty() ? response.length == 0 : isOf(instance, lines));
+            }
+        }
+        throw new IOException("its lines are too long");
+    }
+
+    private static boolean isOf(Instance instance, List<LogLine> lines) {
+        Instant startedAt = Api.time(instance.exit, "startedAt");
+        return startedAt == null
+                || (lines.get(0).time().isBefore(instance.endedAt().plus(INEXACT))
+                        && lines.get(lines.size() - 1).time().isAfter(startedAt.minus(INEXACT)));
+    }
+}

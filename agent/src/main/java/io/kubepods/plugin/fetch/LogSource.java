@@ -1,0 +1,15 @@
+package io.kubepods.plugin.fetch;
+
+import java.io.IOException;
+
+/** Reads the logs of containers. {@link Cluster} asks its API server. */
+@FunctionalInterface
+public interface LogSource {
+    int MAX_BYTES = 1 << 20;
+
+    /** @param isPrevious true for the instance in the status' lastState */
+    record Request(String namespace, String pod, String container, boolean isPrevious, int lines) {}
+
+    /** Returns the last lines, each after its time. If they have more than {@link #MAX_BYTES}, it is their end that is missing. */
+    byte[] tail(Request request) throws IOException, InterruptedException;
+}

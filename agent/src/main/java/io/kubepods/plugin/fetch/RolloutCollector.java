@@ -1,0 +1,81 @@
+package io.kubepods.plugin.fetch;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.model.kubelet.Workload;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Controller;
+import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.workload.Revision;
+import io.kubepods.plugin.workload.Rollout;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
+/** Fetches the revisions and the pods of a workload. */
+public record RolloutCollector(ObjectSource cluster, InstantSource clock) {
+    /** For {@code explain --wait}, which asks again and again. Only a pod that has not started needs its Events. */
+    public Rollout collect(Target target) throws IOException, InterruptedException {
+        ObjectCollector objects = new ObjectCollector(cluster);
+        Controller workload = objects.named(target).stream()
+                .filter(each -> Rollout.KINDS.contains(each.kind()))
+                .findFirst()
+                .orElse(null);
+        if (workload == null && !objects.notChecked().isEmpty()) {
+            throw new IOException("Cannot read " + String.join("; ", objects.notChecked()) + ".");
+        }
+        if (workload == null) {
+            throw new IllegalArgumentException("--wait needs a Deployment, StatefulSet or DaemonSet, but the namespace "
+                    + target.namespace() + " has none with the name " + target.name() + ".");
+        }
+        List<Revision> revisions = revisions(workload);
+        List<JsonNode> pods = pods(workload);
+        boolean isPending =
+                pods.stream().anyMatch(pod -> text(pod.path("status"), "phase").equals("Pending"));
+        Events events = isPending ? objects.podEvents(target.namespace(), "", name -> true) : Events.UNREADABLE;
+        return rollout(workload, revisions, pods, events);
+    }
+
+    Rollout collect(Controller workload, Events events) throws IOException, InterruptedException {
+        return rollout(workload, revisions(workload), pods(workload), events);
+    }
+
+    private Rollout rollout(Controller workload, List<Revision> revisions, List<JsonNode> pods, Events events) {
+        Instant now = clock.instant();
+        Workload name = new Workload(workload.kind(), workload.name());
+        return new Rollout(
+                workload,
+                revisions,
+                pods.stream()
+                        .flatMap(json -> ApiPod.of(json, events, now).stream())
+                        .filter(pod -> workload.owns(pod.json())
+                                || pod.parsed().workload().equals(name))
+                        .toList());
+    }
+
+    static String revisionsOf(Controller workload) {
+        return workload.kind().equals("Deployment") ? "replicasets" : "controllerrevisions";
+    }
+
+    private List<Revision> revisions(Controller workload) throws IOException, InterruptedException {
+        return list("apps/v1/" + revisionsOf(workload), workload).stream()
+                .filter(workload::owns)
+                .map(Revision::of)
+                .sorted(Comparator.comparing(Revision::number).reversed())
+                .toList();
+    }
+
+    private List<JsonNode> pods(Controller workload) throws IOException, InterruptedException {
+        return list("pods", workload);
+    }
+
+    private List<JsonNode> list(String resource, Controller workload) throws IOException, InterruptedException {
+        List<JsonNode> found = new ArrayList<>();
+        cluster.list(resource, workload.namespace(), workload.labelSelector(), "", found::add);
+        return found;
+    }
+}

@@ -1,0 +1,26 @@
+package io.kubepods.plugin.objects;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Writes commands for a POSIX shell. No name or value can change what a command does. */
+public final class Kubectl {
+    private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
+
+    private Kubectl() {}
+
+    /** @param verb our own words, such as "rollout undo" */
+    public static String command(String verb, String object, String namespace, String... flags) {
+        return "kubectl " + verb + " " + quoted(object) + " -n " + quoted(namespace) + arguments(List.of(flags));
+    }
+
+    /** Returns each word after a space. */
+    public static String arguments(List<String> words) {
+        return words.stream().map(word -> " " + quoted(word)).collect(Collectors.joining());
+    }
+
+    private static String quoted(String word) {
+        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+}

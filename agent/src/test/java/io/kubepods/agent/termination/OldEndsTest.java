@@ -1,0 +1,41 @@
+package io.kubepods.agent.termination;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.kubepods.agent.view.PodSearch;
+import io.kubepods.ends.termination.TerminationLog;
+import io.kubepods.model.Gap;
+import io.kubepods.model.kubelet.Pod;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Ends from long ago: those of deleted pods, and those from before the node's boot. */
+class OldEndsTest extends EndsNode {
+    private void fail(int number) {
+        Pod pod = pod(number, "", "restartPolicy: Never", "phase: Failed, " + exit(number, 1, "Error"));
+        pods.put(pod);
+    }
+
+    @Test
+    void oldRecordsGoFirstAndLeaveRecentAnswersComplete() {
+        Pod evicted = pod(2, "", "", EVICTED + ", " + exit(2, 137, "Error"));
+        pods.put(evicted);
+        ticks(15);
+        pods.remove(evicted);
+        for (int hour = 0; hour < 2; hour++) {
+            node.clock.advance(Duration.ofHours(1));
+            ticks(1);
+        }
+        assertEquals("evicted", causes());
+
+        IntStream.range(0, TerminationLog.MAX_RECORDS).forEach(each -> fail(10 + each));
+        ticks(15);
+        assertEquals(List.of("p2"), log().gaps().all().stream().map(Gap::pod).toList());
+        run(2);
+        ticks(15);
+        assertNull(PodSearch.explain(sampler, "shop/p2").droppedUntil());
+    }
+}

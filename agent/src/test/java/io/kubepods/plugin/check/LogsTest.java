@@ -1,0 +1,74 @@
+package io.kubepods.plugin.check;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.Seed;
+import io.kubepods.plugin.log.ContainerLog;
+import io.kubepods.plugin.log.Excerpt;
+import io.kubepods.plugin.log.LogLine;
+import java.time.Instant;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a log changes in a verdict. The exam's wave crashes has the logs of real programs. */
+class LogsTest {
+    private static final Instant END = Scene.NOW.minusSeconds(60);
+
+    private static Scene crashed(int code, int secondsBeforeEnd, String log) {
+        Scene scene = new Scene().spec("command: [node]").restartedAfter("reason: Error, exitCode: " + code);
+        scene.logs.add(new ContainerLog("app", "old", END, LogLine.of(END.minusSeconds(secondsBeforeEnd), log), ""));
+        return scene;
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ERROR write: no space left on device                                        | 0  | ran out of disk space
+            ERROR write: no space left on device                                        | 30 | !ran out
+            WARN cache: no space left on device                                         | 0  | !ran out
+            ERROR cache: no space left on device~FATAL bad password                     | 0  | !ran out
+            failed to create fsnotify watcher: too many open files                      | 0  | fs.inotify
+            java.lang.OutOfMemoryError: unable to create native thread                  | 0  | could not start a thread
+            java.lang.OutOfMemoryError: Metaspace                                       | 0  | MaxMetaspaceSize
+            {"level":60,"msg":"start","err":{"message":"no port"},"token":"hunter2"}    | 0  | Log FATAL start: no port Fix
+            {"level":"ERROR","message":"a","stack_trace":"b\\n\\tat c\\nCaused by: d"}  | 0  | Caused by: d
+            {"unknown":"format"}                                                        | 0  | {"unknown":"format"}
+            Picked up JAVA_TOOL_OPTIONS: -Dpassword=hunter2~Error: no main class        | 0  | !hunter2
+            """)
+    void onlyALastErrorAboutAResourceChangesTheVerdict(String log, int secondsBeforeEnd, String part) {
+        crashed(1, secondsBeforeEnd, log.replace('~', '\n')).expect("error", part);
+    }
+
+    @Test
+    void theLogRefutesTheExitCode() {
+        crashed(139, 0, "loading the native module").expect("error", "!heap");
+        crashed(139, 0, "").expect("error", "Its log is empty", "Node.js ran out of heap");
+    }
+
+    @Test
+    void anyLogGivesAFewShortLines() {
+        Random random = Seed.random(LogsTest.class);
+        List<String> parts = List.of(
+                "\n",
+                "\n",
+                "ERROR ",
+                "panic: ",
+                "\tat ",
+                "\033[",
+                "\033]",
+                "{\"msg\":\"",
+                "\"}",
+                "x".repeat(900),
+                "\r",
+                "é",
+                "  File \"a\", line 1");
+        for (int i = 0; i < 100; i++) {
+            String log = random.ints(300, 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());
+            List<String> lines = new Excerpt(LogLine.of(END, log)).lines();
+            assertTrue(lines.size() <= 8 && lines.stream().allMatch(line -> line.length() < 310), lines::toString);
+        }
+    }
+}
