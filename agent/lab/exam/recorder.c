@@ -36,7 +36,7 @@ static const char **cgroup_files = NAMES(
     "memory.pressure", "memory.stat", "memory.swap.current", "memory.swap.events", "memory.swap.max", "memory.swap.peak", "pids.current",
     "pids.events", "pids.events.local", "pids.max", "pids.peak");
 static const char **process_files = NAMES("cmdline", "limits", "mountinfo", "oom_score", "oom_score_adj", "stat");
-static const char **network_files = NAMES("dev", "netstat", "snmp", "sockstat", "sockstat6");
+static const char **network_files = NAMES("dev", "netstat", "snmp", "sockstat", "sockstat6", "tcp", "tcp6");
 static const char **machine_files = NAMES("diskstats", "meminfo", "partitions", "stat", "vmstat", "sys/kernel/osrelease", "sys/kernel/random/boot_id");
 
 typedef struct Entry {

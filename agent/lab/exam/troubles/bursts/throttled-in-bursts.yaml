@@ -5,6 +5,7 @@ problem: throttled_in_bursts
 within: 60
 meanwhile: [throttled] # a new agent may have seen only a burst
 facts: [400m]
+cure: true
 ---
 kind: Pod
 spec:

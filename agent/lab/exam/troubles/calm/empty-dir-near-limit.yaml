@@ -4,6 +4,7 @@ problem: storage_near_limit
 within: 135
 facts: [19Mi of volume cache.*20Mi]
 twin: {change: {20Mi: 40Mi}}
+cure: true
 ---
 kind: Pod
 spec:

@@ -6,6 +6,7 @@ describe: [ephemeral]
 never: [should keep running]
 meanwhile: [storage_near_limit]
 twin: {change: {2Mi: 200Mi}}
+cure: true
 ---
 kind: Pod
 spec:

@@ -3,6 +3,7 @@ until: ready:true
 problem: heap_too_large
 facts: [GOMEMLIMIT, 1Gi, 64Mi]
 twin: {change: {1GiB: 56MiB}}
+cure: true
 ---
 kind: Pod
 spec:

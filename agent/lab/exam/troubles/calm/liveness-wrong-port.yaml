@@ -3,6 +3,7 @@ until: restartCount:[1-9]
 problem: probe_failed
 facts: [liveness, '8081']
 describe: [connection refused]
+cure: true
 ---
 kind: Pod
 spec:

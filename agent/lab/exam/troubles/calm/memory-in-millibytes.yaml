@@ -5,6 +5,7 @@ facts: [512Mi]
 also: [not_started]
 never: [delete them]
 twin: {change: {512m: 64Mi}}
+cure: true
 ---
 kind: Pod
 spec:

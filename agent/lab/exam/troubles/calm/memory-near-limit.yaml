@@ -2,6 +2,7 @@ until: ready:true
 problem: memory_near_limit
 facts: [64Mi]
 twin: {change: {hold 61: hold 20}}
+cure: true
 ---
 kind: Pod
 spec:

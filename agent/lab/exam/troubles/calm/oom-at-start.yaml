@@ -3,6 +3,7 @@ until: restartCount:[1-9]
 problem: oom_killed
 facts: [32Mi, limit]
 twin: {change: {32Mi: 128Mi}}
+cure: true
 ---
 kind: Pod
 spec:

@@ -3,6 +3,7 @@ until: phase:Failed
 problem: oom_killed
 facts: [32Mi]
 meanwhile: [memory_near_limit]
+cure: true
 ---
 kind: Pod
 spec:

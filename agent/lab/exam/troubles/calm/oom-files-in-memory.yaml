@@ -6,6 +6,7 @@ never: ['volumes ram']
 also: [leftover_files]
 meanwhile: [pod_memory_near_limit]
 twin: {change: {write 20: write 4}}
+cure: true
 ---
 kind: Pod
 spec:

@@ -3,6 +3,7 @@ problem: oom_killed
 container: migrate
 facts: [24Mi]
 never: [256Mi]
+cure: {change: {hold 64: 'hold 64, exit 0'}}
 ---
 kind: Pod
 spec:

@@ -4,6 +4,7 @@ problem: oom_killed
 facts: [32Mi]
 also: [workload_failed]
 describe: [backoff limit]
+cure: true
 ---
 kind: Job
 spec:

@@ -2,6 +2,7 @@
 until: phase:Failed
 problem: oom_killed
 facts: [20Mi]
+cure: true
 ---
 kind: LimitRange
 spec: {limits: [{type: Container, default: {memory: 20Mi}}]}

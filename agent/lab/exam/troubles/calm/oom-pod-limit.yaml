@@ -2,6 +2,7 @@
 until: phase:Failed
 problem: oom_killed
 facts: [40Mi, pod]
+cure: true
 ---
 kind: Pod
 spec:

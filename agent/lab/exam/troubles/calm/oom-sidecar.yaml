@@ -3,6 +3,7 @@ until: restartCount:1
 problem: oom_killed
 container: proxy
 facts: [24Mi]
+cure: true
 ---
 kind: Pod
 spec:

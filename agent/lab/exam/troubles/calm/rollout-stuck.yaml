@@ -6,6 +6,7 @@ until: reason:InvalidImageName
 problem: not_started
 facts: ['shop/Cart:2']
 also: [workload_failed]
+cure: true
 ---
 kind: Deployment
 spec:

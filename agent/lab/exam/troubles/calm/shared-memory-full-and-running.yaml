@@ -3,6 +3,7 @@ until: ready:true
 problem: shared_memory_full
 facts: [64Mi of 64Mi, emptyDir]
 twin: {change: {/dev/shm/a: /dev/a}}
+cure: true
 ---
 kind: Pod
 spec:

@@ -6,6 +6,7 @@ describe: [connection refused]
 never: [liveness probe, neighbour]
 also: [not_ready]
 twin: {change: {'failureThreshold: 3': 'failureThreshold: 60', sleep 600: sleep 20}}
+cure: {change: {sleep 600: sleep 60}}
 ---
 kind: Pod
 spec:

@@ -4,6 +4,7 @@ problem: storage_near_limit
 within: 135
 facts: [19Mi of .*20Mi, files of container main, containers without one]
 twin: {change: {20Mi: 40Mi}}
+cure: true
 ---
 kind: Pod
 spec:

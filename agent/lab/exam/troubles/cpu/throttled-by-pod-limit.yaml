@@ -2,6 +2,7 @@ until: ready:true
 problem: pod_throttled
 within: 60
 facts: [60m, pod]
+cure: true
 ---
 kind: Pod
 spec:

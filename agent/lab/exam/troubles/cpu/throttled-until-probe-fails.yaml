@@ -4,6 +4,7 @@ problem: probe_failed
 facts: [liveness, throttled|CPU limit]
 describe: [Timeout exceeded|deadline exceeded]
 also: [throttled, throttled_in_bursts] # in the first seconds of the next instance
+cure: true
 ---
 kind: Pod
 spec:

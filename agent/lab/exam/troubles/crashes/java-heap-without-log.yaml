@@ -1,6 +1,7 @@
 until: phase:Failed
 problem: error
 facts: [code 3, JVM ran out of heap]
+cure: true
 ---
 kind: Pod
 spec:

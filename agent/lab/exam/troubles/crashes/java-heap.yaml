@@ -2,6 +2,7 @@ until: phase:Failed
 problem: error
 facts: [its JVM ran out of heap]
 says: ['OutOfMemoryError: Java heap space']
+cure: true
 ---
 kind: Pod
 spec:

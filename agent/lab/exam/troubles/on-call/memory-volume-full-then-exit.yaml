@@ -3,6 +3,7 @@ until: restartCount:[1-9]
 problem: volume_full|shared_memory_full # the second while it runs
 facts: [dshm, 16Mi]
 also: [error]
+cure: true
 ---
 kind: Pod
 spec:

@@ -3,6 +3,7 @@ until: restartCount:[1-9]
 problem: oom_killed
 facts: [24Mi]
 also: [not_ready]
+cure: true
 ---
 kind: Pod
 spec:

@@ -10,6 +10,7 @@ problem: error
 also: [workload_failed]
 meanwhile: [ended, not_ready]
 says: ['EISDIR: illegal operation on a directory', 'staging|volumes?\W+config', 'subPath|rollout undo']
+cure: true
 ---
 kind: ConfigMap
 metadata: {name: base}

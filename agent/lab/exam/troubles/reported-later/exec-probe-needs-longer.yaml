@@ -5,6 +5,7 @@ problem: not_ready
 facts: [readiness, 'timed out|timeout|in time', '\b1 ?s', 'timeoutSeconds|(raise|increase|longer).{0,30}timeout']
 also: [workload_failed]
 within: 120
+cure: true
 ---
 kind: StatefulSet
 spec:

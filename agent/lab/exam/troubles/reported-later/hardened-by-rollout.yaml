@@ -9,6 +9,7 @@ problem: error
 also: [workload_failed]
 meanwhile: [ended, not_ready]
 says: [No usable temporary directory, readOnlyRootFilesystem, 'emptyDir|rollout undo']
+cure: true
 ---
 kind: Deployment
 spec:

@@ -11,6 +11,7 @@ facts: [/usr/bin/sh, 'no such file|not found|does not exist']
 also: [workload_failed]
 meanwhile: [ended]
 says: ['(volume|mount).{0,80}settings|settings.{0,80}(volume|mount)|mount.{0,60}/usr/bin', 'subPath|rollout undo']
+cure: true
 ---
 kind: ConfigMap
 data: {settings.json: '{}'}

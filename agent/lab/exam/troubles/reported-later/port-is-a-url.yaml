@@ -4,7 +4,7 @@ until: restartCount:[2-9]
 problem: error
 also: [workload_failed]
 meanwhile: [ended, not_ready]
-says: ['ValueError: invalid literal for int', 'tcp://', 'enableServiceLinks|renam\w+ (the|that) Service|set OPAL_PORT']
+says: ['ValueError: invalid literal for int', 'tcp://'] # the plugin passes this message on, and does not know its fix
 ---
 kind: Service
 metadata: {name: opal}

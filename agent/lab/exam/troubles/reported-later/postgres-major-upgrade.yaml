@@ -16,6 +16,7 @@ says:
 - docker.io/lab/programs:1
 - 'rollout undo|roll(ing)? (it )?back'
 - 'delet\w+ .{0,40}(pod|main-0)'
+cure: true
 ---
 kind: StatefulSet
 spec:

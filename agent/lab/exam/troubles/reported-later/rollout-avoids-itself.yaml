@@ -8,6 +8,7 @@ problem: unschedulable
 facts: ['anti-?affinity']
 also: [workload_failed]
 says: ['maxUnavailable|maxSurge|Recreate|matchLabelKeys|preferred']
+cure: true
 ---
 kind: Deployment
 spec:

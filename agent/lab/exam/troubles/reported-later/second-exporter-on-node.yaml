@@ -10,6 +10,7 @@ problem: error
 also: [workload_failed]
 meanwhile: [ended, not_ready]
 says: ['7302 failed .{0,8}Address already in use', "hostNetwork|(host|node)('s)? network", 'rollout undo|(another|different|free) port']
+cure: true
 ---
 kind: Pod
 metadata: {name: other}

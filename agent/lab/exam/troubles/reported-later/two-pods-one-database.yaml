@@ -9,6 +9,7 @@ problem: error
 also: [workload_failed]
 meanwhile: [ended, not_ready, unschedulable] # the claim is not bound at once
 says: ['lock DB directory', 'Recreate|maxSurge|(stop|delete) the old pod']
+cure: true
 ---
 kind: PersistentVolume
 metadata: {name: exam-database}

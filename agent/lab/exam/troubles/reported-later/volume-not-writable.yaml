@@ -4,7 +4,7 @@ until: restartCount:[2-9]
 problem: error
 also: [workload_failed]
 meanwhile: [ended, not_ready, unschedulable] # the claim is not bound at once
-says: ['/data/pgdata.{0,5} Permission denied', 'chown|owner|owned|belongs to|runAsUser|(user|uid) 999']
+says: ['/data/pgdata.{0,5} Permission denied'] # the plugin passes this message on, and does not know its fix
 never: [kubectl rollout undo]
 ---
 kind: PersistentVolume

@@ -9,6 +9,7 @@ problem: unschedulable
 facts: [free ports, '7011', Recreate|maxSurge|maxUnavailable|old pod]
 also: [workload_failed]
 twin: {change: {RollingUpdate: Recreate, '7011': '7012'}, until: '(?s)\A(?=.* deleted).*ready:true'}
+cure: true
 ---
 kind: Deployment
 spec:

@@ -8,6 +8,7 @@ also: [leftover_files, shared_memory_full]
 describe: [No space left on device]
 never: ['raise (its|the) (limits.)?(memory|ephemeral)']
 twin: {change: {write 80: write 8}}
+cure: true
 ---
 kind: Pod
 spec:

@@ -7,6 +7,7 @@ until: reason:ErrImageNeverPull
 problem: not_started|differs_from_template|workload_failed
 facts: ['shop/db:2', template|revision, 'delete (the |this |that )?(pod|it|main-0)|kubectl [^.]*delete']
 twin: {change: {OrderedReady: Parallel}, meanwhile: [not_started]}
+cure: true
 ---
 kind: StatefulSet
 spec:

@@ -3,6 +3,7 @@ until: ready:true
 problem: reclaiming
 facts: [48Mi, memory limit|limits.memory]
 never: [raise its requests.cpu]
+cure: true
 ---
 kind: Pod
 spec:

@@ -10,6 +10,7 @@ problem: error
 meanwhile: [ended]
 says: [Changed args, Log unknown flag, rollout undo deploy/main -n gate-bad-command --to-revision=1]
 never: [hunter2]
+cure: true
 ---
 kind: Deployment
 spec:

@@ -9,6 +9,7 @@ gate: failed
 problem: oom_killed
 meanwhile: [ended]
 says: [limits.memory 96Mi → 24Mi, rollout undo]
+cure: true
 ---
 kind: Deployment
 spec:

@@ -9,6 +9,7 @@ gate: failed
 problem: error
 meanwhile: [ended]
 says: [revision 1 has no pods left, Changed LAST]
+cure: true
 ---
 kind: Deployment
 spec:

@@ -10,6 +10,7 @@ meanwhile: [ended]
 facts: [its JVM ran out of heap]
 says: [Changed JAVA_TOOL_OPTIONS, Terminating due to java.lang.OutOfMemoryError, rollout undo]
 never: [hunter2]
+cure: true
 ---
 kind: Deployment
 spec:

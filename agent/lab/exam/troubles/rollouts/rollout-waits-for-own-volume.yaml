@@ -6,6 +6,7 @@ gate: failed
 problem: unschedulable
 facts: [never ends, Recreate]
 never: [rollout undo]
+cure: true
 ---
 kind: PersistentVolume
 metadata: {name: exclusive}

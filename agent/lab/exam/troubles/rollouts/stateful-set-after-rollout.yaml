@@ -9,6 +9,7 @@ gate: failed
 problem: error
 meanwhile: [ended]
 says: [Changed FIRST, rollout undo statefulset/main, delete pod/main-0]
+cure: true
 ---
 kind: StatefulSet
 spec:

@@ -4,6 +4,7 @@ problem: volume_full
 within: 135
 facts: [memory volume cache is full, 16Mi]
 twin: {change: {16Mi: 32Mi}}
+cure: true
 ---
 kind: Pod
 spec:

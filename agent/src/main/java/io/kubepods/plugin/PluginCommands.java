@@ -17,6 +17,7 @@ import io.kubepods.plugin.fetch.RolloutCollector;
 import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Target;
+import io.kubepods.plugin.fix.FixCollector;
 import io.kubepods.plugin.objects.Kubectl;
 import io.kubepods.plugin.print.ClusterText;
 import io.kubepods.plugin.print.ExplanationText;
@@ -150,10 +151,12 @@ final class PluginCommands {
 
     private Explanation printExplanation(Cluster cluster, Target target, ExplainOptions options, @Nullable Gate gate)
             throws IOException, InterruptedException {
-        Snapshot snapshot = collector(cluster)
-                .collect(target, options.extras(cluster.logs(kubectl.agentTimeout()), CLOCK.instant()));
+        Collector collector = collector(cluster);
+        Snapshot snapshot =
+                collector.collect(target, options.extras(cluster.logs(kubectl.agentTimeout()), CLOCK.instant()));
         String flags = Kubectl.arguments(kubectl.flagsForCommands());
-        Explanation report = Explanation.of(snapshot, target, options.container)
+        Explanation report = FixCollector.addFixes(
+                        Explanation.of(snapshot, target, options.container), snapshot, collector)
                 .with(gate)
                 .map(problem -> problem.toBuilder()
                         .log(options.allowsLogs() ? problem.log() : List.of()) // a termination message can be a log too
@@ -298,7 +301,13 @@ final class PluginCommands {
         }
         try (Cluster cluster = kubectl.connect()) {
             WorkloadAdvice.Report report = new WorkloadAdvisor(cluster, selection, target, CLOCK.instant())
-                    .advise(agents(cluster), prometheus, history, kubectl::variable, format == Format.KUSTOMIZE);
+                    .advise(
+                            cluster,
+                            agents(cluster),
+                            prometheus,
+                            history,
+                            kubectl::variable,
+                            format == Format.KUSTOMIZE);
             checkIfEmpty(report.workloads(), cluster, selection);
             if (format == Format.PATCH) {
                 return patch(report);

@@ -50,12 +50,14 @@ class ArchitectureTest {
     private static final List<String> PLUGIN = List.of(
             "plugin.objects..",
             "plugin.log..",
+            "plugin.probe..",
             "plugin.scheduling..",
             "plugin.workload..",
             "plugin.check..",
             "plugin.fetch..",
             "plugin.answers..",
             "plugin.advise..",
+            "plugin.fix..",
             "plugin.print..",
             "plugin");
 
@@ -105,6 +107,7 @@ class ArchitectureTest {
                         "..plugin.check",
                         "..plugin.objects",
                         "..plugin.log",
+                        "..plugin.probe",
                         "..plugin.scheduling",
                         "..plugin.workload")
                 .should()

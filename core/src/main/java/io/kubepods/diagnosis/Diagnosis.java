@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -166,5 +167,12 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
     /** The severity of the worst problem; 0 if there is none. */
     public int severity() {
         return problems.isEmpty() ? 0 : problems.get(0).severity();
+    }
+
+    /** @param change must keep each problem's severity */
+    public Diagnosis map(UnaryOperator<Problem> change) {
+        return problems.isEmpty()
+                ? this
+                : new Diagnosis(problems.stream().map(change).toList(), notes, notChecked);
     }
 }

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param time when the container or pod ended; null for a problem that lasts now
  * @param count the number of such ends that are known, of which this is the last; 1 for other problems
  * @param before the problems just before the end
+ * @param edits the fix as data; empty if no value is known
  * @param changed what a rollout has changed. Only the plugin sets this and the following components
  * @param log the lines of the container's log that hold the cause. They may have secrets
  * @param commands for a shell, which apply the fix
@@ -43,6 +44,7 @@ public record Problem(
         @Nullable Instant time,
         int count,
         List<Problem> before,
+        List<Edit> edits,
         List<String> changed,
         List<String> log,
         List<String> commands) {
@@ -89,7 +91,7 @@ public record Problem(
                 .severity(severity)
                 .container(container, containerId)
                 .suspicion(suspicion)
-                .fix(fix)
+                .fix(fix, edits)
                 .fixedBy(fixedBy)
                 .lacks(resource)
                 .chart(chart)
@@ -118,6 +120,7 @@ public record Problem(
         private @Nullable Instant time;
         private int count = 1;
         private List<Problem> before = List.of();
+        private List<Edit> edits = List.of();
         private List<String> changed = List.of();
         private List<String> log = List.of();
         private List<String> commands = List.of();
@@ -159,8 +162,14 @@ public record Problem(
             return this;
         }
 
-        public Builder fix(String value) {
+        public Builder fix(String value, Edit... values) {
+            return fix(value, List.of(values));
+        }
+
+        /** Also replaces the edits of an earlier fix. For the value of a request or limit, see {@link Raise}. */
+        public Builder fix(String value, List<Edit> values) {
             fix = value;
+            edits = List.copyOf(values);
             return this;
         }
 
@@ -225,6 +234,7 @@ public record Problem(
                     time,
                     count,
                     before,
+                    edits,
                     changed,
                     log,
                     commands);

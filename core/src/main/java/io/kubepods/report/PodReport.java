@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param terminations newest first, with those of earlier pods of the same name
  * @param history of the running containers, and then of the terminations
  * @param droppedUntil the pod's last abnormal end may be missing, because the agent dropped records up to this time
+ * @param listening the pod's TCP addresses, such as *:8080; empty if it is ready, or they are not known
  */
 public record PodReport(
         String namespace,
@@ -52,7 +53,8 @@ public record PodReport(
         List<Recommended> recommended,
         List<TerminationReport.Entry> terminations,
         List<Timeline> history,
-        @Nullable Instant droppedUntil)
+        @Nullable Instant droppedUntil,
+        List<String> listening)
         implements PodName {
     /** The QoS class by the spec, by the pod's status and by its cgroup's directory, as the API spells it. */
     public record Qos(
@@ -117,6 +119,7 @@ public record PodReport(
         private final Instant time;
         private List<Problem> problems = List.of();
         private List<Problem> notes = List.of();
+        private List<String> listening = List.of();
         private List<String> notChecked = List.of();
         private Code<Resize> resize = Code.of(Resize.NONE);
         private Qos qos = new Qos(null, null, null, null);
@@ -200,6 +203,11 @@ public record PodReport(
             return this;
         }
 
+        public Builder listening(List<String> addresses) {
+            listening = addresses;
+            return this;
+        }
+
         public PodReport build() {
             return new PodReport(
                     namespace,
@@ -225,7 +233,8 @@ public record PodReport(
                     recommended,
                     terminations,
                     history,
-                    droppedUntil);
+                    droppedUntil,
+                    listening);
         }
     }
 }

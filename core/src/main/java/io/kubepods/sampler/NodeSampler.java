@@ -1,5 +1,7 @@
 package io.kubepods.sampler;
 
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
 import io.kubepods.ends.oom.OomHistory;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.oom.OomState;
@@ -17,11 +19,14 @@ import io.kubepods.linux.kernel.KernelLog;
 import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.measure.CheckFailures;
 import io.kubepods.measure.growth.FloorHistories;
+import io.kubepods.measure.needs.UsageObserver;
 import io.kubepods.measure.node.Extra;
 import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.PodState;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
+import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.OngoingProblem;
@@ -287,6 +292,19 @@ public final class NodeSampler implements AutoCloseable {
         look.accept(node.model);
     }
 
+    /** Returns the problem of a new end with the values that the reports will have in its fix. */
+    public synchronized Problem withValues(Problem problem, Termination end) {
+        if (Raise.of(problem).isEmpty()) {
+            return problem;
+        }
+        recentSample(UsageObserver.MINUTE_NANOS, model -> node.advisor.update(ooms(), clock.getAsLong()));
+        Pod pod = pods.find(end.podUid());
+        return Raise.withValues(
+                problem,
+                node.model.recommendation(end.namespace(), end.pod()),
+                pod == null ? PodSpec.NONE : pod.info().spec());
+    }
+
     public NodeReport nodeReport() {
         return sampleConnectionsToo(model -> NodeReporter.report(
                 model,
@@ -313,6 +331,11 @@ public final class NodeSampler implements AutoCloseable {
             }
             return look.apply(model);
         });
+    }
+
+    /** Call within {@link #sampleConnectionsToo}. */
+    public synchronized List<String> listeners(PodState pod) {
+        return node.reader.readListeners(pod, clock.getAsLong());
     }
 
     /** Runs {@code work} while no other thread reads the node's files. */

@@ -174,6 +174,7 @@ public final class Advisor {
         }
         List<PodRecommendation> all = new Round(isOfAll, now).recommendAll();
         recommendations = all.equals(recommendations) ? recommendations : all;
+        model.setRecommendations(recommendations);
     }
 
     private static int countObserved(List<ContainerState> containers) {

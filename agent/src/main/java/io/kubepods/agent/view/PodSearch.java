@@ -6,7 +6,6 @@ import io.kubepods.ends.termination.Terminations;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
-import io.kubepods.model.kubelet.Pod;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.reporter.PodReporter;
 import io.kubepods.sampler.NodeSampler;
@@ -16,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,16 +43,12 @@ public final class PodSearch {
 
     /** Explains a pod or one of its containers. Throws {@link NotFoundException} unless exactly one matches. */
     public static PodReport explain(NodeSampler sampler, String asked) {
-        return sampler.sampleConnectionsToo(model -> sampler.terminations(
-                ends -> sampler.oomHistory(ooms -> explain(model, ooms, ends, sampler::pod, asked))));
+        return sampler.sampleConnectionsToo(model ->
+                sampler.terminations(ends -> sampler.oomHistory(ooms -> explain(model, ooms, ends, sampler, asked))));
     }
 
     private static PodReport explain(
-            NodeModel model,
-            OomHistory ooms,
-            Terminations terminations,
-            Function<String, @Nullable Pod> api,
-            String asked) {
+            NodeModel model, OomHistory ooms, Terminations terminations, NodeSampler sampler, String asked) {
         String[] parts = asked.split("/", -1);
         Map<String, PodState> running = new LinkedHashMap<>();
         model.shownPods().forEach(pod -> running.put(pod.toString(), pod));
@@ -96,9 +90,11 @@ public final class PodSearch {
             if (ends.isEmpty()) {
                 throw notFound("container " + only + " of " + pods.get(0), asked, pods, "");
             }
-            return PodReporter.ended(model, ends, only, ooms, terminations, api);
+            return PodReporter.ended(model, ends, only, ooms, terminations, sampler::pod);
         }
-        PodReport report = PodReporter.report(model, pod, only, ooms, terminations, api);
+        PodReport report = PodReporter.report(model, pod, only, ooms, terminations, sampler::pod)
+                .listening(sampler.listeners(pod))
+                .build();
         if (only != null
                 && report.containers().isEmpty()
                 && report.restarts().isEmpty()

@@ -55,9 +55,15 @@ public final class ReportJson {
 
         @JsonInclude(Include.NON_EMPTY)
         List<?> restarts();
+
+        @JsonInclude(Include.NON_EMPTY)
+        List<?> listening();
     }
 
     interface ProblemFields {
+        @JsonInclude(Include.NON_EMPTY)
+        List<?> edits();
+
         @JsonInclude(Include.NON_EMPTY)
         List<?> changed();
 

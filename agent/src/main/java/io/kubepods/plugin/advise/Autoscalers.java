@@ -4,8 +4,8 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.measure.needs.Resource;
-import io.kubepods.plugin.fetch.Cluster;
 import io.kubepods.plugin.fetch.ClusterPod;
+import io.kubepods.plugin.fetch.ObjectSource;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -44,7 +44,7 @@ final class Autoscalers {
     /** The kinds that the cluster has, but that could not be listed. */
     private final Set<Kind> unread = EnumSet.noneOf(Kind.class);
 
-    Autoscalers(Cluster cluster, String namespace, List<String> notes) throws IOException, InterruptedException {
+    Autoscalers(ObjectSource cluster, String namespace, List<String> notes) throws IOException, InterruptedException {
         cluster.list(Kind.HORIZONTAL.resource, namespace, "", "", collector(Kind.HORIZONTAL));
         for (Kind kind : List.of(Kind.KEDA, Kind.VERTICAL)) {
             try {

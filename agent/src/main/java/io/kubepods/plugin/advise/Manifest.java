@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param owner the object that controls it, or ""
  * @param inComponent the containers that an earlier Kustomize component has patched
  */
-record Manifest(String path, PodSpec template, String owner, List<String> inComponent) {
+public record Manifest(String path, PodSpec template, String owner, List<String> inComponent) {
     /** A component replaces the earlier one. It must repeat its values, or the containers would return to those of the base. */
     private static final String IN_COMPONENT = "kubepods-exporter/sized";
 
@@ -39,7 +39,7 @@ record Manifest(String path, PodSpec template, String owner, List<String> inComp
     private static final String POD_LEVEL = "spec.resources";
 
     /** The kinds whose template can be patched. That of a Job cannot. */
-    static final Map<String, String> RESOURCES = Map.of(
+    public static final Map<String, String> RESOURCES = Map.of(
             "Deployment",
             "apps/v1/deployments",
             "StatefulSet",

@@ -11,6 +11,8 @@ record Why(String code, String text) {
     /** For a value that the spec does not have, and does not get. */
     static final Why NOT_SET = new Why("not_set", "");
 
+    static final Why ESTIMATE = new Why("estimate", "an estimate");
+
     static Why of(AdviceReport.Setting setting) {
         return new Why(Objects.toString(setting.reasonCode(), "older_agent"), setting.reason());
     }

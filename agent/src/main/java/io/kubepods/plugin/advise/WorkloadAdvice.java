@@ -40,6 +40,10 @@ public record WorkloadAdvice(
             @Nullable String blocked,
             String reason,
             String reasonCode) {
+        public boolean isEstimate() {
+            return reasonCode.equals(Why.ESTIMATE.code());
+        }
+
         public boolean isChanged() {
             return !Objects.equals(now, recommended);
         }

@@ -3,6 +3,7 @@ package io.kubepods.plugin.advise;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.agent.client.AgentAnswer;
+import io.kubepods.diagnosis.Edit;
 import io.kubepods.model.kubelet.Workload;
 import io.kubepods.plugin.fetch.Agents;
 import io.kubepods.plugin.fetch.Cluster;
@@ -34,7 +35,7 @@ import tools.jackson.databind.JsonNode;
 public final class WorkloadAdvisor {
     private record Key(String namespace, Workload workload) {}
 
-    private final Cluster cluster;
+    private final ObjectSource cluster;
     private final Instant now;
     private final String namespace;
     private final List<ClusterPod> pods;
@@ -42,7 +43,7 @@ public final class WorkloadAdvisor {
     private final List<String> notes = new ArrayList<>();
 
     /** @param target null for all workloads with selected pods */
-    public WorkloadAdvisor(Cluster cluster, Selection selection, @Nullable Target target, Instant now)
+    public WorkloadAdvisor(ObjectSource cluster, Selection selection, @Nullable Target target, Instant now)
             throws IOException, InterruptedException {
         this.cluster = cluster;
         this.now = now;
@@ -80,7 +81,10 @@ public final class WorkloadAdvisor {
                 if (isWanted.test(key.workload)) {
                     add(key);
                 }
-                find(key).ifPresent(needs -> needs.manifest = Manifest.of(kind.getKey(), object));
+                find(key).ifPresent(needs -> {
+                    needs.manifest = Manifest.of(kind.getKey(), object);
+                    needs.hasFailedRun = DeletedRuns.hasFailedRun(object);
+                });
             });
         }
     }
@@ -91,6 +95,7 @@ public final class WorkloadAdvisor {
 
     /** @param isForComponent true for the patches of a Kustomize component */
     public WorkloadAdvice.Report advise(
+            Cluster server,
             Agents agents,
             Prometheus prometheus,
             Duration range,
@@ -98,10 +103,25 @@ public final class WorkloadAdvisor {
             boolean isForComponent)
             throws IOException, InterruptedException {
         List<Agents.Member> members = members(agents);
-        Optional<Prometheus.Source> source = prometheus.connect(cluster, members, environment, notes);
+        Optional<Prometheus.Source> source = prometheus.connect(server, members, environment, notes);
         boolean hasHistory = source.isPresent()
                 && (workloads.isEmpty() || readHistory(source.get(), prometheus.clusterLabel, range, members));
 
+        return advise(agents, hasHistory, isForComponent, List.of());
+    }
+
+    /**
+     * For the fixes of {@code explain}, which reads no history.
+     *
+     * @param estimates for limits of which the agents may have no advice. Each names its container
+     */
+    public WorkloadAdvice.Report raises(Agents agents, List<Edit> estimates) throws IOException, InterruptedException {
+        return advise(agents, false, false, estimates);
+    }
+
+    private WorkloadAdvice.Report advise(
+            Agents agents, boolean hasHistory, boolean isForComponent, List<Edit> estimates)
+            throws IOException, InterruptedException {
         Map<String, LimitRanges> ranges = new HashMap<>();
         cluster.list(
                 "limitranges",
@@ -113,6 +133,8 @@ public final class WorkloadAdvisor {
         Autoscalers autoscalers = new Autoscalers(cluster, namespace, notes);
         Map<String, ObjectSource.Node> nodes = nodes();
         Coverage coverage = askAgents(agents);
+        DeletedRuns.add(agents, workloads.values(), notes);
+        workloads.values().forEach(needs -> estimates.forEach(needs::add));
         return new WorkloadAdvice.Report(
                 new Coverage(coverage.nodes(), coverage.unanswered(), notes),
                 hasHistory,

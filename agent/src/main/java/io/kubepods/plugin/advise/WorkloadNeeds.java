@@ -2,9 +2,12 @@ package io.kubepods.plugin.advise;
 
 import io.kubepods.agent.kubernetes.pods.QuantityReader;
 import io.kubepods.agent.view.AgentVersion;
+import io.kubepods.diagnosis.Edit;
 import io.kubepods.measure.needs.Basis;
+import io.kubepods.measure.needs.Needs;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.needs.ResourceSetting;
+import io.kubepods.model.Code;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.kubelet.Resources;
@@ -67,6 +70,13 @@ final class WorkloadNeeds {
         /** The highest in the last day; 0 if it is unknown. */
         long memoryLimitOfDay;
 
+        private void add(String setting, Need need) {
+            recent.merge(
+                    setting,
+                    need,
+                    BinaryOperator.maxBy(Comparator.comparingLong(Need::amount).thenComparing(Need::isRaise)));
+        }
+
         private void add(AdviceReport.Setting setting, boolean isFromOlderAgent) {
             String name = setting.setting().replace("spec.resources.", "");
             Why reason = Why.of(setting);
@@ -85,14 +95,7 @@ final class WorkloadNeeds {
             }
             String need = isRaise ? setting.recommended() : setting.need();
             if (need != null) {
-                Resource resource = name.endsWith("cpu") ? Resource.CPU : Resource.MEMORY;
-                long amount = resource.in(QuantityReader.quantities(
-                        JsonMapper.shared().createObjectNode().put(Manifest.key(resource), need)));
-                recent.merge(
-                        name,
-                        new Need(amount, isRaise, reason),
-                        BinaryOperator.maxBy(
-                                Comparator.comparingLong(Need::amount).thenComparing(Need::isRaise)));
+                add(name, new Need(amount(name, need), isRaise, reason));
             } else {
                 withheld.put(name, reason);
                 if (TOO_EARLY.stream().noneMatch(setting::isBecauseOf)) {
@@ -112,6 +115,9 @@ final class WorkloadNeeds {
 
     /** True if the store may lack a part of every workload's history. */
     boolean isStorePartial;
+
+    /** True for a CronJob whose last run has not succeeded. */
+    boolean hasFailedRun;
     /** How many pods the store knows now. */
     long podsInHistory;
 
@@ -145,6 +151,31 @@ final class WorkloadNeeds {
         container.observedByAgents = Collections.max(List.of(
                 container.observedByAgents,
                 Duration.ofMinutes(Objects.requireNonNullElse(replica.observedMinutes(), 0))));
+    }
+
+    /** An estimate counts only if no replica has advice to raise this value. */
+    void add(Edit estimate) {
+        String setting = estimate.field().replace("spec.resources.", "");
+        Container container = container(estimate.isOfPod() ? POD : String.valueOf(estimate.container()));
+        Need advised = container.recent.get(setting);
+        if (advised == null || !advised.isRaise()) {
+            container.add(setting, new Need(amount(setting, estimate.to()), true, Why.ESTIMATE));
+        }
+    }
+
+    synchronized void addKill(String container, long limitBytes) {
+        Need more = new Need(
+                Resource.MEMORY.roundLimit(Needs.raisedAfterKill(limitBytes)),
+                true,
+                Why.withheld(Code.of(Basis.Kind.OOM_KILL).text()));
+        container(container).add(Resource.MEMORY.requestName, more);
+        container(container).add(Resource.MEMORY.limitName, more);
+    }
+
+    private static long amount(String setting, String quantity) {
+        Resource resource = setting.endsWith("cpu") ? Resource.CPU : Resource.MEMORY;
+        return resource.in(QuantityReader.quantities(
+                JsonMapper.shared().createObjectNode().put(Manifest.key(resource), quantity)));
     }
 
     /** Empty if no active pod has the value. */

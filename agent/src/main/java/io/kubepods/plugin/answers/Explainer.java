@@ -6,24 +6,20 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.checks.ends.Ended;
-import io.kubepods.diagnosis.checks.ends.Exited;
-import io.kubepods.diagnosis.checks.ends.Failed;
-import io.kubepods.diagnosis.checks.ends.ProbeFailed;
-import io.kubepods.diagnosis.checks.ends.StartFailed;
 import io.kubepods.plugin.answers.Explanation.Replica;
 import io.kubepods.plugin.answers.Incidents.Incident;
 import io.kubepods.plugin.check.PodDiagnosis;
 import io.kubepods.plugin.check.Related;
 import io.kubepods.plugin.check.WorkloadProblems;
-import io.kubepods.plugin.fetch.ClusterPod;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
 import io.kubepods.plugin.fetch.Snapshot.OnNode;
 import io.kubepods.plugin.fetch.Target;
 import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.workload.ReplacedPods;
 import io.kubepods.plugin.workload.RolloutVerdict;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodReport;
@@ -44,9 +40,6 @@ import tools.jackson.databind.node.MissingNode;
 /** Joins what the API server and the agents know about each pod of a target. */
 final class Explainer {
     private static final int MAX_OOMS = 3;
-    private static final int RANDOM_SUFFIX = 5;
-    private static final Set<String> OF_REVISION =
-            Set.of(Failed.ID, StartFailed.ID, Exited.ID, Ended.ID, ProbeFailed.ID);
 
     /** @param node "" if the pod has none */
     private record Place(String pod, String node) {}
@@ -107,7 +100,7 @@ final class Explainer {
                 replicas.stream()
                         .map(pod -> rollout.map(verdict -> pod.map(problem -> verdict.addTo(problem, pod.pod())))
                                 .orElse(pod))
-                        .map(pod -> isReplaced(pod) ? pod.map(Explainer::settle) : pod)
+                        .map(this::settled)
                         .toList(),
                 snapshot.agents().error(),
                 rollout.map(RolloutVerdict::summary).orElse(null),
@@ -124,31 +117,24 @@ final class Explainer {
                 .problems();
     }
 
-    /** True for a deleted pod of a Deployment, if all remaining pods are of other revisions and have no problem. */
-    private boolean isReplaced(Replica pod) {
-        return pod.isDeleted()
-                && !existing.isEmpty()
-                && existing.entrySet().stream().allMatch(each -> {
-                    ClusterPod other = each.getValue().pod();
-                    return other.controller().kind().equals("ReplicaSet")
-                            && !pod.pod()
-                                    .regionMatches(
-                                            0, other.pod(), 0, other.pod().length() - RANDOM_SUFFIX)
-                            && other.status().equals("Running")
-                            && Objects.requireNonNull(diagnoses.get(each.getKey()))
-                                    .problems()
-                                    .isEmpty();
-                });
-    }
-
-    /** An OOM kill is over only with a higher limit. */
-    private static Problem settle(Problem problem) {
-        return OF_REVISION.contains(problem.id())
-                ? problem.toBuilder()
-                        .severity(0)
-                        .fix("Nothing. Another revision has replaced this pod.")
-                        .build()
-                : problem;
+    /** A pod is named after its ReplicaSet or Job, which outlives it. */
+    private Replica settled(Replica pod) {
+        if (!pod.isDeleted()
+                && !Objects.requireNonNull(existing.get(new Place(pod.pod(), pod.node())))
+                        .pod()
+                        .spec()
+                        .terminating()) {
+            return pod;
+        }
+        for (Snapshot.NamedWorkload workload : snapshot.api().workloads()) {
+            for (Controller owner : workload.dependents()) {
+                if (owner.isOwnedBy(workload.controller()) && pod.pod().startsWith(owner.name() + "-")) {
+                    return pod.map(problem -> ReplacedPods.settle(
+                            problem, owner.template(), workload.controller().template()));
+                }
+            }
+        }
+        return pod;
     }
 
     /** A mistyped name must not look like "no problem". */

@@ -66,7 +66,7 @@ public record Explanation(
         }
 
         /** A problem may become a note. */
-        Replica map(UnaryOperator<Problem> change) {
+        public Replica map(UnaryOperator<Problem> change) {
             Map<Boolean, List<Problem>> byIsNote = Stream.concat(problems.stream(), notes.stream())
                     .map(change)
                     .collect(Collectors.groupingBy(Problem::isNote));
@@ -95,6 +95,23 @@ public record Explanation(
 
     public Explanation with(@Nullable Gate outcome) {
         return new Explanation(coverage, problems, notes, notChecked, pods, error, rollout, outcome);
+    }
+
+    public Explanation withPods(UnaryOperator<Replica> change) {
+        return new Explanation(
+                coverage, problems, notes, notChecked, pods.stream().map(change).toList(), error, rollout, gate);
+    }
+
+    public Explanation withNotChecked(String entry) {
+        return new Explanation(
+                coverage,
+                problems,
+                notes,
+                Stream.concat(notChecked.stream(), Stream.of(entry)).toList(),
+                pods,
+                error,
+                rollout,
+                gate);
     }
 
     /** Changes the problems of the workload and of its pods. */

@@ -8,6 +8,7 @@ import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.probe.ProbeKill;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
 import java.time.Instant;

@@ -5,6 +5,7 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.probe.ProbeKill;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,7 +28,7 @@ final class BeingKilled implements PodCheck {
         }
         ProbeKill probe = new ProbeKill(container, api.specOf(container), api.events(), startedAt, api.now());
         return probe.proof()
-                .map(kill -> probe.problem(kill, "being killed", pod.measured(container), api.now())
+                .map(kill -> probe.problem(kill, "being killed", pod.seen(container), api.now())
                         .severity(ProbeKill.SEVERITY)
                         .container(container, null)
                         .build());

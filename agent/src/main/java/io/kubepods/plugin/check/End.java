@@ -168,7 +168,7 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
                 .severity(problem.severity())
                 .container(problem.container(), problem.containerId())
                 .suspicion(problem.suspicion())
-                .fix(problem.fix())
+                .fix(problem.fix(), problem.edits())
                 .fixedBy(problem.fixedBy())
                 .lacks(problem.resource())
                 .chart(problem.chart())

@@ -14,6 +14,7 @@ import io.kubepods.diagnosis.checks.ends.ExitCodes;
 import io.kubepods.diagnosis.checks.ends.Failed;
 import io.kubepods.diagnosis.checks.ends.Stopped;
 import io.kubepods.diagnosis.checks.limits.SharedMemoryFull;
+import io.kubepods.diagnosis.checks.storage.StorageFixes;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.model.kubelet.ContainerExit;
@@ -24,6 +25,8 @@ import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.probe.ProbeFix;
+import io.kubepods.plugin.probe.ProbeKill;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -61,6 +64,7 @@ final class EndProofs {
     private final @Nullable ApiPod pod;
     private final Events all;
     private final Described node;
+    private final Activity activity;
     private final Instant now;
     private final Set<String> notChecked;
 
@@ -69,10 +73,12 @@ final class EndProofs {
      * @param all of all pods with its name
      * @param notChecked gets what Events cannot decide
      */
-    EndProofs(@Nullable ApiPod pod, Events all, Described node, Instant now, Set<String> notChecked) {
+    EndProofs(
+            @Nullable ApiPod pod, Events all, Described node, Activity activity, Instant now, Set<String> notChecked) {
         this.pod = pod;
         this.all = all;
         this.node = node;
+        this.activity = activity;
         this.now = now;
         this.notChecked = notChecked;
     }
@@ -135,10 +141,15 @@ final class EndProofs {
                                     ? end.problem().title()
                                     : "preempted by the pod " + event.related() + ", which has a higher priority");
         }
-        if (end.facts().cause() == TerminationCause.EVICTED
-                && disruption != null
-                && disruption.message().isEmpty()) {
-            return problem.evidence(events.withReason("Evicted").sentence(now));
+        if (end.facts().cause() == TerminationCause.EVICTED && disruption != null) {
+            String event = disruption.message().isEmpty()
+                    ? events.withReason("Evicted").sentence(now)
+                    : "";
+            if (pod != null) {
+                StorageFixes.afterEviction(
+                        problem, disruption.message() + event, pod.parsed().storage());
+            }
+            return problem.evidence(event);
         }
         if (disruption != null && disruption.reason().equals("DeadlineExceeded")) {
             String seconds = pod == null ? "" : text(pod.spec(), "activeDeadlineSeconds");
@@ -166,9 +177,10 @@ final class EndProofs {
         }
         Events own = events.ofContainer(instance.container());
         ProbeKill probe = new ProbeKill(instance.container(), spec, events, startedAt, endedAt);
+        ProbeFix.Seen seen = activity.seen(instance.containerId(), problem.before(), pod);
         Event kill = probe.proof().orElse(null);
         if (kill != null) {
-            return replace(end, instance, probe.problem(kill, "killed", problem.before(), now))
+            return replace(end, instance, probe.problem(kill, "killed", seen, now))
                     .count(kill.last().isAfter(endedAt) ? problem.count() : Math.max(problem.count(), kill.count()));
         }
         Events hooks = own.withReason("FailedPostStartHook")
@@ -209,13 +221,13 @@ final class EndProofs {
         }
         Event precedent = probe.precedent().orElse(null);
         if (precedent != null) {
-            return replace(end, instance, probe.problem(precedent, "probably killed", problem.before(), now))
+            return replace(end, instance, probe.problem(precedent, "probably killed", seen, now))
                     .suspicion(
                             "The kubelet has killed it for this probe at other times. No Event shows the time of this end, because Kubernetes merges repeated Events.");
         }
         Event failures = probe.failuresWithoutKill(now).orElse(null);
         if (failures != null) {
-            return replace(end, instance, probe.problem(failures, "probably killed", problem.before(), now))
+            return replace(end, instance, probe.problem(failures, "probably killed", seen, now))
                     .suspicion(
                             "The probe has failed often enough for a kill. The Event of the kill may have expired, or the kubelet has dropped it.");
         }
@@ -285,7 +297,7 @@ final class EndProofs {
                 && NO_SPACE.matcher(message).find()
                 && SHARED_MEMORY.matcher(message).find()) {
             problem.suspicion("/dev/shm is full. It has only 64Mi, whatever the memory limit is.")
-                    .fix(SharedMemoryFull.FIX);
+                    .fix(SharedMemoryFull.FIX, SharedMemoryFull.EDIT);
         }
     }
 

@@ -51,7 +51,8 @@ final class KeptRunning implements PodCheck {
                 || running.isEmpty()) {
             return Stream.empty();
         }
-        boolean isStuck = pod.isOlder(last, LONG) && running.stream().allMatch(known.isIdle());
+        boolean isStuck = pod.isOlder(last, LONG)
+                && running.stream().allMatch(known.activity().isIdle());
         String names = HumanUnits.listed(running);
         return Stream.of(KEPT_RUNNING
                 .problem(
@@ -71,7 +72,8 @@ final class KeptRunning implements PodCheck {
 
     static @Nullable Double coresOfLastMinute(String container, PodReport report) {
         Series cpu = report.history().stream()
-                .filter(each -> each.container().equals(container))
+                .filter(each ->
+                        each.container().equals(container) || each.containerId().equals(container))
                 .map(Timeline::millicores)
                 .findFirst()
                 .orElse(null);

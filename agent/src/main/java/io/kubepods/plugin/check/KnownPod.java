@@ -3,17 +3,17 @@ package io.kubepods.plugin.check;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
+import io.kubepods.plugin.probe.ProbeFix;
+import io.kubepods.plugin.probe.ProbeKill;
 import java.util.List;
-import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
 /**
  * The input of the checks.
  *
  * @param known the agent's problems and notes, and the terminations with their causes
- * @param isIdle tests the name of a container
  */
-record KnownPod(ApiPod api, Related related, List<Problem> known, Predicate<String> isIdle) {
+record KnownPod(ApiPod api, Related related, List<Problem> known, Activity activity) {
     List<Controller> owners() {
         return related.owners();
     }
@@ -31,11 +31,12 @@ record KnownPod(ApiPod api, Related related, List<Problem> known, Predicate<Stri
         return shouldRun() && !api.node().isEmpty();
     }
 
-    /** The problems that the agent measures in this container now. */
-    List<Problem> measured(String container) {
-        return known.stream()
+    /** What the agent sees of this container now. */
+    ProbeFix.Seen seen(String container) {
+        List<Problem> measured = known.stream()
                 .filter(each -> container.equals(each.container()) && each.time() == null)
                 .toList();
+        return activity.seen(container, measured, api);
     }
 
     boolean wasKilledByProbe(String container) {

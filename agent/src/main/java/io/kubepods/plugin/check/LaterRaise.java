@@ -55,8 +55,7 @@ final class LaterRaise {
 
     private static Optional<String> raiseInTemplate(List<Controller> owners, String container, long hit) {
         for (Controller owner : owners) {
-            List<JsonNode> containers =
-                    elements(owner.json().at("/spec/template/spec"), "initContainers", "containers");
+            List<JsonNode> containers = elements(owner.template(), "initContainers", "containers");
             Optional<String> limit = limitAbove(ApiPod.named(containers, container), hit);
             if (limit.isPresent()) {
                 return Optional.of("The template of " + owner + " has a higher limits.memory: " + limit.get() + ".");

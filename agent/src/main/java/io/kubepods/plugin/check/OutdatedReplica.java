@@ -6,6 +6,7 @@ import io.kubepods.diagnosis.Problem;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
+import io.kubepods.plugin.objects.Kubectl;
 import java.util.Comparator;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -33,8 +34,8 @@ final class OutdatedReplica implements Amendment {
         if (!isKept) {
             return;
         }
-        String delete = "If the new template fixes this, delete the pod: kubectl delete pod -n "
-                + pod.parsed().namespace() + " " + pod.parsed().name();
+        String delete = Kubectl.command(
+                "delete", "pod/" + pod.parsed().name(), pod.parsed().namespace());
         problems.stream()
                 .filter(each -> !each.isNote())
                 .max(Comparator.comparingInt(Problem::severity))
@@ -43,7 +44,8 @@ final class OutdatedReplica implements Amendment {
                         worst.toBuilder()
                                 .evidence("The pod is of an older template. " + owner
                                         + " does not replace a pod that is not ready.")
-                                .fix(worst.fix() + " " + delete)
+                                .fix(worst.fix() + " If the new template fixes this, delete the pod:")
+                                .commands(List.of(delete))
                                 .build()));
     }
 }

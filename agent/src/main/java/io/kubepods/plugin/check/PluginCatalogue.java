@@ -23,11 +23,7 @@ public final class PluginCatalogue {
 
     /** Each gets the result of the one before. */
     static final List<Amendment> AMENDMENTS = List.of(
-            new TemplateDifference(),
-            new OutdatedReplica(),
-            new PendingResize(),
-            Startup::addVolumeDeadlock,
-            new Warnings());
+            new TemplateDifference(), new OutdatedReplica(), new PendingResize(), Startup::addOldPods, new Warnings());
 
     /** The kinds of problems that only the plugin finds. */
     public static final List<Kind> KINDS = Stream.of(

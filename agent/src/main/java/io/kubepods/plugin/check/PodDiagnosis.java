@@ -14,6 +14,7 @@ import io.kubepods.plugin.log.LogEvidence;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.probe.ProbeKill;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
 import java.time.Duration;
@@ -61,7 +62,7 @@ public record PodDiagnosis(
     /** Returns the problem of one end that an agent has recorded. */
     public static Problem ofEnd(TerminationReport.Entry entry, JsonNode pod, Events events, Instant now) {
         ApiPod api = ApiPod.of(pod, events, now).orElse(null);
-        Problem problem = new EndProofs(api, events, Described.UNKNOWN, now, new HashSet<>())
+        Problem problem = new EndProofs(api, events, Described.UNKNOWN, Activity.UNKNOWN, now, new HashSet<>())
                 .join(AgentVerdicts.of(entry, api, now)).toBuilder().count(1).build();
         return api == null ? problem : LogEvidence.withoutLog(api, problem);
     }
@@ -79,11 +80,12 @@ public record PodDiagnosis(
         ApiPod api = ApiPod.of(pod, events, now).orElse(null);
         AgentVerdicts agent = report == null ? AgentVerdicts.NONE : AgentVerdicts.of(report, api, now);
         Set<String> notChecked = new LinkedHashSet<>(agent.notChecked());
+        Activity activity = new Activity(isIdle, report == null ? List.of() : report.listening());
         List<Problem> found = new ArrayList<>(ooms);
         found.addAll(agent.others());
-        step("terminations", found, notChecked, copy -> addTerminations(agent, api, copy, notChecked));
+        step("terminations", found, notChecked, copy -> addTerminations(agent, api, activity, copy, notChecked));
         if (api != null) {
-            KnownPod known = new KnownPod(api, related, List.copyOf(found), isIdle);
+            KnownPod known = new KnownPod(api, related, List.copyOf(found), activity);
             for (PodCheck check : PluginCatalogue.CHECKS) {
                 step(
                         check.getClass().getSimpleName(),
@@ -121,7 +123,7 @@ public record PodDiagnosis(
 
     /** Adds the terminations that the agent, the status or Events know, each with the cause that Events prove. */
     private void addTerminations(
-            AgentVerdicts agent, @Nullable ApiPod api, List<Problem> found, Set<String> notChecked) {
+            AgentVerdicts agent, @Nullable ApiPod api, Activity activity, List<Problem> found, Set<String> notChecked) {
         List<End> ends = new ArrayList<>(agent.ends());
         if (api != null) {
             // The oldest agents have OOM kills, but no records of ends.
@@ -132,7 +134,7 @@ public record PodDiagnosis(
         } else if (ends.stream().noneMatch(end -> end.facts().disruption() != null)) {
             ends.addAll(End.ofEvents(events, now));
         }
-        EndProofs evidence = new EndProofs(api, events, related.node(), now, notChecked);
+        EndProofs evidence = new EndProofs(api, events, related.node(), activity, now, notChecked);
         found.addAll(merged(ends.stream().map(evidence::join).toList()));
         if (report != null) {
             found.replaceAll(each -> LaterRaise.addTo(each, report, api, related.owners()));
@@ -173,7 +175,7 @@ public record PodDiagnosis(
 
     /** Only an Event can prove that the kubelet has killed a container that exited with 0 and is not restarted. */
     private void addKilledCompletions(ApiPod api, List<Problem> found) {
-        EndProofs evidence = new EndProofs(api, events, related.node(), now, new HashSet<>());
+        EndProofs evidence = new EndProofs(api, events, related.node(), Activity.UNKNOWN, now, new HashSet<>());
         for (End end : End.ofCompletions(api)) {
             Problem problem = evidence.join(end);
             if (PluginCatalogue.has(problem, Trait.KILLED_BY_KUBELET)

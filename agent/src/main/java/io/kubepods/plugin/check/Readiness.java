@@ -10,6 +10,8 @@ import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.probe.Probe;
+import io.kubepods.plugin.probe.ProbeFix;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -83,6 +85,7 @@ final class Readiness implements PodCheck {
             }
             return Optional.of(Startup.STARTING
                     .note("starting for " + pod.since(unready.since()) + ", not ready yet")
+                    .evidence(failure == null ? "" : known.seen(name).listeners())
                     .evidence(probe.failures().sentence(pod.now())));
         }
         if (!hasStarted
@@ -101,17 +104,7 @@ final class Readiness implements PodCheck {
                                 : probe.failures())
                         .sentence(pod.now()))
                 .evidence(probe.settings());
-        if (failure != null && Probe.timedOut(failure)) {
-            return Optional.of(Probe.fixTimeout(problem, known.measured(name)));
-        }
-        if (failure != null && Probe.wasRefused(failure)) {
-            return Optional.of(
-                    problem.fix(
-                            "Nothing accepts the probe's connection. Check its port, and that the program listens on 0.0.0.0 and not only on 127.0.0.1."));
-        }
-        return Optional.of(problem.fix(Optional.ofNullable(failure)
-                .flatMap(Probe::mismatch)
-                .orElse("Read its log to see why it fails the probe, and check the probe's port, path or command.")));
+        return Optional.of(new ProbeFix(probe, spec, failure, known.seen(name)).addTo(problem, false));
     }
 
     private static boolean blocksOthers(ApiPod pod, String container) {

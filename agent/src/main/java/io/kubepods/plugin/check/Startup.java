@@ -8,13 +8,15 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.NotRunning;
+import io.kubepods.diagnosis.checks.ends.Failed;
 import io.kubepods.diagnosis.checks.host.CgroupDrivers;
 import io.kubepods.model.kubelet.Unready;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
-import io.kubepods.plugin.workload.VolumeDeadlock;
+import io.kubepods.plugin.workload.OldPods;
+import io.kubepods.plugin.workload.Rollout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,13 +65,14 @@ final class Startup implements PodCheck {
         return pod.shouldRunOnNode() ? problems(pod.api(), ended).stream() : Stream.empty();
     }
 
-    static void addVolumeDeadlock(KnownPod pod, List<Problem> problems) {
-        Optional.ofNullable(pod.related().rollout())
-                .flatMap(rollout -> VolumeDeadlock.of(rollout, pod.api()))
-                .ifPresent(deadlock ->
-                        problems.replaceAll(each -> NOT_STARTED.matches(each) || Scheduling.UNSCHEDULABLE.matches(each)
-                                ? deadlock.addTo(each)
-                                : each));
+    static void addOldPods(KnownPod pod, List<Problem> problems) {
+        Rollout rollout = pod.related().rollout();
+        if (rollout != null) {
+            OldPods old = new OldPods(rollout, pod.api());
+            problems.replaceAll(each ->
+                    NOT_STARTED.matches(each) || Scheduling.UNSCHEDULABLE.matches(each) ? old.addToWait(each) : each);
+            problems.replaceAll(each -> each.id().equals(Failed.ID) ? old.addToCrash(each) : each);
+        }
     }
 
     /** @param ended the containers whose end is a problem already */

@@ -84,6 +84,7 @@ public final class Cluster implements ObjectSource, AutoCloseable {
      * False if a custom resource is not installed. Every user may ask this, whereas a list is forbidden before it is found to
      * be missing.
      */
+    @Override
     public boolean mayHave(String resource) throws IOException, InterruptedException {
         try (InputStream body = get("/apis/" + resource.substring(0, resource.lastIndexOf('/')))) {
             return objects(KubernetesJson.read(body), "resources")

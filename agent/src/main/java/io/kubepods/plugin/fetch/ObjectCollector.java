@@ -255,6 +255,26 @@ final class ObjectCollector {
         }
     }
 
+    /** Adds the ReplicaSets to the dependents of the named Deployments. */
+    void addReplicaSets(String namespace) throws InterruptedException {
+        for (int i = 0; i < workloads.size(); i++) {
+            Snapshot.NamedWorkload named = workloads.get(i);
+            if (named.controller().kind().equals("Deployment")) {
+                List<Controller> all = new ArrayList<>(named.dependents());
+                Listing listing = new Listing("ReplicaSets", "apps/v1/replicasets", namespace);
+                attempt(
+                        listing,
+                        () -> cluster.list(
+                                listing.resource,
+                                namespace,
+                                named.controller().labelSelector(),
+                                "",
+                                json -> all.add(new Controller("ReplicaSet", json))));
+                workloads.set(i, new Snapshot.NamedWorkload(named.controller(), named.events(), all));
+            }
+        }
+    }
+
     boolean hasFailedJob() {
         return workloads.stream()
                 .anyMatch(each -> !Api.condition(each.controller().json(), "Failed", "True")

@@ -23,6 +23,11 @@ public interface ObjectSource {
     void list(String resource, String namespace, String labels, String fields, Consumer<JsonNode> items)
             throws IOException, InterruptedException;
 
+    /** False if a custom resource is known not to be installed. */
+    default boolean mayHave(String resource) throws IOException, InterruptedException {
+        return true;
+    }
+
     default List<ClusterPod> pods(String namespace, String labels, String fields)
             throws IOException, InterruptedException {
         List<ClusterPod> pods = new ArrayList<>();

@@ -46,7 +46,7 @@ public record Snapshot(Instant time, Coverage coverage, FromApi api, FromAgents 
         }
     }
 
-    /** @param dependents the Jobs of a CronJob, or the autoscalers of another workload */
+    /** @param dependents the Jobs of a CronJob, or the autoscalers and ReplicaSets of another workload */
     public record NamedWorkload(Controller controller, Events events, List<Controller> dependents) {}
 
     /**

@@ -81,7 +81,12 @@ final class TargetCollector {
             coverage = coverage.with(
                     "Its pods and their Events are gone. Add --since 3d to ask all agents how they ended.");
         }
-        addOwners(pods);
+        if (!ooms.isEmpty()
+                || reports.stream()
+                        .anyMatch(each -> !each.value().terminations().isEmpty())) {
+            objects.addReplicaSets(namespace);
+        }
+        addOwners(pods, workloads);
         addSurroundings(events);
         if (skipped.get() > 0) {
             coverage = coverage.with("Older deleted pods with terminations are left out: " + skipped
@@ -224,7 +229,8 @@ final class TargetCollector {
                 .toList();
     }
 
-    private void addOwners(List<ClusterPod> pods) throws InterruptedException {
+    /** A CronJob counts too, because its Jobs may be gone. */
+    private void addOwners(List<ClusterPod> pods, List<Controller> named) throws InterruptedException {
         objects.addOwners(
                 namespace,
                 pods.stream()
@@ -232,6 +238,12 @@ final class TargetCollector {
                         .map(ClusterPod::controller)
                         .distinct()
                         .limit(MAX_OWNERS)
+                        .toList());
+        objects.addOwners(
+                namespace,
+                named.stream()
+                        .filter(each -> each.kind().equals("CronJob"))
+                        .map(each -> new Workload(each.kind(), each.name()))
                         .toList());
     }
 

@@ -58,13 +58,11 @@ public record ContainerLog(
     }
 
     private static Problem withEmptyLog(Problem problem) {
-        return problem.toBuilder()
-                .evidence("Its log is empty.")
-                .fix(
-                        problem.suspicion() == null
-                                ? "Check its command and configuration, and let it log to stderr."
-                                : problem.fix())
-                .build();
+        Problem.Builder result = problem.toBuilder().evidence("Its log is empty.");
+        if (problem.suspicion() == null) {
+            result.fix("Check its command and configuration, and let it log to stderr.");
+        }
+        return result.build();
     }
 
     private static void explainExit(Problem problem, Excerpt excerpt, Instant endedAt, Problem.Builder result) {
@@ -72,12 +70,15 @@ public record ContainerLog(
         boolean isGuess = ExitCodes.suspectsHeap(problem);
         if (cause != null) {
             // The agent's fix is better, if it has seen which limit was hit.
-            boolean isMeasured =
-                    problem.suspicion() != null && !isGuess && !problem.before().isEmpty();
-            result.title(cause.title)
-                    .evidence("It " + problem.title() + ".")
-                    .suspicion(null)
-                    .fix(isMeasured ? problem.fix() : cause.fix);
+            boolean isMeasured = problem.suspicion() != null
+                    && !isGuess
+                    && !(problem.before().isEmpty() && problem.edits().isEmpty());
+            result.title(cause.title).evidence("It " + problem.title() + ".").suspicion(null);
+            if (isMeasured) {
+                result.evidence(String.valueOf(problem.suspicion()));
+            } else {
+                result.fix(cause.fix);
+            }
         } else if (problem.suspicion() == null || (isGuess && !excerpt.mentionsExhaustion())) {
             result.suspicion(null).fix("Fix what its log names.");
         }

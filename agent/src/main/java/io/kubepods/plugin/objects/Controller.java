@@ -28,6 +28,25 @@ public record Controller(String kind, JsonNode json) {
         return Kubectl.command(verb, type + "/" + name(), namespace(), flags);
     }
 
+    /** The JSON pointer to the spec of its next pod. */
+    public String templatePath() {
+        return (kind.equals("CronJob") ? "/spec/jobTemplate" : "") + "/spec/template/spec";
+    }
+
+    public JsonNode template() {
+        return json.at(templatePath());
+    }
+
+    public boolean updatesOnlyDeletedPods() {
+        return text(json.at("/spec/updateStrategy"), "type").equals("OnDelete");
+    }
+
+    /** A StatefulSet with OrderedReady does not replace a pod that is not ready (kubernetes#67250). */
+    public boolean keepsUnreadyPods() {
+        return updatesOnlyDeletedPods()
+                || text(json.path("spec"), "podManagementPolicy").equals("OrderedReady");
+    }
+
     /** True if an operator owns it, which would revert a change. */
     public boolean hasOwner() {
         return !find(json.path("metadata"), "ownerReferences", "controller", "true")

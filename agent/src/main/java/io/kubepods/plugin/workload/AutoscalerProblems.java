@@ -56,6 +56,10 @@ public final class AutoscalerProblems {
                     .fix("Set this request for every container, sidecars too. The target is a percentage of it.")
                     .build();
         }
+        if (reason.equals("FailedGetScale")) {
+            return problem.fix("Correct its scaleTargetRef. It needs apiVersion: apps/v1.")
+                    .build();
+        }
         if (reason.endsWith("ResourceMetric")) {
             return problem.fix("Check that metrics-server runs and knows these pods: kubectl top pods -n "
                             + autoscaler.namespace())

@@ -19,8 +19,10 @@ import tools.jackson.databind.JsonNode;
 
 /** The state of a rollout for {@code explain --wait}. It needs no agent. The components are fields of the JSON. */
 public record Gate(State state, String reason) {
-    /** A pod without a readiness probe is ready before it crashes. */
     private static final Duration LEAST_RUN = Duration.ofSeconds(30);
+
+    /** Such a container is ready before it crashes, and a busy kubelet can report the crash 20 s late. */
+    private static final Duration LEAST_RUN_WITHOUT_PROBE = Duration.ofMinutes(1);
 
     /** A run of this length ends the kubelet's back-off. */
     private static final Duration LONG_RUN = Duration.ofMinutes(10);
@@ -43,7 +45,7 @@ public record Gate(State state, String reason) {
 
     /** @throws IllegalArgumentException if the workload does not roll out by itself */
     public static Gate of(Rollout rollout, Instant now) {
-        if (rollout.updatesOnlyDeletedPods()) {
+        if (rollout.workload().updatesOnlyDeletedPods()) {
             throw new IllegalArgumentException(
                     rollout + " has the strategy OnDelete, so there is no rollout to wait for. Leave out --wait.");
         }
@@ -92,8 +94,9 @@ public record Gate(State state, String reason) {
     private static boolean hasLasted(ApiPod pod, JsonNode status) {
         Instant startedAt = Api.time(status.at("/state/running"), "startedAt");
         Duration lastRun = lastRun(status);
+        boolean hasProbe = pod.specOf(text(status, "name")).has("readinessProbe");
         return startedAt == null
-                || (pod.isOlder(startedAt, LEAST_RUN)
+                || (pod.isOlder(startedAt, hasProbe ? LEAST_RUN : LEAST_RUN_WITHOUT_PROBE)
                         && (lastRun.compareTo(LONG_RUN) >= 0 || pod.isOlder(startedAt, lastRun.multipliedBy(2))));
     }
 

@@ -1,7 +1,5 @@
 package io.kubepods.plugin.workload;
 
-import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
-
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
 import java.util.List;
@@ -41,6 +39,11 @@ public record Rollout(Controller workload, List<Revision> revisions, List<ApiPod
                 .toList();
     }
 
+    boolean isNewInDeployment(ApiPod pod) {
+        return workload.kind().equals("Deployment")
+                && current().filter(current -> current.includes(pod)).isPresent();
+    }
+
     int wantedPods() {
         return workload.kind().equals("DaemonSet")
                 ? workload.json().at("/status/desiredNumberScheduled").asInt(0)
@@ -49,10 +52,6 @@ public record Rollout(Controller workload, List<Revision> revisions, List<ApiPod
 
     boolean isPaused() {
         return workload.json().at("/spec/paused").asBoolean(false);
-    }
-
-    boolean updatesOnlyDeletedPods() {
-        return text(workload.json().at("/spec/updateStrategy"), "type").equals("OnDelete");
     }
 
     @Override

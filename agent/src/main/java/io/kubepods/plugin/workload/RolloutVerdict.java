@@ -1,6 +1,5 @@
 package io.kubepods.plugin.workload;
 
-import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import static io.kubepods.diagnosis.HumanUnits.ago;
 import static io.kubepods.diagnosis.HumanUnits.count;
 
@@ -167,7 +166,7 @@ public final class RolloutVerdict {
                             + ", so going back will not help. A ConfigMap, a Secret or the image behind its tag may have changed.");
         } else if (canUndo(problem, changes)) {
             String undo = lastHealthy().isPresent()
-                    ? "Until then, go back to " + baseline + ":"
+                    ? "Or go back to " + baseline + ":"
                     : "If " + baseline + " was healthy, go back to it:";
             result.fix(problem.fix() + " " + undo).commands(undo(baseline));
         }
@@ -187,11 +186,9 @@ public final class RolloutVerdict {
                 && !rollout.workload().hasOwner();
     }
 
-    /** A StatefulSet with OrderedReady does not replace a pod that is not ready (kubernetes#67250). */
     private List<String> undo(Revision baseline) {
         Controller workload = rollout.workload();
-        boolean keepsPods = rollout.updatesOnlyDeletedPods()
-                || text(workload.json().path("spec"), "podManagementPolicy").equals("OrderedReady");
+        boolean keepsPods = workload.keepsUnreadyPods();
         return Stream.concat(
                         Stream.of(workload.kubectl("rollout undo", "--to-revision=" + baseline.number())),
                         failingPods(current).stream()

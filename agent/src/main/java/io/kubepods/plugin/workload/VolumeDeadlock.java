@@ -15,15 +15,14 @@ import java.util.Optional;
  *
  * @param holder the old pod
  */
-public record VolumeDeadlock(Rollout rollout, String holder) {
+record VolumeDeadlock(Rollout rollout, String holder) {
     private static final String RECREATE = "{\"spec\":{\"strategy\":{\"type\":\"Recreate\",\"rollingUpdate\":null}}}";
 
     /** With maxUnavailable, the controller deletes an old pod just after it has created the new one. */
     private static final Duration SCALE_DOWN = Duration.ofSeconds(10);
 
-    public static Optional<VolumeDeadlock> of(Rollout rollout, ApiPod pod) {
-        boolean isWaiting = rollout.workload().kind().equals("Deployment")
-                && rollout.current().filter(current -> current.includes(pod)).isPresent()
+    static Optional<VolumeDeadlock> of(Rollout rollout, ApiPod pod) {
+        boolean isWaiting = rollout.isNewInDeployment(pod)
                 && text(pod.status(), "phase").equals("Pending")
                 && pod.isOlder(pod.created(), SCALE_DOWN);
         return rollout.oldPods().stream()
@@ -44,7 +43,7 @@ public record VolumeDeadlock(Rollout rollout, String holder) {
                                 && event.message().contains(old.parsed().name()));
     }
 
-    public Problem addTo(Problem problem) {
+    Problem addTo(Problem problem) {
         Problem.Builder result = problem.toBuilder()
                 .title("its rollout never ends: it waits for the volume of its own old pod")
                 .evidence("The pod " + holder

@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Ends from long ago: those of deleted pods, and those from before the node's boot. */
 class OldEndsTest extends EndsNode {
@@ -37,5 +39,26 @@ class OldEndsTest extends EndsNode {
         run(2);
         ticks(15);
         assertNull(PodSearch.explain(sampler, "shop/p2").droppedUntil());
+    }
+
+    /** The node has booted a minute ago. */
+    @ParameterizedTest
+    @CsvSource({
+        "Unknown, 9000, its node restarted",
+        "Error, 9000, its node restarted",
+        "Error, 50, failed with exit code 255"
+    })
+    void code255AcrossTheBootIsARestartOfTheNode(String reason, int startAge, String verdict) {
+        node.clock.advanceSeconds(40);
+        pods.put(pod(
+                2,
+                "",
+                ALWAYS,
+                mains(
+                        "{name: main, containerID: ID2, state: {terminated: {exitCode: 255, reason: %s, startedAt: NOW-%d, finishedAt: NOW-40}}}"
+                                .formatted(reason, startAge))));
+        installAgent();
+        ticks(15);
+        assertHas(verdict, line());
     }
 }

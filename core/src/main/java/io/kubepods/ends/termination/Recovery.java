@@ -82,7 +82,7 @@ public final class Recovery {
      * True if it failed at its start, as when its database is not up yet, and is ready now. A crash loop is often ready too, so the new instance must
      * have run twice as long, and longer after each restart.
      */
-    private static boolean hasStartedSince(Termination end, Pod pod, Instant now) {
+    public static boolean hasStartedSince(Termination end, Pod pod, Instant now) {
         EndedContainer failed =
                 end.containers().isEmpty() ? null : end.containers().get(0);
         if (failed == null || failed.startedAt() == null || !isOwnFailure(end, failed)) {

@@ -9,6 +9,8 @@ import io.kubepods.linux.kernel.Recheck;
 import io.kubepods.linux.kernel.ValueReader;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -130,6 +132,23 @@ public final class NetworkReader {
         if (isComplete) {
             pod.connectionsWereRead(process, now);
         }
+    }
+
+    /** Returns no address if they are not all known. The kernel walks the connections of the whole node for this, so use it rarely. */
+    public List<String> readListeners(@Nullable InitProcess process, long now) {
+        if (process == null || !hasOwnNetwork(process, now)) {
+            return List.of();
+        }
+        Set<String> all = new TreeSet<>();
+        for (String name : hasIpv6 ? List.of("net/tcp", "net/tcp6") : List.of("net/tcp")) {
+            int length = reader.readText(file(name).in(process.directory), 0, now);
+            List<String> found = TcpListeners.parse(reader.text(), Math.max(0, length));
+            if (length < 0 || found.size() > TcpListeners.MOST) {
+                return List.of();
+            }
+            all.addAll(found);
+        }
+        return List.copyOf(all);
     }
 
     /**

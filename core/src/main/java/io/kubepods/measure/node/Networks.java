@@ -47,6 +47,10 @@ final class Networks {
         }
     }
 
+    List<String> readListeners(PodState pod, long now) {
+        return reader.readListeners(process(pod, now), now);
+    }
+
     private @Nullable InitProcess process(PodState pod, long now) {
         InitProcess first = pod.networkProcess();
         if (first == null || first.command().equals("pause")) {

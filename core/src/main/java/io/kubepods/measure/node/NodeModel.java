@@ -11,6 +11,7 @@ import io.kubepods.measure.audit.NodeFacts;
 import io.kubepods.measure.host.Host;
 import io.kubepods.measure.host.HostReader;
 import io.kubepods.measure.host.OomHandlers;
+import io.kubepods.measure.needs.PodRecommendation;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.model.kubelet.NodeStatus;
 import io.kubepods.model.kubelet.Pod;
@@ -56,6 +57,7 @@ public final class NodeModel {
     private NodeStatus status = NodeStatus.UNKNOWN;
     private String podsProblem = "";
     private DiskSpace diskSpace = DiskSpace.OFF;
+    private List<PodRecommendation> recommendations = List.of();
     private Supplier<Map<String, Long>> services = Map::of;
 
     public final CheckFailures checkFailures = new CheckFailures();
@@ -141,6 +143,18 @@ public final class NodeModel {
     /** The last known working set of each system service, by the path of its cgroup. */
     public Map<String, Long> serviceWorkingSets() {
         return services.get();
+    }
+
+    /** Also finds that of a pod without a cgroup. */
+    public @Nullable PodRecommendation recommendation(String namespace, String pod) {
+        return recommendations.stream()
+                .filter(each -> each.pod().equals(pod) && each.namespace().equals(namespace))
+                .findFirst()
+                .orElse(null);
+    }
+
+    public void setRecommendations(List<PodRecommendation> latest) {
+        recommendations = latest;
     }
 
     public DiskSpace diskSpace() {

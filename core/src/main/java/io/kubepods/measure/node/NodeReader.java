@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -387,5 +388,13 @@ public final class NodeReader {
     private void close(Cgroup cgroup) {
         cgroup.children().forEach(this::close);
         cgroup.close(posix);
+    }
+
+    /** Returns the addresses on which a pod listens, if it has a running container that is not ready. */
+    public List<String> readListeners(PodState state, long now) {
+        boolean isUnready = Stream.ofNullable(state.pod())
+                .flatMap(pod -> pod.lifecycle().unready().stream())
+                .anyMatch(each -> each.waiting() == null);
+        return isUnready ? networks.readListeners(state, now) : List.of();
     }
 }

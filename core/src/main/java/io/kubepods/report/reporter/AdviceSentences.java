@@ -5,7 +5,6 @@ import io.kubepods.linux.procfs.AdaptiveRuntime;
 import io.kubepods.measure.needs.Basis;
 import io.kubepods.measure.needs.ResourceSetting;
 import io.kubepods.measure.needs.SideEffect;
-import io.kubepods.model.kubelet.QosClass;
 import io.kubepods.model.kubelet.QuantityText;
 
 /** Gives the reasons and side effects of recommended values. */
@@ -67,15 +66,10 @@ public final class AdviceSentences {
             return "With any of these values, the pod's QoS class changes from BestEffort to Burstable, so that it is evicted later.";
         }
         if (effect instanceof SideEffect.WithoutCpuLimit other) {
-            return "Often better than these CPU values: remove limits.cpu and leave requests.cpu as it is today"
-                    + (other.memoryBytes() < 0
+            return "Or remove limits.cpu, if your cluster allows that."
+                    + (other.from() == other.to()
                             ? ""
-                            : ". Set the memory request and limit both to " + QuantityText.bytes(other.memoryBytes())
-                                    + ", so that the pod is evicted late")
-                    + ". The QoS class "
-                    + change(other.from().apiName(), other.to().apiName())
-                    + (other.from() == QosClass.GUARANTEED ? ", which has no exclusive CPUs" : "")
-                    + ", and oom_score_adj " + change(other.oomScoreAdjFrom(), other.oomScoreAdjTo()) + ".";
+                            : " The pod then becomes " + other.to().apiName() + ".");
         }
         if (effect instanceof SideEffect.RuntimeAdapts adapts) {
             return behaviour(adapts.runtime()) + ": its need may change with a new limit, so look again after a day.";

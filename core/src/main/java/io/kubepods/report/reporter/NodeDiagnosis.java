@@ -4,12 +4,15 @@ import io.kubepods.diagnosis.Acceptance;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.checks.storage.LastDiskUse;
 import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.termination.Recovery;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodSpec;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -54,13 +57,15 @@ final class NodeDiagnosis {
     }
 
     Diagnosis of(PodState pod) {
-        return guarded(() ->
-                Diagnosis.of(facts.of(pod), ends(pod.uid(), pod.namespace(), pod.name()), model.checkFailures::add));
+        return guarded(() -> Diagnosis.of(
+                        facts.of(pod), ends(pod.uid(), pod.namespace(), pod.name()), model.checkFailures::add)
+                .map(each -> Raise.withValues(each, model.recommendation(pod.namespace(), pod.name()), pod.spec())));
     }
 
     /** For a pod without a cgroup. */
     Diagnosis ofEnded(String uid, String namespace, String name) {
-        return guarded(() -> Diagnosis.ordered(ends(uid, namespace, name), List.of()));
+        return guarded(() -> Diagnosis.ordered(ends(uid, namespace, name), List.of())
+                .map(each -> Raise.withValues(each, model.recommendation(namespace, name), PodSpec.NONE)));
     }
 
     /** A bug outside the checks costs only the verdicts on one pod. */
@@ -83,12 +88,18 @@ final class NodeDiagnosis {
                         now,
                         end -> end.podUid().equals(uid) || end.isOver() != null
                                 ? since(end)
-                                : EndProblems.Since.RUNS_AGAIN,
+                                : sinceEarlierPod(end, pod),
                         model.checkFailures::add)
                 .stream()
                 .map(problem -> LastDiskUse.addTo(problem, own, model.diskSpace()))
                 .map(problem -> pod == null ? problem : Acceptance.apply(problem, pod.accepted()))
                 .toList();
+    }
+
+    private EndProblems.Since sinceEarlierPod(Termination end, @Nullable Pod successor) {
+        return successor != null && Recovery.hasStartedSince(end, successor, now)
+                ? EndProblems.Since.OVER
+                : EndProblems.Since.RUNS_AGAIN;
     }
 
     private EndProblems.Since since(Termination end) {

@@ -61,7 +61,7 @@ public final class PodReporter {
      * @param only the name of the container to report; null for all
      * @param pods finds a pod by its uid; null if the API does not have it
      */
-    public static PodReport report(
+    public static PodReport.Builder report(
             NodeModel model,
             PodState pod,
             @Nullable String only,
@@ -119,8 +119,7 @@ public final class PodReporter {
                         .filter(each -> isAsked.test(each.container()))
                         .map(each -> AdviceReporter.recommended(each, diagnosis))
                         .toList())
-                .past(IncidentReporter.entries(ends), history, dropped)
-                .build();
+                .past(IncidentReporter.entries(ends), history, dropped);
     }
 
     /** Returns the problems that last now, without ends. */

@@ -21,6 +21,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -29,7 +31,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.event.Level;
 
 /**
@@ -54,6 +58,9 @@ public final class Examiner {
 
     /** With more troubles at once, their crash loops and probes leave no CPU for the questions. */
     private static final int TROUBLES_AT_ONCE = 10;
+
+    /** Once they are cured, their programs take all the CPU that they can get. */
+    private static final Set<String> BUSY_WAVES = Set.of("cpu", "cpu-causes", "bursts", "reread");
 
     private final ExamApi api = new ExamApi();
     private final Recorder recorder;
@@ -81,6 +88,14 @@ public final class Examiner {
         }
         Examiner examiner = new Examiner(Path.of(arguments[0]), arguments[2]);
         List<String> install = List.of(arguments).subList(3, arguments.length);
+        if (Boolean.getBoolean("exam.cure")) {
+            Stage.run(install);
+            examiner.cure(waves.values().stream()
+                    .flatMap(List::stream)
+                    .flatMap(each -> Stream.ofNullable(each.curable()))
+                    .toList());
+            return;
+        }
         if (!waves.containsKey(Trouble.BEFORE_AGENT)) {
             Stage.run(install);
         }
@@ -99,27 +114,58 @@ public final class Examiner {
     private void run(List<Trouble> wave, List<String> install)
             throws IOException, InterruptedException, ExecutionException {
         String name = wave.get(0).wave();
+        int atOnce = wave.get(0).isInHealthyWave() ? wave.size() : TROUBLES_AT_ONCE;
         recorder.start(out.resolve("recordings").resolve(name));
         try {
             if (name.equals(Trouble.BEFORE_AGENT)) {
-                inParallel(wave, this::cause);
+                inParallel(wave, atOnce, this::cause);
                 Stage.run(install);
             }
             recorder.write(Recorder.Type.AGENT_STARTED, "");
-            inParallel(wave, this::examine);
+            inParallel(wave, atOnce, this::examine);
             stage.awaitRemoval(wave.stream().flatMap(Trouble::withTwin).toList());
         } finally {
             recorder.stop();
         }
     }
 
+    private void cure(List<Trouble> troubles) throws IOException, InterruptedException, ExecutionException {
+        Stage.run(List.of("bash", "-ec", "give_pods 5000"));
+        Predicate<Trouble> isBusy = each -> BUSY_WAVES.contains(each.wave());
+        inParallel(troubles.stream().filter(isBusy.negate()).toList(), TROUBLES_AT_ONCE, this::cure);
+        inParallel(troubles.stream().filter(isBusy).toList(), 2, this::cure);
+        append(
+                "score",
+                grades.values().stream()
+                        .collect(Collectors.groupingBy(
+                                grade -> grade.reasons().get(0), TreeMap::new, Collectors.counting()))
+                        .toString());
+    }
+
+    private void cure(Trouble trouble) throws IOException, InterruptedException {
+        Grade grade;
+        try {
+            stage.cause(trouble);
+            grade = new Cure(
+                            trouble,
+                            flags -> explain(trouble, flags.toArray(String[]::new)),
+                            out.resolve(trouble.name() + ".txt"))
+                    .apply();
+        } catch (IOException e) {
+            grade = new Grade(Grade.Mark.WRONG, List.of(String.valueOf(e.getMessage())));
+        }
+        grades.put(trouble, grade);
+        append("results", grade.line(trouble.wave() + "/" + trouble.name()));
+        stage.remove(trouble);
+    }
+
     private interface Task {
         void run(Trouble trouble) throws IOException, InterruptedException;
     }
 
-    private void inParallel(List<Trouble> troubles, Task task) throws InterruptedException, ExecutionException {
-        ExecutorService threads =
-                Executors.newFixedThreadPool(troubles.get(0).isInHealthyWave() ? troubles.size() : TROUBLES_AT_ONCE);
+    private void inParallel(List<Trouble> troubles, int atOnce, Task task)
+            throws InterruptedException, ExecutionException {
+        ExecutorService threads = Executors.newFixedThreadPool(atOnce);
         try {
             List<Future<?>> tasks = new ArrayList<>();
             for (Trouble trouble : troubles) {

@@ -43,6 +43,27 @@ final class Manifests {
         return object;
     }
 
+    /** No command can change a pod or a Job, so they become a Deployment and a CronJob. */
+    static ObjectNode patchable(ObjectNode object) {
+        ObjectNode owner = object.objectNode();
+        switch (object.path("kind").asString()) {
+            case "Pod" ->
+                owner.put("kind", "Deployment")
+                        .withObject("/spec/template")
+                        .set("spec", object.withObject("/spec").without("restartPolicy"));
+            case "Job" ->
+                owner.put("kind", "CronJob")
+                        .withObject("/spec")
+                        .put("schedule", "* * * * *")
+                        .withObject("/jobTemplate")
+                        .set("spec", object.path("spec"));
+            default -> {
+                return object;
+            }
+        }
+        return owner;
+    }
+
     /** A pod starts much faster without a network and a token of its own. */
     private static void completePod(ObjectNode spec) {
         setDefault(spec, "hostNetwork", true);

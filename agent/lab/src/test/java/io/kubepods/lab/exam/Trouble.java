@@ -25,6 +25,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
  * @param steps the last one waits until the trouble has happened
  * @param within the right answer must come so soon after that
  * @param gate the outcome of {@code explain --wait}; null if that is not asked
+ * @param curable the version whose printed commands are run; null if none can cure it
  */
 public record Trouble(
         String wave,
@@ -35,7 +36,8 @@ public record Trouble(
         Expectation expected,
         Duration within,
         Gate.@Nullable State gate,
-        @Nullable Trouble twin) {
+        @Nullable Trouble twin,
+        @Nullable Trouble curable) {
     static final String BEFORE_AGENT = "before-agent";
 
     /** The start of the names of the waves with healthy workloads. */
@@ -58,6 +60,7 @@ public record Trouble(
             "describe",
             "twin",
             "gate",
+            "cure",
             "within");
 
     enum Action {
@@ -105,6 +108,7 @@ public record Trouble(
                     Expectation.of(card.path("twin")),
                     within,
                     null,
+                    null,
                     null);
         }
         return new Trouble(
@@ -118,7 +122,21 @@ public record Trouble(
                 card.has("gate")
                         ? Gate.State.valueOf(card.path("gate").asString().toUpperCase(Locale.ROOT))
                         : null,
-                twin);
+                twin,
+                card.has("cure")
+                        ? curable(wave, name, card, changed(parts[1], card.at("/cure/change")), within)
+                        : null);
+    }
+
+    /** The conditions of a pod do not hold for its Deployment, so it has happened when it gets a command. */
+    private static Trouble curable(String wave, String name, JsonNode card, String manifest, Duration within) {
+        List<ObjectNode> objects = documents(manifest)
+                .map(Manifests::patchable)
+                .map(Manifests::completed)
+                .toList();
+        String target = Manifests.reference(objects.get(objects.size() - 1));
+        return new Trouble(
+                wave, name, objects, steps(card, ""), target, Expectation.of(card), within, null, null, null);
     }
 
     private static String changed(String manifest, JsonNode changes) {
@@ -134,9 +152,11 @@ public record Trouble(
     }
 
     private static List<ObjectNode> objects(String manifest) {
-        return Stream.of(manifest.split("(?m)^---\n", -1))
-                .map(document -> Manifests.completed((ObjectNode) YAML.readTree(document)))
-                .toList();
+        return documents(manifest).map(Manifests::completed).toList();
+    }
+
+    private static Stream<ObjectNode> documents(String manifest) {
+        return Stream.of(manifest.split("(?m)^---\n", -1)).map(document -> (ObjectNode) YAML.readTree(document));
     }
 
     private static List<Step> steps(JsonNode card, String until) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The exam of {@code agent/lab/exam}. {@code -Dexam.only=REGEX} selects troubles by WAVE/NAME. */
+/** The exam of {@code agent/lab/exam}. {@code -Dexam.only=REGEX} selects troubles by WAVE/NAME, and {@code -Dexam.cure} applies their fixes. */
 @Order(SharedCluster.FIRST) // some troubles happen before the agent's first start
 class ExamLiveTest {
     @Test
@@ -24,6 +24,7 @@ class ExamLiveTest {
         NodeLab lab = new NodeLab("exam");
         String only = System.getProperty("exam.only", ".*");
         Files.writeString(lab.share.resolve("only"), only);
+        Files.writeString(lab.share.resolve("cure"), System.getProperty("exam.cure", "false"));
         if (Trouble.readAll(Lab.DIRECTORY.resolve("exam/troubles")).stream()
                 .anyMatch(each -> each.isSelectedBy(only) && each.runsRealPrograms())) {
             Lab.run(
@@ -37,7 +38,7 @@ class ExamLiveTest {
                         .directory(lab.share.toFile()),
                 lab.share.resolve("recorder.log"));
         SharedCluster.run("exam", lab);
-        try (Stream<Path> waves = Files.list(lab.out.resolve("recordings"))) {
+        try (Stream<Path> waves = Files.list(Files.createDirectories(lab.out.resolve("recordings")))) {
             for (Path wave : waves.toList()) {
                 Recording.pack(wave);
             }

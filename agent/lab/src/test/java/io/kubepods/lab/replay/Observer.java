@@ -8,7 +8,9 @@ import io.kubepods.lab.exam.Trouble;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.fetch.Collector;
 import io.kubepods.plugin.fetch.RolloutCollector;
+import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Target;
+import io.kubepods.plugin.fix.FixCollector;
 import io.kubepods.plugin.print.PluginTexts;
 import io.kubepods.plugin.workload.Gate;
 import java.io.IOException;
@@ -75,8 +77,8 @@ final class Observer {
         Instant now = clock.instant();
         Explanation explanation;
         try {
-            explanation = Explanation.of(
-                    variant.collector.collect(target, new Collector.Extras(variant.cluster, "", null)), target, "");
+            Snapshot snapshot = variant.collector.collect(target, new Collector.Extras(variant.cluster, "", null));
+            explanation = FixCollector.addFixes(Explanation.of(snapshot, target, ""), snapshot, variant.collector);
         } catch (IllegalArgumentException | IOException e) {
             grade(new Expectation.Answer(null, e::getMessage));
             return;

@@ -109,7 +109,7 @@ public final class VerdictEvents {
                 end.podUid(),
                 container + "/" + (oom != null ? oom.cause().label() : reason),
                 reason,
-                EventText.ofEnd(subject, problem, end),
+                EventText.ofEnd(subject, sampler.withValues(problem, end), end),
                 null));
     }
 

@@ -52,7 +52,7 @@ public final class Throttled implements Check {
                         "throttled in " + percent(own.share()) + " of periods by its CPU limit" + of(own))
                 .severity(severity(own))
                 .evidence(use(cpu))
-                .fix("Raise its limits.cpu, or let it run fewer threads at once.")
+                .fix("Raise its limits.cpu.")
                 .lacks(Problem.CPU)
                 .chart(Problem.THROTTLED);
         return Result.of(RuntimeEvidence.addToThrottling(problem, facts.measured(), own));

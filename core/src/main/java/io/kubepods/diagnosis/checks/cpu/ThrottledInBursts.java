@@ -51,8 +51,8 @@ public final class ThrottledInBursts implements Check {
             return Result.of(problem("the pod's", cpu, pods).fix(PodThrottled.fix(facts.spec())));
         }
         if (own != null && (Throttled.hasBurst(cpu, own) || seconds(cpu) >= MANY_SECONDS)) {
-            Problem.Builder problem = problem("its", cpu, own)
-                    .fix("Raise its limits.cpu until it covers the bursts. The request can stay.");
+            Problem.Builder problem =
+                    problem("its", cpu, own).fix("Raise its limits.cpu, so that it covers the bursts.");
             return Result.of(RuntimeEvidence.addToThrottling(problem, facts.measured(), own));
         }
         return Result.FINE;

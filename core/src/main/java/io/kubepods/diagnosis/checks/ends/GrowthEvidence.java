@@ -5,6 +5,7 @@ import static io.kubepods.diagnosis.HumanUnits.duration;
 
 import io.kubepods.diagnosis.GrowthWords;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.Termination;
@@ -51,8 +52,11 @@ final class GrowthEvidence {
             return problem;
         }
         long limit = oom.limitBytes();
+        String raise = oom.cause() == OomCause.CONTAINER_LIMIT ? " To gain time, raise its limits.memory." : "";
         boolean isCause = 2 * trend.peakBytes() >= limit && !Value.isNumber(oom.unattributedBytes());
-        return isCause ? problem.fix("Look for a leak. " + GrowthWords.delay(trend, limit, "the next kill")) : problem;
+        return isCause
+                ? problem.fix("Look for a leak. " + GrowthWords.delay(trend, limit, "the next kill") + raise)
+                : problem;
     }
 
     /** Returns null also if a jump at the end was larger than the steady growth. */

@@ -26,7 +26,7 @@ final class LimitEvidence {
         for (Problem before : EndProblems.before(end)) {
             if (SUSPICIONS.containsKey(before.id())) {
                 return problem.suspicion(SUSPICIONS.get(before.id()))
-                        .fix(before.fix())
+                        .fix(before.fix(), before.edits())
                         .fixedBy(before.fixedBy());
             }
         }
@@ -34,7 +34,7 @@ final class LimitEvidence {
         if (shmem != null && end.memoryVolumes() == null && SharedMemory.looksFull(shmem, SharedMemory.DEFAULT_BYTES)) {
             problem.evidence("It had " + bytes(shmem) + " of tmpfs files and shared memory.")
                     .suspicion("/dev/shm is full. It usually has only 64Mi, whatever the memory limit is.")
-                    .fix(SharedMemoryFull.FIX);
+                    .fix(SharedMemoryFull.FIX, SharedMemoryFull.EDIT);
         }
         return problem;
     }

@@ -17,7 +17,7 @@ import java.util.Objects;
 public final class OomKilled implements Check {
     public static final String ID = "oom_killed";
 
-    private static final String FIND_OUT = "Find out what fills the memory, or raise ";
+    private static final String AGAIN = ". If it fills that too, look for a leak.";
 
     @Override
     public Kind kind() {
@@ -58,7 +58,7 @@ public final class OomKilled implements Check {
         String source = oom.limitSource().isEmpty() ? "the limit" : oom.limitSource();
         return switch (oom.cause()) {
             case CONTAINER_LIMIT ->
-                Problem.titled("OOM-killed at its memory limit" + limit).fix(FIND_OUT + source + ".");
+                Problem.titled("OOM-killed at its memory limit" + limit).fix("Raise " + source + AGAIN);
             case POD_LIMIT -> atPodLimit(oom, limit, source);
             case INNER_LIMIT ->
                 Problem.titled("OOM kill at a memory limit" + limit + " inside the container")
@@ -79,7 +79,7 @@ public final class OomKilled implements Check {
     private static Problem.Builder atPodLimit(OomIncident oom, String limit, String source) {
         Problem.Builder problem = Problem.titled("OOM-killed at the pod's memory limit" + limit);
         if (!Value.isNumber(oom.unattributedBytes())) {
-            return problem.fix(FIND_OUT + source + ".");
+            return problem.fix("Raise " + source + AGAIN);
         }
         return problem.evidence(
                         bytes(oom.unattributedBytes()) + " of that are files of earlier containers in memory volumes.")

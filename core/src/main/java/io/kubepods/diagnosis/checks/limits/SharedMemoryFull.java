@@ -4,16 +4,19 @@ import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 
 import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.measure.LimitUse;
 import io.kubepods.measure.limits.SharedMemory;
+import io.kubepods.model.kubelet.QuantityText;
 import java.util.Objects;
 
 public final class SharedMemoryFull implements Check {
     public static final String FIX =
-            "Mount an emptyDir with medium: Memory and a larger sizeLimit at /dev/shm. Its files count against the memory limit.";
+            "Mount an emptyDir with medium: Memory and a sizeLimit of 256Mi at /dev/shm. Its files count against the memory limit.";
+    public static final Edit EDIT = Edit.of(Edit.SHARED_MEMORY, "64Mi", "256Mi");
 
     private static final String EFFECT =
             "When it is full, programs get \"No space left on device\" or SIGBUS, whatever the memory limit is.";
@@ -36,8 +39,10 @@ public final class SharedMemoryFull implements Check {
             return Result.FINE;
         }
         long size = Objects.requireNonNullElse(shm.sizeBytes(), SharedMemory.DEFAULT_BYTES);
-        String fix =
-                shm.isVolume() ? "Raise the sizeLimit of the memory volume at /dev/shm, or delete files there." : FIX;
+        Edit edit = shm.isVolume() ? Edit.of(Edit.SHARED_MEMORY, limit(size), QuantityText.bytes(2 * size)) : EDIT;
+        String fix = shm.isVolume()
+                ? "Raise the sizeLimit of the memory volume at " + edit.words() + ", or delete files there."
+                : FIX;
         Long used = shm.usedBytes();
         if (used != null) {
             double share = shm.usedShare();
@@ -47,7 +52,7 @@ public final class SharedMemoryFull implements Check {
                                     + bytes(used) + " of " + limit(size))
                             .severity(60 * share)
                             .evidence(EFFECT)
-                            .fix(fix));
+                            .fix(fix, edit));
         }
         if (!LimitUse.isNear(LimitUse.share(shm.podShmemBytes(), size))) {
             return Result.FINE;
@@ -63,6 +68,6 @@ public final class SharedMemoryFull implements Check {
                                 + (shm.sizeBytes() == null ? "usually has " : "has ") + limit(size) + ".")
                 .evidence(EFFECT)
                 .suspicion("That memory is in /dev/shm. To prove it, run df /dev/shm in the container.")
-                .fix(fix));
+                .fix(fix, edit));
     }
 }

@@ -61,7 +61,7 @@ public final class MemoryNearLimit implements Check {
         }
         return Result.of(problem.severity(60 * Math.min(1, share))
                 .evidence(parts(memory))
-                .fix("Raise its limits.memory, or let it use less.")
+                .fix("Raise its limits.memory.")
                 .lacks(Problem.MEMORY)
                 .chart(Problem.MEMORY));
     }

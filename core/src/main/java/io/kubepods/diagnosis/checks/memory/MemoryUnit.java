@@ -1,6 +1,7 @@
 package io.kubepods.diagnosis.checks.memory;
 
 import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
@@ -11,7 +12,10 @@ import io.kubepods.diagnosis.checks.ends.StartFailed;
 import io.kubepods.model.kubelet.QuantityText;
 import io.kubepods.model.kubelet.Resources;
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 public final class MemoryUnit implements Check {
     /** No container runtime starts a process with less. */
@@ -47,12 +51,13 @@ public final class MemoryUnit implements Check {
         BigDecimal limit = resources.limits().memoryBytes();
         BigDecimal request = resources.requests().memoryBytes();
         if (limit != null && isBelow(limit, LEAST_LIMIT)) {
-            return Result.of(problem("limit", limit)
+            return Result.of(problem("limit", limit, resources, container)
                     .evidence("No container can start with so little.")
                     .severity(100));
         }
         if (request != null && isBelow(request, LEAST_REQUEST)) {
-            return Result.of(problem("request", request).evidence("The scheduler reserves no memory for it."));
+            return Result.of(problem("request", request, resources, container)
+                    .evidence("The scheduler reserves no memory for it."));
         }
         return Result.FINE;
     }
@@ -62,14 +67,21 @@ public final class MemoryUnit implements Check {
     }
 
     /** The API server writes 2000m as 2, so a small whole number may have had either unit. */
-    private static Problem.Builder problem(String setting, BigDecimal amount) {
+    private static Problem.Builder problem(
+            String setting, BigDecimal amount, Resources resources, @Nullable String container) {
         boolean isFraction = amount.stripTrailingZeros().scale() > 0;
         String written = isFraction
                 ? amount.movePointRight(3).stripTrailingZeros().toPlainString() + "m"
                 : QuantityText.bytes(amount.longValue());
         String number = written.replaceFirst("\\D+$", "");
+        List<Edit> edits = new ArrayList<>();
+        String prefix = container == null ? "spec.resources." : "";
+        edits.add(Edit.of(prefix + setting + "s.memory", written, number + "Mi"));
+        if (setting.equals("limit") && amount.equals(resources.requests().memoryBytes())) {
+            edits.add(Edit.of(prefix + "requests.memory", written, number + "Mi"));
+        }
         return Problem.titled("its memory " + setting + " of " + written + " has the wrong unit")
                 .evidence(written + " means " + amount.stripTrailingZeros().toPlainString() + " bytes.")
-                .fix("Write " + number + "Mi for " + number + " mebibytes.");
+                .fix("Write " + number + "Mi for " + number + " mebibytes.", edits);
     }
 }

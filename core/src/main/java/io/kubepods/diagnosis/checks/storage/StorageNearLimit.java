@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** The three limits of localStorageEviction in pkg/kubelet/eviction/eviction_manager.go. */
@@ -36,7 +37,8 @@ public final class StorageNearLimit implements Check {
      * @param name as in the title
      * @param counts the parts that the kubelet compares with the limit
      */
-    private record Limit(String name, long bytes, Use use, Predicate<Part> counts, String rule, String setting) {
+    private record Limit(
+            String name, long bytes, Use use, Predicate<Part> counts, String rule, Consumer<Problem.Builder> fix) {
         boolean isNear() {
             return LimitUse.isNear(share()) || use.outlook(bytes) != null;
         }
@@ -98,8 +100,8 @@ public final class StorageNearLimit implements Check {
                 .evidence(DiskWords.growth(first.use(), false))
                 .evidence(DiskWords.parts(pod, first.counts()))
                 .evidence("The kubelet evicts the pod above this limit.")
-                .evidence(first.rule())
-                .fix("Let it write less or delete old files, or raise " + first.setting() + ".");
+                .evidence(first.rule());
+        first.fix().accept(problem);
         near.stream().skip(1).limit(2).forEach(other -> problem.evidence("It also uses " + other.usage() + "."));
         return outlook != null && (outlook.isWarning() || first.isNote()) ? DiskWords.weigh(problem, outlook) : problem;
     }
@@ -119,7 +121,7 @@ public final class StorageNearLimit implements Check {
                     isPartial
                             ? "The limit is the sum of the containers' limits. Files of containers without one count against it too."
                             : "",
-                    "limits.ephemeral-storage of its containers"));
+                    problem -> StorageFixes.ofContainer(problem, spec, null)));
         }
         new TreeMap<>(spec.containerLimits()).forEach((name, bytes) -> {
             Predicate<Part> counts = part -> part.name().equals(name)
@@ -132,7 +134,7 @@ public final class StorageNearLimit implements Check {
                         use(pod, counts, bytes),
                         counts,
                         "",
-                        "limits.ephemeral-storage of container " + name));
+                        problem -> StorageFixes.ofContainer(problem, spec, name)));
             }
         });
         for (StorageSpec.Volume volume : spec.volumes()) {
@@ -145,7 +147,7 @@ public final class StorageNearLimit implements Check {
                         pod.sum(counts),
                         counts,
                         "",
-                        "the sizeLimit of volume " + volume.name()));
+                        problem -> StorageFixes.ofVolume(problem, volume)));
             }
         }
         return limits;

@@ -26,8 +26,6 @@ public final class VolumeFull implements Check {
     private static final long MIN_SUSPECTED_BYTES = 4 << 20;
 
     private static final String EFFECT = "Writes to a full volume fail with \"No space left on device\".";
-    private static final String MEMORY_FIX =
-            "Delete files, or raise the volume's sizeLimit. Its files also count against the memory limit.";
 
     @Override
     public Kind kind() {
@@ -101,14 +99,14 @@ public final class VolumeFull implements Check {
         if (volume.sizeLimit() < MIN_SUSPECTED_BYTES || !SharedMemory.looksFull(shmem, volume.sizeLimit())) {
             return DiskWords.notMeasured(facts);
         }
-        return Result.of(Problem.titled("memory volume " + volume.name() + " is probably full")
+        Problem.Builder problem = Problem.titled("memory volume " + volume.name() + " is probably full")
                 .severity(40)
                 .evidence("The pod has " + bytes(shmem)
                         + " of tmpfs files and shared memory, and the volume's sizeLimit is "
                         + limit(volume.sizeLimit()) + ".")
                 .evidence(EFFECT)
-                .suspicion("That memory is in the volume. To prove it, run df in the container.")
-                .fix(MEMORY_FIX));
+                .suspicion("That memory is in the volume. To prove it, run df in the container.");
+        return Result.of(StorageFixes.ofVolume(problem, volume));
     }
 
     private static boolean isInDevShm(@Nullable SharedMemory shm) {
@@ -132,10 +130,11 @@ public final class VolumeFull implements Check {
                         + DiskWords.amount(size, isInodes) + ".")
                 .evidence(DiskWords.growth(use, isInodes))
                 .evidence(EFFECT)
-                .fix(
-                        isClaim
-                                ? "Delete files, or raise the claim's requests.storage if its storage class allows expansion."
-                                : MEMORY_FIX);
+                .fix("Delete files, or raise the claim's requests.storage if its storage class allows expansion.");
+        if (!isClaim) {
+            StorageFixes.ofVolume(
+                    problem, new StorageSpec.Volume(volume.name(), StorageSpec.Medium.MEMORY, volume.size()));
+        }
         if (outlook != null && !isFull && (outlook.isWarning() || !isNearlyFull)) {
             DiskWords.weigh(problem, outlook);
         }

@@ -1,13 +1,11 @@
-package io.kubepods.plugin.check;
+package io.kubepods.plugin.probe;
 
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.ends.ProbeFailed;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,15 +19,15 @@ import tools.jackson.databind.JsonNode;
  * @param events of the pod
  * @param endedAt now, if it still runs
  */
-record ProbeKill(String container, JsonNode spec, Events events, Instant startedAt, Instant endedAt) {
-    static final String ID = ProbeFailed.ID;
-    static final int SEVERITY = 80;
+public record ProbeKill(String container, JsonNode spec, Events events, Instant startedAt, Instant endedAt) {
+    public static final String ID = ProbeFailed.ID;
+    public static final int SEVERITY = 80;
 
     /** "Container c failed liveness probe, will be restarted", or "Init container …" for a sidecar (kuberuntime_manager.go). */
     private static final Pattern KILLING = Pattern.compile("ontainer \\S+ failed (liveness|startup) probe");
 
     /** The kubelet sends its Events from a queue, so they can arrive after the status. */
-    static final Duration LATE_EVENTS = Duration.ofSeconds(15);
+    public static final Duration LATE_EVENTS = Duration.ofSeconds(15);
 
     private static final Duration TIME_TO_STOP = Duration.ofMinutes(2);
 
@@ -46,13 +44,13 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
     }
 
     /** Times are whole seconds, and the kill of the previous instance can be in the second of this one's start. */
-    Optional<Event> proof() {
+    public Optional<Event> proof() {
         return kills().where(event -> event.occurred(startedAt.plusSeconds(1), endedAt.plusSeconds(1)))
                 .newest();
     }
 
     /** Returns the kill of other instances, if that of this one may be hidden in its count or was dropped by the rate limit. */
-    Optional<Event> precedent() {
+    public Optional<Event> precedent() {
         return kills().where(event -> event.first().isBefore(endedAt))
                 .where(event -> (event.last().isAfter(endedAt) && event.count() > 2) || events.mayLackNormal(endedAt))
                 .where(event -> canHaveEnded(probe(event)))
@@ -60,7 +58,7 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
     }
 
     /** Returns the failures of a probe during this run, if they are enough for a kill whose own Event may be lost. */
-    Optional<Event> failuresWithoutKill(Instant now) {
+    public Optional<Event> failuresWithoutKill(Instant now) {
         boolean mayBeLost = events.mayLackNormal(endedAt) || events.mayHaveExpired(endedAt, now);
         return killingProbes()
                 .filter(probe -> probe.exists()
@@ -80,7 +78,7 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
         return Stream.of("liveness", "startup").map(type -> Probe.of(type, spec, events.ofContainer(container)));
     }
 
-    boolean isPossible() {
+    public boolean isPossible() {
         return killingProbes().anyMatch(probe -> probe.exists() && canHaveEnded(probe));
     }
 
@@ -93,8 +91,7 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
     }
 
     /** Returns why Events cannot refute a kill; null if they can. */
-    @Nullable
-    String doubt(Instant now) {
+    public @Nullable String doubt(Instant now) {
         if (!events.isReadable()) {
             return "Events cannot be listed";
         }
@@ -125,9 +122,9 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
 
     /**
      * @param verb such as "killed"
-     * @param before the container's problems at that time
+     * @param seen what the agent saw at that time
      */
-    Problem.Builder problem(Event kill, String verb, List<Problem> before, Instant now) {
+    public Problem.Builder problem(Event kill, String verb, ProbeFix.Seen seen, Instant now) {
         Probe probe = probe(kill);
         Events earlier = probe.failures().where(event -> !event.first().isAfter(endedAt));
         Events own = earlier.where(event -> event.occurred(startedAt, endedAt));
@@ -136,31 +133,9 @@ record ProbeKill(String container, JsonNode spec, Events events, Instant started
                 .id(ID)
                 .evidence(failure == null ? kill.sentence(now) : failure.sentence(now))
                 .evidence(probe.settings());
-        boolean timedOut = failure != null && Probe.timedOut(failure);
-        if (probe.type().equals("startup")) {
-            Optional<Problem> slow =
-                    ProbeFailed.slowness(before).filter(each -> timedOut || each.has(Trait.STEADY_THROTTLING));
-            return problem.fix(
-                            "If it needs longer to start, raise the startup probe's failureThreshold. Otherwise read its log."
-                                    + slow.map(each -> " It may also start faster: " + each.fix())
-                                            .orElse(""))
-                    .lacks(slow.map(Problem::resource).orElse(null));
-        }
-        if (timedOut || (failure == null && ProbeFailed.slowness(before).isPresent())) {
-            return Probe.fixTimeout(problem, before);
-        }
-        Optional<String> mismatch = Optional.ofNullable(failure).flatMap(Probe::mismatch);
-        if (mismatch.isPresent()) {
-            return problem.fix(mismatch.get());
-        }
-        boolean neverListened = failure != null
-                && Probe.wasRefused(failure)
-                && probe.exists()
+        boolean isAtStart = probe.exists()
                 && !spec.has("startupProbe")
                 && kill.last().isBefore(startedAt.plus(probe.times().latestFirstFailure()));
-        return problem.fix(
-                neverListened
-                        ? "If it needs longer to start, give it a startupProbe. Otherwise check the probe's port."
-                        : "Read its log to see why it fails the probe.");
+        return new ProbeFix(probe, spec, failure, seen).addTo(problem, isAtStart);
     }
 }

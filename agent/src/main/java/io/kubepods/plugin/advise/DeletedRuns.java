@@ -1,0 +1,70 @@
+package io.kubepods.plugin.advise;
+
+import static io.kubepods.diagnosis.HumanUnits.count;
+
+import io.kubepods.agent.client.AgentAnswer;
+import io.kubepods.ends.oom.OomCause;
+import io.kubepods.plugin.fetch.Agents;
+import io.kubepods.plugin.fetch.Coverage;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.report.AdviceReport;
+import io.kubepods.report.IncidentReport;
+import io.kubepods.report.PodName;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+
+/** Finds the OOM kills of CronJobs that have failed and have no pod left. They may have run on any node. */
+final class DeletedRuns {
+    private DeletedRuns() {}
+
+    static boolean hasFailedRun(JsonNode workload) {
+        JsonNode status = workload.path("status");
+        return Api.time(status, "lastScheduleTime", Instant.MIN)
+                .isAfter(Api.time(status, "lastSuccessfulTime", Instant.MIN));
+    }
+
+    static void add(Agents agents, Collection<WorkloadNeeds> all, List<String> notes) throws InterruptedException {
+        List<WorkloadNeeds> failed = all.stream()
+                .filter(each -> each.hasFailedRun
+                        && each.pods.size() == each.activePods().size())
+                .toList();
+        if (failed.isEmpty()) {
+            return;
+        }
+        try {
+            Coverage coverage = agents.askAll((node, agent) -> {
+                AgentAnswer<AdviceReport> advice = agent.ask("/api/v1/advice", AdviceReport.class);
+                for (AdviceReport.Container run : advice.required().containers()) {
+                    ownerOf(run, failed).ifPresent(needs -> needs.add(run, advice.agent()));
+                }
+                // An agent has advice for an hour, but keeps the kills longer.
+                for (IncidentReport.Incident oom :
+                        agent.report("/api/v1/oom", IncidentReport.class).incidents()) {
+                    String container = oom.container();
+                    Long limit = oom.limitBytes();
+                    if (container != null && limit != null && oom.cause().is(OomCause.CONTAINER_LIMIT)) {
+                        ownerOf(oom, failed).ifPresent(needs -> needs.addKill(container, limit));
+                    }
+                }
+            });
+            if (!coverage.unanswered().isEmpty()) {
+                notes.add("Deleted runs of CronJobs may be missing, because "
+                        + count(coverage.unanswered().size(), "node") + " gave no answer.");
+            }
+        } catch (IOException e) {
+            notes.add("Deleted runs of CronJobs are missing. " + e.getMessage());
+        }
+    }
+
+    private static Optional<WorkloadNeeds> ownerOf(PodName pod, List<WorkloadNeeds> cronJobs) {
+        return cronJobs.stream()
+                .filter(each -> each.namespace.equals(pod.namespace()))
+                .filter(each -> String.valueOf(pod.pod()).matches(Pattern.quote(each.workload.name()) + "-\\d{8,}-.+"))
+                .findFirst();
+    }
+}

@@ -1,0 +1,103 @@
+package io.kubepods.plugin.fix;
+
+import io.kubepods.diagnosis.Edit;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
+import io.kubepods.model.kubelet.Workload;
+import io.kubepods.plugin.advise.Manifest;
+import io.kubepods.plugin.advise.WorkloadAdvice;
+import io.kubepods.plugin.advise.WorkloadAdvisor;
+import io.kubepods.plugin.answers.Explanation;
+import io.kubepods.plugin.fetch.Collector;
+import io.kubepods.plugin.fetch.Selection;
+import io.kubepods.plugin.fetch.Snapshot;
+import io.kubepods.plugin.fetch.Snapshot.ListedPod;
+import io.kubepods.plugin.fetch.Target;
+import io.kubepods.plugin.objects.Controller;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Fetches the workload and its advice, but only if a fix needs them. */
+public final class FixCollector {
+    private FixCollector() {}
+
+    public static Explanation addFixes(Explanation found, Snapshot snapshot, Collector sources)
+            throws InterruptedException {
+        Map<String, ListedPod> pods = snapshot.api().pods().stream()
+                .collect(Collectors.toMap(each -> each.pod().pod(), each -> each));
+        Explanation explanation =
+                found.withPods(pod -> pod.map(problem -> Estimates.addTo(problem, pods.get(pod.pod()))));
+        List<Problem> open = explanation.pods().stream()
+                .flatMap(pod -> pod.problems().stream())
+                .filter(WorkloadFixes::needsCommand)
+                .toList();
+        Workload name = workload(snapshot);
+        String resource = Manifest.RESOURCES.get(name.kind());
+        if (open.isEmpty() || resource == null) {
+            return explanation;
+        }
+        Target target =
+                new Target(explanation.pods().get(0).namespace(), name.kind().toLowerCase(Locale.ROOT), name.name());
+        try {
+            List<Controller> workloads = new ArrayList<>();
+            sources.cluster()
+                    .list(
+                            resource,
+                            target.namespace(),
+                            "",
+                            "metadata.name=" + name.name(),
+                            json -> workloads.add(new Controller(name.kind(), json)));
+            if (workloads.isEmpty()) {
+                return explanation;
+            }
+            WorkloadFixes fixes = new WorkloadFixes(
+                    workloads.get(0), snapshot.api().surroundings().owners(), advice(open, target, sources));
+            return explanation.withPods(pod -> pod.map(problem -> fixes.addTo(problem, pods.get(pod.pod()))));
+        } catch (IOException e) {
+            return explanation.withNotChecked("whether the fix suits the workload ("
+                    + String.valueOf(e.getMessage()).replaceFirst("\\.( .*|$)", "") + ")");
+        }
+    }
+
+    private static Workload workload(Snapshot snapshot) {
+        List<Workload> names = snapshot.api().pods().isEmpty()
+                ? snapshot.api().workloads().stream()
+                        .limit(1)
+                        .map(each -> new Workload(
+                                each.controller().kind(), each.controller().name()))
+                        .toList()
+                : snapshot.api().pods().stream()
+                        .map(each -> each.pod().workload())
+                        .distinct()
+                        .toList();
+        return names.size() == 1 ? names.get(0) : Workload.NONE;
+    }
+
+    private static @Nullable WorkloadAdvice advice(List<Problem> problems, Target target, Collector sources)
+            throws IOException, InterruptedException {
+        List<Raise> raises = problems.stream()
+                .flatMap(each -> WorkloadFixes.raise(each).stream())
+                .toList();
+        if (raises.isEmpty()) {
+            return null;
+        }
+        List<Edit> estimates = raises.stream()
+                .map(Raise::problem)
+                .flatMap(problem -> problem.edits().stream()
+                        .map(edit -> new Edit(problem.container(), edit.field(), edit.from(), edit.to())))
+                .toList();
+        return new WorkloadAdvisor(
+                        sources.cluster(),
+                        new Selection(target.namespace(), "", ""),
+                        target,
+                        sources.clock().instant())
+                .raises(sources.agents(), estimates)
+                .workloads()
+                .get(0);
+    }
+}

@@ -1,0 +1,117 @@
+package io.kubepods.plugin.fix;
+
+import io.kubepods.diagnosis.Edit;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
+import io.kubepods.plugin.advise.WorkloadAdvice;
+import io.kubepods.plugin.fetch.Snapshot.ListedPod;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.Controller;
+import io.kubepods.plugin.objects.Kubectl;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Turns the fix for a pod into one for its workload.
+ *
+ * @param owners the controllers of its pods
+ * @param advice null if no fix raises CPU or memory
+ */
+record WorkloadFixes(
+        Controller workload,
+        List<Controller> owners,
+        @Nullable WorkloadAdvice advice) {
+    static boolean needsCommand(Problem problem) {
+        return !problem.isNote()
+                && problem.commands().isEmpty()
+                && (!problem.edits().isEmpty() || raise(problem).isPresent());
+    }
+
+    static Optional<Raise> raise(Problem problem) {
+        return Raise.of(problem).filter(Raise::isFirstChoice);
+    }
+
+    /** @param pod null if it was deleted */
+    Problem addTo(Problem problem, @Nullable ListedPod pod) {
+        if (!needsCommand(problem)) {
+            return problem;
+        }
+        Raise raise = raise(problem).orElse(null);
+        if (raise != null && advice != null) {
+            return withCommands(advised(raise, advice), pod);
+        }
+        // The value of an older pod could undo a later change.
+        return pod != null && isCurrent(pod.json()) ? withCommands(problem, pod) : problem;
+    }
+
+    private boolean isCurrent(JsonNode pod) {
+        return owners.stream().anyMatch(owner -> owner.templateOf(pod).equals(workload.template()));
+    }
+
+    private Problem advised(Raise raise, WorkloadAdvice all) {
+        Problem problem = raise.problem();
+        Map<String, WorkloadAdvice.Setting> settings = new LinkedHashMap<>();
+        for (WorkloadAdvice.Container each : all.containers()) {
+            boolean isPod = each.container().isEmpty();
+            if (isPod || each.container().equals(problem.container())) {
+                each.settings().stream()
+                        .filter(setting -> List.of(raise.resource().requestName, raise.resource().limitName)
+                                .contains(setting.setting()))
+                        .forEach(
+                                setting -> settings.put((isPod ? "spec.resources." : "") + setting.setting(), setting));
+            }
+        }
+        WorkloadAdvice.Setting main = settings.get(raise.setting());
+        if (main != null && main.isChanged()) {
+            return raise.with(edits(settings), main.isEstimate());
+        }
+        if (main != null && main.blocked() != null) {
+            String obstacle = "It needs " + raise.setting() + " of " + main.blocked() + ", but " + main.reason() + ". ";
+            return problem.toBuilder()
+                    .fix((obstacle + String.join(" ", all.notes())).strip())
+                    .build();
+        }
+        return problem.edits().isEmpty()
+                ? problem
+                : problem.toBuilder()
+                        .fix("This pod has less than the template of " + workload
+                                + ". Wait for the rollout, or find out what lowers its " + raise.setting() + ".")
+                        .build();
+    }
+
+    private static List<Edit> edits(Map<String, WorkloadAdvice.Setting> settings) {
+        return settings.entrySet().stream()
+                .filter(each -> each.getValue().isChanged())
+                .map(each -> Edit.of(
+                        each.getKey(),
+                        each.getValue().now(),
+                        String.valueOf(each.getValue().recommended())))
+                .toList();
+    }
+
+    private Problem withCommands(Problem problem, @Nullable ListedPod pod) {
+        if (problem.edits().isEmpty()) {
+            return problem;
+        }
+        if (workload.hasOwner()) {
+            return problem.toBuilder()
+                    .fix(problem.fix() + " Change it in the object that controls " + workload + ".", problem.edits())
+                    .build();
+        }
+        List<String> commands = new ArrayList<>();
+        EditCommand.of(workload, problem.container(), problem.edits()).ifPresent(commands::add);
+        if (!commands.isEmpty()
+                && pod != null
+                && workload.keepsUnreadyPods()
+                && (workload.updatesOnlyDeletedPods()
+                        || Api.condition(pod.json(), "Ready", "True").isMissingNode())) {
+            commands.add(Kubectl.command("delete", "pod/" + pod.pod().pod(), workload.namespace()));
+        }
+        return problem.toBuilder().commands(commands).build();
+    }
+}

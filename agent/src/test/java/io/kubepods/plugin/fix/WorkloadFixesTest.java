@@ -1,0 +1,95 @@
+package io.kubepods.plugin.fix;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.kubepods.plugin.SimulatedCluster;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A fix has the safeguards of advise. */
+class WorkloadFixesTest {
+    private static final String GUARANTEED =
+            "containers: [{name: app, resources: {requests: {cpu: 200m, memory: 1Gi}, limits: {cpu: 200m, memory: 1Gi}}}]";
+
+    private SimulatedCluster cluster;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws Exception {
+        cluster = new SimulatedCluster(directory);
+        cluster.addPod("web", "web-0", "oak", GUARANTEED);
+        cluster.addAgent(
+                "oak",
+                Map.of(
+                        "/api/v1/advice", "containers: []",
+                        "/api/v1/explain", """
+                {namespace: shop, pod: web-0, uid: u, resize: none, qos: {}, time: '2026-01-01T00:00:00Z', problems: [
+                  {id: throttled, severity: 60, container: app, title: throttled, fix: Raise its limits.cpu., fixedBy: owner, resource: cpu}]}""",
+                        "/api/v1/oom", """
+                incidents: [{time: '2026-01-01T00:00:00Z', namespace: shop, pod: backup-29000000-x7k2p, container: app, cause: container_limit,
+                  limitBytes: 1073741824, sentence: killed}]"""));
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private void expectNoCommand(String why) {
+        assertFalse(cluster.run("explain web-0").exits(0).has(why).out().contains("set resources"));
+    }
+
+    @Test
+    void thePodKeepsItsQosClass() {
+        cluster.addDeployment("web", GUARANTEED);
+        cluster.run("explain web-0")
+                .has("Raise limits.cpu from 200m to 1 and requests.cpu from 200m to 1\\.")
+                .has("-c app --limits=cpu=1 --requests=cpu=1\n");
+        assertEquals(
+                "{\"field\":\"limits.cpu\",\"from\":\"200m\",\"to\":\"1\"}",
+                cluster.run("explain web -o json")
+                        .json()
+                        .at("/pods/0/problems/0/edits/0")
+                        .toString());
+    }
+
+    @Test
+    void aLimitRangeCapsTheValue() {
+        cluster.addDeployment("web", GUARANTEED);
+        cluster.add(
+                "{kind: LimitRange, metadata: {namespace: shop}, spec: {limits: [{type: Container, max: {cpu: 500m}}]}}");
+        cluster.run("explain web").has("--limits=cpu=500m");
+        cluster.forbidden = ".*/limitranges";
+        expectNoCommand("Not checked: whether the fix suits the workload");
+    }
+
+    @Test
+    void anAutoscalerKeepsItsRequest() {
+        cluster.addDeployment("web", GUARANTEED);
+        cluster.add("""
+                {kind: HorizontalPodAutoscaler, metadata: {namespace: shop, name: web},
+                 spec: {scaleTargetRef: {kind: Deployment, name: web}, metrics: [{resource: {name: cpu, target: {averageUtilization: 70}}}]}}""");
+        expectNoCommand("It needs limits.cpu of 1, but the HorizontalPodAutoscaler");
+    }
+
+    @Test
+    void aTemplateThatWasRaisedIsNotLowered() {
+        cluster.addDeployment("web", GUARANTEED.replace("200m", "4"));
+        expectNoCommand("less than the template");
+    }
+
+    @Test
+    void aCronJobWithoutPodsGetsAdviceFromItsKills() {
+        cluster.add(
+                "{kind: CronJob, metadata: {namespace: shop, name: backup}, spec: {jobTemplate: {spec: {template: {spec: {"
+                        + GUARANTEED + "}}}}}, status: {lastScheduleTime: '2026-01-01T00:00:00Z'}}");
+        cluster.run("advise cj/backup --prometheus none")
+                .exits(0)
+                .has("limits.memory +1Gi → 1280Mi")
+                .has("1 too small");
+    }
+}

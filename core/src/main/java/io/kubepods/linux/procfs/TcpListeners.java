@@ -1,0 +1,54 @@
+package io.kubepods.linux.procfs;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The listening sockets in /proc/PID/net/tcp and tcp6 (Documentation/networking/proc_net_tcp.rst). They come before all connections.
+ *
+ * <pre>
+ *   sl  local_address rem_address   st …
+ *    0: 0100007F:1F90 00000000:0000 0A …
+ * </pre>
+ */
+final class TcpListeners {
+    /** One read returns a page, which has room for 22 lines of tcp6. */
+    static final int MOST = 20;
+
+    private static final Pattern LISTENER =
+            Pattern.compile("(?m)^ *\\d+: (\\p{XDigit}{8}|\\p{XDigit}{32}):(\\p{XDigit}{4}) \\S+ 0A ");
+
+    private TcpListeners() {}
+
+    /** Returns addresses such as 127.0.0.1:8080, with * for all addresses. */
+    static List<String> parse(byte[] text, int length) {
+        return LISTENER.matcher(new String(text, 0, length, ISO_8859_1))
+                .results()
+                .map(each -> host(each.group(1)) + ":" + Integer.parseInt(each.group(2), 16))
+                .toList();
+    }
+
+    /** The kernel prints each 32 bits in the machine's byte order. */
+    private static String host(String hex) {
+        ByteBuffer bytes = ByteBuffer.allocate(hex.length() / 2).order(ByteOrder.nativeOrder());
+        for (int i = 0; i < hex.length(); i += 8) {
+            bytes.putInt(Integer.parseUnsignedInt(hex, i, i + 8, 16));
+        }
+        try {
+            InetAddress address = InetAddress.getByAddress(bytes.array());
+            if (address.isAnyLocalAddress()) {
+                return "*";
+            }
+            String text = address.getHostAddress();
+            return text.contains(":") ? "[" + (address.isLoopbackAddress() ? "::1" : text) + "]" : text;
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException(e); // only for another length
+        }
+    }
+}
