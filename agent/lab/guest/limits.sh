@@ -9,7 +9,7 @@ slice=kubepods.slice/kubepods-burstable.slice
 mkdir -p /sys/fs/cgroup/$slice
 inner kubepods.slice $slice
 
-pods=(files few-files own-threads pod-threads few-threads shm other-shm shm-link dentries exits)
+pods=(files few-files own-threads pod-threads few-threads zombies shm other-shm shm-link dentries exits)
 declare -A containers=()
 pods_file=$state/pods.yaml
 for name in "${pods[@]}"; do
@@ -54,12 +54,14 @@ put "${containers[own-threads]}" pids.max=5
 put "${containers[own-threads]%/*}" pids.max=100
 put "${containers[pod-threads]%/*}" pids.max=5
 put "${containers[few-threads]}" pids.max=5
+put "${containers[zombies]%/*}" pids.max=20
 
 launch files 'ulimit -n 600' "$(child_opens 700)"
 launch few-files 'ulimit -n 600' "$(child_opens 50)"
 launch own-threads : "$(forks 8)"
 launch pod-threads : "$(forks 8)"
 launch few-threads : "$(forks 2)"
+launch zombies : 'for (1 .. 30) { $pid = fork; exit if defined $pid && !$pid }'
 launch shm "$shm; fallocate -l 8M /dev/shm/full" ''
 launch other-shm "$shm; mount -t tmpfs other /mnt; fallocate -l 8M /mnt/full" ''
 launch shm-link "$shm; fallocate -l 8M /dev/shm/full; mount -t tmpfs dev /dev; mknod -m 666 /dev/null c 1 3; ln -s /run /dev/shm" ''

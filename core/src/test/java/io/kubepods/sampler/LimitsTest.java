@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.kubepods.PlainNode;
+import io.kubepods.diagnosis.FactsText;
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.measure.limits.Limits;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.Measurements;
@@ -21,6 +23,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Refused threads and open files over time. KernelLabLimitsLiveTest shows that real kernels write these files. */
@@ -66,6 +69,28 @@ class LimitsTest extends NodeScenario {
                 node.problems());
         node.ticks(170);
         assertEquals(List.of(), node.problems());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, 0, 8, 0, …app has 92 zombies…init process…",
+        "false, 1, 8, 0, …app has 92 zombies…init process…",
+        "false, 0, 8, 0, …app has 92 zombies…init process…",
+        "true, 1, 95, 0, …Look for a leak of threads…",
+        "true, 1, 8, 3, …Look for a leak of threads…"
+    })
+    void zombiesAreTheCauseIfTheyFillTheLimit(boolean isOwn, int refusals, int alive, int children, String expected) {
+        String limited = isOwn ? APP : podPath(1);
+        reached(limited, 100);
+        node.ticks(1);
+        events(limited, refusals, refusals);
+        node.write(podPath(1), "pids.current", "100\n");
+        node.write(APP, "pids.current", "100\n");
+        node.write(APP, "cgroup.threads", "0\n".repeat(alive));
+        node.write(APP, "cgroup.stat", "nr_descendants " + children + "\n");
+        node.problems();
+        Problem worst = node.sampler.nodeReport().containers().get(0).problems().get(0);
+        FactsText.assertVerdict(expected, FactsText.line(worst));
     }
 
     @Test

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param threadLimit its own pids.max
  * @param shmemBytes its files in tmpfs and its shared memory; only before an end
  * @param unwrittenBytes its page cache that was dirty or under writeback; only before an end
+ * @param zombies only near a limit of threads
  */
 public record Limits(
         @Nullable OpenFiles openFiles,
@@ -19,8 +20,9 @@ public record Limits(
         @Nullable Long threadLimit,
         @Nullable Refusal refusal,
         @Nullable Long shmemBytes,
-        @Nullable Long unwrittenBytes) {
-    public static final Limits UNKNOWN = new Limits(null, null, null, null, null, null, null);
+        @Nullable Long unwrittenBytes,
+        @Nullable Long zombies) {
+    public static final Limits UNKNOWN = new Limits(null, null, null, null, null, null, null, null);
 
     /** @param limit the soft RLIMIT_NOFILE */
     public record OpenFiles(

@@ -1,6 +1,7 @@
 package io.kubepods.measure.limits;
 
 import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupName;
 import io.kubepods.linux.cgroup.MemoryStat;
 import io.kubepods.linux.cgroup.Value;
@@ -39,6 +40,7 @@ public final class LimitsReader {
 
     private final PosixFiles posix;
     private final ThreadRefusals refusals;
+    private final ZombieCounter zombies;
     private final OpenFilesReader files;
     private final SharedMemoryReader sharedMemory;
     private final List<LimitsTrack> tracks = new ArrayList<>();
@@ -46,6 +48,7 @@ public final class LimitsReader {
     public LimitsReader(PosixFiles posix, ValueReader values, KernelDirectories directories, Path procfs) {
         this.posix = posix;
         refusals = new ThreadRefusals(values);
+        zombies = new ZombieCounter(values);
         files = new OpenFilesReader(posix, values, directories, procfs);
         sharedMemory = new SharedMemoryReader(posix, values, procfs);
     }
@@ -133,7 +136,22 @@ public final class LimitsReader {
     public void readForReport(long now) {
         refusals.readAll(now);
         files.beginRound(true);
-        tracks.forEach(track -> search(track, now));
+        for (LimitsTrack track : tracks) {
+            search(track, now);
+            track.zombies = mayLackThreads(track) ? zombies.count(track.container.processes(), now) : null;
+        }
+    }
+
+    /** Half of a limit is enough, because a program may end at its first refusal. */
+    private static boolean mayLackThreads(LimitsTrack track) {
+        long threads = track.container.cgroup().sample().single(CgroupFile.PIDS_CURRENT);
+        for (Cgroup each = track.container.processes(); each != null; each = each.parent()) {
+            long limit = each.sample().single(CgroupFile.PIDS_MAX);
+            if (Value.isNumber(limit) && 2 * threads >= limit) {
+                return true;
+            }
+        }
+        return track.refusals.last() != null;
     }
 
     /**

@@ -41,6 +41,9 @@ public final class LimitsTrack {
     @Nullable
     SharedMemory sharedMemory;
 
+    @Nullable
+    Long zombies;
+
     private long shmem = Value.ABSENT;
     private long unwritten = Value.ABSENT;
     private long statAt;
@@ -63,7 +66,14 @@ public final class LimitsTrack {
     /** Call after {@link LimitsReader#readForReport}. */
     public Limits current(@Nullable Long threads, @Nullable Long threadLimit) {
         return new Limits(
-                isFullestRunning ? files() : null, uncheckedFiles, threads, threadLimit, refusals.last(), null, null);
+                isFullestRunning ? files() : null,
+                uncheckedFiles,
+                threads,
+                threadLimit,
+                refusals.last(),
+                null,
+                null,
+                zombies);
     }
 
     public Limits beforeEnd(long now) {
@@ -74,7 +84,8 @@ public final class LimitsTrack {
                 null,
                 refusals.last(),
                 shmem > 0 ? shmem : null,
-                unwritten > 0 && now - statAt <= UNWRITTEN_NANOS ? unwritten : null);
+                unwritten > 0 && now - statAt <= UNWRITTEN_NANOS ? unwritten : null,
+                zombies);
     }
 
     /** Null unless the pod has enough shmem to fill it. */

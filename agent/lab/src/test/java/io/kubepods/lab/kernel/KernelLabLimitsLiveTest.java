@@ -55,6 +55,10 @@ class KernelLabLimitsLiveTest {
                 "with its dentries, it is near the limit: " + stat);
         String end = lab.body("full.exits.http");
         assertTrue(end.contains("Before: was refused new threads at its own limit of 5"), end);
+        for (String level : kernel.equals("linux.uml") ? List.of("standard") : List.of("standard", "minimal")) {
+            assertTrue(lab.body(level + ".zombies.http").contains("has 19 zombies"), level);
+            assertTrue(lab.body(level + ".pod-threads.http").contains("leak of threads"), level);
+        }
         String other = kernel.equals("linux.uml") ? "new" : "old";
         assertAll(VERDICTS.lines()
                 .map(line -> line.split(" *\\| *", -1))

@@ -13,7 +13,7 @@ public final class ThreadsNearLimit implements Check {
                 "threads_near_limit",
                 Scope.POD_AND_CONTAINERS,
                 "The pod or a container has 90 % of the threads that its `pids.max` allows. At the limit, it cannot start threads or processes.",
-                "Look for a leak of threads or for zombies. The node's operator can raise the kubelet's `podPidsLimit`, or the runtime's limit for a container.");
+                "Look for a leak of threads. Zombies need an init process. The node's operator can raise the kubelet's `podPidsLimit`, or the runtime's limit for a container.");
     }
 
     @Override
@@ -27,9 +27,10 @@ public final class ThreadsNearLimit implements Check {
             return Result.FINE;
         }
         String level = isPod ? Limits.Refusal.POD : Limits.Refusal.CONTAINER;
-        return Result.of(Problem.titled("has " + threads + " of at most " + limit + " threads")
+        Problem.Builder problem = Problem.titled("has " + threads + " of at most " + limit + " threads")
                 .severity(60 * Math.min(1, share))
                 .evidence("At the limit, the " + level + " cannot start threads or processes.")
-                .fix(ThreadsRefused.fix(level)));
+                .fix(ThreadsRefused.fix(level));
+        return Result.of(Zombies.addTo(problem, facts, limit, isPod));
     }
 }

@@ -27,7 +27,7 @@ public final class ThreadsRefused implements Check {
                 Scope.POD_AND_CONTAINERS,
                 "The kernel refused a new thread or process at the `pids.max` of the container, of its pod, or of all pods. After five minutes"
                         + " without a refusal this is only a note.",
-                "Look for a leak of threads or for zombies. The node's operator can raise the limit.",
+                "Look for a leak of threads. Zombies need an init process. The node's operator can raise the limit.",
                 Set.of(ThreadsNearLimit.class));
     }
 
@@ -46,12 +46,13 @@ public final class ThreadsRefused implements Check {
             return Result.FINE;
         }
         String when = age == null ? "before the agent started" : duration(Duration.ofSeconds(age)) + " ago";
-        return Result.of(Problem.titled(title(level, refusal.limit(), isOfAnyPod))
+        Problem.Builder problem = Problem.titled(title(level, refusal.limit(), isOfAnyPod))
                 .severity(isRecent ? (isOfAnyPod ? 40 : 65) : 0)
                 .evidence("The kernel last refused a thread or process " + when + " (pids.events).")
                 .evidence(isOfAnyPod ? "It does not count which pod had asked." : "")
                 .fix(fix(level))
-                .fixedBy(level.equals(Refusal.NODE) ? Problem.OPERATOR : Problem.OWNER));
+                .fixedBy(level.equals(Refusal.NODE) ? Problem.OPERATOR : Problem.OWNER);
+        return Result.of(Zombies.addTo(problem, facts, refusal.limit(), !level.equals(Refusal.CONTAINER)));
     }
 
     private static @Nullable Refusal own(Facts facts) {
