@@ -8,6 +8,7 @@ import io.kubepods.linux.cgroup.CgroupReader;
 import io.kubepods.linux.procfs.RuntimeFinder;
 import io.kubepods.measure.growth.Trend;
 import io.kubepods.measure.needs.AdviceSettings;
+import io.kubepods.measure.needs.Basis;
 import io.kubepods.measure.needs.Needs;
 import io.kubepods.measure.needs.PodRecommendation;
 import io.kubepods.measure.needs.Resource;
@@ -326,6 +327,9 @@ public final class Advisor {
         }
         NodeState node = model.node().get(0);
         PodSizer sizer = null;
+        boolean hasBusySidecar = running.stream()
+                .anyMatch(each -> each.isHeldByPod()
+                        && BusySidecar.is(spec, each.name(), each.history().coresLastMinute()));
         // The spec has no ephemeral containers, for which the API forbids resources.
         Stream<String> names = spec.containers().isEmpty()
                 ? running.stream().map(ContainerState::name)
@@ -336,7 +340,7 @@ public final class Advisor {
             Needs needs = Needs.UNKNOWN;
             if (container != null && container.observer().isEnough()) {
                 needs = reader.ofRunning(container, now);
-                if (container.isHeldByPod()) {
+                if (container.isHeldByPod() && !hasBusySidecar) {
                     heldByPod.add(Resource.CPU);
                 }
             }
@@ -367,9 +371,10 @@ public final class Advisor {
                                 spec,
                                 new Quantities(room(Resource.CPU, pod), room(Resource.MEMORY, pod)),
                                 node.memory().total());
+                sizer.setKillBelowLimit(kills.hasKillBelowLimitOf(pod));
                 sizer.add(
                         name,
-                        needs,
+                        hasBusySidecar ? needs.withoutCpu(Basis.Kind.HAS_PROBLEM) : needs,
                         heldByPod,
                         container == null ? null : container.observer().runtime());
             }

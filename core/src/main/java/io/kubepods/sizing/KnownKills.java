@@ -97,7 +97,34 @@ final class KnownKills {
             heldByPod.add(Resource.MEMORY);
         }
         return observedNeeds.afterKill(
-                killedAt, Resource.MEMORY.limit(advised.container(name).resources()));
+                killedAt,
+                Resource.MEMORY.limit(advised.container(name).resources()),
+                killsBelow(pod, OomCause.CONTAINER_LIMIT, killedAt)
+                        .anyMatch(oom -> oom.container().equals(name)));
+    }
+
+    /** True if its workload was killed at a lower limit in spec.resources. */
+    boolean hasKillBelowLimitOf(Pod pod) {
+        long limit = Resource.MEMORY.limit(pod.info().spec().podLevel());
+        return killsBelow(pod, OomCause.POD_LIMIT, limit).findAny().isPresent();
+    }
+
+    private Stream<OomIncident> killsBelow(Pod pod, OomCause cause, long limit) {
+        return ooms.stream()
+                .filter(oom ->
+                        oom.cause() == cause && asInSpec(oom.limitBytes(), limit) < limit && isOfWorkload(oom, pod));
+    }
+
+    /** An incident outlives its pod, and has only its name. Counting the dashes keeps "cart" apart from "cart-api". */
+    private static boolean isOfWorkload(OomIncident oom, Pod pod) {
+        boolean isReplica =
+                oom.pod().startsWith(pod.workload().name() + "-") && dashes(oom.pod()) == dashes(pod.name());
+        return oom.namespace().equals(pod.namespace())
+                && (isReplica || oom.pod().equals(pod.name()));
+    }
+
+    private static long dashes(String name) {
+        return name.chars().filter(each -> each == '-').count();
     }
 
     /**

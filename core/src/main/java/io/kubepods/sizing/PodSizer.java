@@ -51,6 +51,7 @@ public final class PodSizer {
     private final Quantities allocatable;
     private final long memoryCapacity;
     private final Map<String, Sized> sized = new LinkedHashMap<>();
+    private boolean hasKillBelowLimit;
 
     private record Sized(
             Needs needs,
@@ -86,6 +87,10 @@ public final class PodSizer {
         sized.put(
                 name,
                 new Sized(needs, size(container, CPU, needs), size(container, MEMORY, needs), heldByPod, runtime));
+    }
+
+    void setKillBelowLimit(boolean value) {
+        hasKillBelowLimit = value;
     }
 
     private Pair size(ContainerSpec container, Resource resource, Needs needs) {
@@ -248,7 +253,7 @@ public final class PodSizer {
             if (each.heldByPod.contains(resource)) {
                 long more = resource == CPU
                         ? (long) Math.ceil(CpuObserver.LEAST_RAISE * limitNow)
-                        : Needs.raisedAfterKill(limitNow);
+                        : Needs.raisedAfterKill(limitNow, hasKillBelowLimit);
                 limit = limit.atLeast(Math.min(most, more), resource == CPU ? Kind.THROTTLED_BY_POD : Kind.OOM_KILL);
             }
             if (resource == MEMORY && exceedsPodsMemory(each)) {

@@ -176,6 +176,54 @@ class AdviceApiTest extends PodsFileScenario {
         assertEquals((double) (expected * MIB), gauge("log", "memory_recommended_limit_bytes"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"cart-0, 512, 1280", "cart-1, 512, 1280", "cart-0, 640, 768", "cart-api-0, 512, 768"})
+    void aSecondKillAfterARaiseDoublesTheLimit(String earlierPod, long earlierMib, long expected) throws IOException {
+        killReplica(2, earlierPod, earlierMib);
+        node.remove(PlainNode.podPath(2));
+        killReplica(3, "cart-1", 640);
+        assertHas("limits.memory 640Mi → " + expected + "Mi: at least", advice());
+    }
+
+    private void killReplica(int number, String name, long mib) throws IOException {
+        String uid = PlainNode.uid(number);
+        String id = PlainNode.id(number);
+        list("""
+            {"kind": "Pod", "metadata": {"namespace": "shop", "name": "%s", "uid": "%s",
+               "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "%s", "controller": true}]},
+             "spec": {"containers": [{"name": "app", "resources": {"limits": {"memory": "%dMi"}}}]},
+             "status": {"containerStatuses": [{"name": "app", "containerID": "containerd://%s"}]}}
+            """.formatted(name, uid, name.replaceAll("-\\d$", ""), mib, id));
+        node.add(uid, id);
+        node.write(containerPath(uid, id), "memory.max", mib * MIB + "\n");
+        node.count(containerPath(uid, id), PlainNode.Event.OOM, 0);
+        ticks(5);
+        node.count(containerPath(uid, id), PlainNode.Event.OOM, 1);
+        node.count(containerPath(uid, id), PlainNode.Event.OOM_KILL, 1);
+        ticks(15);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, true"})
+    void thePodsCpuLimitDoesNotRiseForASidecar(boolean isSidecarBusy, boolean rises) throws IOException {
+        changePods("\"cpu\": \"2\"", "\"cpu\": \"500m\"");
+        changePods("\"spec\": {", "\"spec\": {\"resources\": {\"limits\": {\"cpu\": \"600m\"}}, ");
+        node.write(PlainNode.podPath(UID), "cpu.max", "60000 100000\n");
+        node.write(containerPath(UID, API), "cpu.max", "50000 100000\n");
+        node.write(containerPath(UID, LOG), "cpu.max", "60000 100000\n");
+        String busy = containerPath(UID, isSidecarBusy ? LOG : API);
+        for (long second = 0; second < 610; second++) {
+            node.write(
+                    PlainNode.podPath(UID),
+                    "cpu.stat",
+                    PlainNode.cpuStat(600_000 * second, 10 * second, 10 * second, 400_000 * second));
+            node.write(busy, "cpu.stat", PlainNode.cpuStat(500_000 * second, 0, 0, 0));
+            node.write(busy, "cpu.stat.local", "throttled_usec " + 400_000 * second + "\n");
+            ticks(1);
+        }
+        assertEquals(rises, advice().contains("limits.cpu 600m →"), advice());
+    }
+
     @Test
     void aKillBeforeTheAgentRaisesOnce() throws IOException {
         changePods("{\"name\": \"api\", \"containerID\"", """

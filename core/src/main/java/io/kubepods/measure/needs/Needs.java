@@ -14,6 +14,7 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
             new Needs(Need.UNKNOWN, Need.UNKNOWN, Need.UNKNOWN, Need.UNKNOWN, Duration.ZERO);
 
     private static final long MIN_RAISE_AFTER_OOM = 100L << 20;
+    private static final long MIN_RAISE_AFTER_SECOND_OOM = 256L << 20;
 
     /**
      * @param amount thousandths of a core, or bytes; {@link Quantities#ABSENT} if unknown
@@ -103,12 +104,13 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
      *
      * @param killedAt the container's limit at that time; {@link Quantities#ABSENT} if another limit was hit
      * @param limit its limit now
+     * @param isAgain see {@link #raisedAfterKill}
      */
-    public Needs afterKill(long killedAt, long limit) {
+    public Needs afterKill(long killedAt, long limit, boolean isAgain) {
         if (killedAt == Quantities.ABSENT || limit > killedAt) {
             return withMemoryDoubted(Kind.KILLED);
         }
-        Need more = new Need(Math.max(raisedAfterKill(killedAt), memoryLimit.amount), Kind.OOM_KILL);
+        Need more = new Need(Math.max(raisedAfterKill(killedAt, isAgain), memoryLimit.amount), Kind.OOM_KILL);
         return new Needs(cpuRequest, cpuLimit, more, more, observed);
     }
 
@@ -126,8 +128,18 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
         return new Needs(cpuRequest, cpuLimit, memoryRequest.doubted(reason), memoryLimit.doubted(reason), observed);
     }
 
-    /** As in Kubernetes' Vertical Pod Autoscaler: a fifth more, but at least 100 MiB. */
-    public static long raisedAfterKill(long limit) {
-        return limit + Math.max(limit / 5, MIN_RAISE_AFTER_OOM);
+    public Needs withoutCpu(Kind reason) {
+        Need none = Need.UNKNOWN.doubted(reason);
+        return new Needs(none, none, memoryRequest, memoryLimit, observed);
+    }
+
+    /**
+     * The first step is that of Kubernetes' Vertical Pod Autoscaler: a fifth more, but at least 100 MiB.
+     *
+     * @param isAgain true if it was killed at a lower limit before, so that a raise has already failed
+     */
+    public static long raisedAfterKill(long limit, boolean isAgain) {
+        return limit
+                + (isAgain ? Math.max(limit, MIN_RAISE_AFTER_SECOND_OOM) : Math.max(limit / 5, MIN_RAISE_AFTER_OOM));
     }
 }

@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis.checks.cpu;
 
+import static io.kubepods.diagnosis.HumanUnits.cores;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 
 import io.kubepods.diagnosis.Check;
@@ -9,8 +10,10 @@ import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.sizing.BusySidecar;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 public final class PodThrottled implements Check {
     @Override
@@ -19,7 +22,8 @@ public final class PodThrottled implements Check {
                         "pod_throttled",
                         Scope.RUNNING_CONTAINER,
                         "Like `throttled`, but by the CPU limit that the pod's containers share. The container's own counters may show nothing.",
-                        "Raise the pod's CPU limit. That is `spec.resources.limits.cpu`, or else the sum of the containers' `limits.cpu`.",
+                        "Raise the pod's CPU limit. That is `spec.resources.limits.cpu`, or else the sum of the containers' `limits.cpu`."
+                                + " If a sidecar uses 60 % of the limit or more, give the sidecar a limit of its own instead.",
                         Set.of(ListenOverflows.class))
                 .with(Trait.SLOWS_PROGRAM, Trait.STEADY_THROTTLING);
     }
@@ -36,13 +40,40 @@ public final class PodThrottled implements Check {
         if (pods == null || !Throttled.isSteady(cpu, pods) || isOwnLimit(cpu, pods, facts.spec())) {
             return Result.FINE;
         }
-        return Result.of(Problem.titled("throttled in " + percent(pods.share()) + " of periods by the pod's CPU limit"
-                        + Throttled.of(pods))
+        String title =
+                "throttled in " + percent(pods.share()) + " of periods by the pod's CPU limit" + Throttled.of(pods);
+        Problem.Builder problem = Problem.titled(title)
                 .severity(Throttled.severity(pods))
                 .evidence(Throttled.use(cpu))
                 .fix(fix(facts.spec()))
                 .lacks(Problem.CPU)
-                .chart(Problem.THROTTLED));
+                .chart(Problem.THROTTLED);
+        Measurements sidecar = busySidecar(facts);
+        if (sidecar == null) {
+            return Result.of(problem);
+        }
+        String name = sidecar.container();
+        if (name.equals(facts.container())) {
+            problem.title("uses up the pod's CPU limit" + Throttled.of(pods) + ", although it is a sidecar")
+                    .severity(Throttled.severity(pods) + 1) // the cause comes first
+                    .evidence("The pod was throttled in " + percent(pods.share()) + " of periods.");
+        } else {
+            problem.title(title + ", which the sidecar " + name + " uses up")
+                    .evidence("The sidecar used " + cores(sidecar.cpu().cores()) + ".");
+        }
+        return Result.of(
+                problem.fix("Set limits.cpu of " + name + " to " + cores(BusySidecar.fittingMillis(facts.spec()) / 1e3)
+                        + ", and find out why it is so busy. It may use up a higher limit of the pod too."));
+    }
+
+    private static @Nullable Measurements busySidecar(Facts facts) {
+        return facts.running().stream()
+                .filter(each -> BusySidecar.is(
+                        facts.spec(),
+                        each.container(),
+                        Objects.requireNonNullElse(each.cpu().cores(), 0.0)))
+                .findFirst()
+                .orElse(null);
     }
 
     /** The limit of a pod with one container is that container's. It looks shared while two instances overlap. */
