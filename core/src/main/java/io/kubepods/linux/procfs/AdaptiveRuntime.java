@@ -39,6 +39,11 @@ public enum AdaptiveRuntime {
         };
     }
 
+    /** Node.js 24 calls its process MainThread. Other programs do too, so that name alone shows no runtime. */
+    boolean isProcess(String name) {
+        return of(name) == this || (this == NODE && name.equals("MainThread"));
+    }
+
     private static @Nullable AdaptiveRuntime ofPart(String name) {
         if (name.startsWith("otelcol")) { // its memory_limiter refuses data above a share of the limit
             return COLLECTOR;

@@ -54,7 +54,7 @@ public final class RuntimeFinder {
     public int[] processes(Cgroup cgroup, AdaptiveRuntime runtime, long now) {
         read(cgroup, PROCESSES, now);
         return first(MAX_SEARCHED)
-                .filter(id -> AdaptiveRuntime.of(name(id, now)) == runtime)
+                .filter(id -> runtime.isProcess(name(id, now)))
                 .toArray();
     }
 
@@ -62,6 +62,12 @@ public final class RuntimeFinder {
     public int[] threads(Cgroup cgroup, long now) {
         read(cgroup, THREADS, now);
         return first(MAX_THREADS).toArray();
+    }
+
+    /** Returns the names of the oldest threads. */
+    public List<String> threadNames(Cgroup cgroup, long now) {
+        read(cgroup, THREADS, now);
+        return first(MAX_SEARCHED).mapToObj(id -> name(id, now)).toList();
     }
 
     private IntStream first(int most) {

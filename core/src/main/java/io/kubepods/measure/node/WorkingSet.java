@@ -108,6 +108,7 @@ final class WorkingSet {
         history.add(now, workingSet);
         if (container != null) {
             container.observer().memory().between(now, workingSet, workingSet - otherCache);
+            container.runtime().setUsedBytes(workingSet - otherCache);
             addFloor(container, workingSet - otherCache, now);
         }
         boolean hasGrown = workingSet - minChange(usage) > baseline;

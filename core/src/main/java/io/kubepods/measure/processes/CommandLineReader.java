@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.kubepods.model.runtime.Option;
 import io.kubepods.model.runtime.OptionParser;
-import io.kubepods.model.runtime.RuntimeState;
+import io.kubepods.model.runtime.RuntimeProcess;
 import java.io.BufferedInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -30,27 +30,38 @@ final class CommandLineReader {
     /** A class path can be long. */
     private static final int MAX_BYTES = 128 << 10;
 
-    private static final int MAX_THREADS = 8;
+    static final int MAX_THREADS = 8;
 
-    private static final int MAX_WAITING = 256;
+    private static final int MAX_WAITING = 1_024;
 
-    private record Request(int pid, RuntimeState state) {}
+    private static final int MAX_WAITING_NAMESPACES = 1_024;
 
     private final Path procfs;
 
     /** Has an entry while a thread works for the namespace. */
-    private final Map<String, Queue<Request>> waiting = new HashMap<>();
+    private final Map<String, Queue<RuntimeProcess>> waiting = new HashMap<>();
 
-    /** Idle threads end, so there is nothing to close. */
-    private Executor threads =
-            new ThreadPoolExecutor(0, MAX_THREADS, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
-                Thread thread = new Thread(task, "command lines");
-                thread.setDaemon(true);
-                return thread;
-            });
+    private Executor threads = pool();
 
     CommandLineReader(Path procfs) {
         this.procfs = procfs;
+    }
+
+    /** Idle threads end, so there is nothing to close. */
+    private static Executor pool() {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                MAX_THREADS,
+                MAX_THREADS,
+                10,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(MAX_WAITING_NAMESPACES),
+                task -> {
+                    Thread thread = new Thread(task, "command lines");
+                    thread.setDaemon(true);
+                    return thread;
+                });
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     void use(Executor executor) {
@@ -58,11 +69,11 @@ final class CommandLineReader {
     }
 
     /** Drops the request if too many are waiting. */
-    synchronized void request(int pid, String namespace, RuntimeState state) {
-        Queue<Request> queue = waiting.computeIfAbsent(namespace, unused -> new ArrayDeque<>());
+    synchronized void request(RuntimeProcess process, String namespace) {
+        Queue<RuntimeProcess> queue = waiting.computeIfAbsent(namespace, unused -> new ArrayDeque<>());
         boolean isIdle = queue.isEmpty();
         if (queue.size() < MAX_WAITING) {
-            queue.add(new Request(pid, state));
+            queue.add(process);
         }
         if (isIdle) {
             try {
@@ -73,20 +84,20 @@ final class CommandLineReader {
         }
     }
 
-    private void readAll(String namespace, Queue<Request> queue) {
-        for (Request next = first(queue); next != null; next = afterFirst(namespace, queue)) {
-            Map<Option, Double> options = read(next.pid);
+    private void readAll(String namespace, Queue<RuntimeProcess> queue) {
+        for (RuntimeProcess next = first(queue); next != null; next = afterFirst(namespace, queue)) {
+            Map<Option, Double> options = read(next.pid());
             if (options != null) {
-                next.state.setCommandLine(options);
+                next.setCommandLine(options);
             }
         }
     }
 
-    private synchronized @Nullable Request first(Queue<Request> queue) {
+    private synchronized @Nullable RuntimeProcess first(Queue<RuntimeProcess> queue) {
         return queue.peek();
     }
 
-    private synchronized @Nullable Request afterFirst(String namespace, Queue<Request> queue) {
+    private synchronized @Nullable RuntimeProcess afterFirst(String namespace, Queue<RuntimeProcess> queue) {
         queue.remove();
         if (queue.isEmpty()) {
             waiting.remove(namespace);

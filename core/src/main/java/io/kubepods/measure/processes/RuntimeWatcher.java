@@ -5,9 +5,11 @@ import io.kubepods.linux.cgroup.CpuStat;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.kernel.ValueReader;
 import io.kubepods.linux.procfs.AdaptiveRuntime;
+import io.kubepods.linux.procfs.JvmReader;
 import io.kubepods.linux.procfs.RuntimeFinder;
 import io.kubepods.measure.needs.UsageObserver;
 import io.kubepods.measure.node.ContainerState;
+import io.kubepods.model.runtime.JvmSigns;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.model.runtime.RuntimeState;
 import io.kubepods.model.runtime.ThreadUse;
@@ -28,6 +30,9 @@ public final class RuntimeWatcher {
     private static final long SEARCH_AGAIN_NANOS = 10 * UsageObserver.MINUTE_NANOS;
     private static final int SEARCHES_PER_TICK = 8;
 
+    /** Of one container. Further ones are usually equal workers. */
+    private static final int MAX_PROCESSES = 4;
+
     /** A JVM collects much while its heap grows to its working size. */
     private static final long START_NANOS = UsageObserver.MINUTE_NANOS;
 
@@ -47,8 +52,7 @@ public final class RuntimeWatcher {
         @Nullable
         AdaptiveRuntime runtime;
 
-        /** The runtime's only process; 0 if there are several or none. */
-        int pid;
+        long searchedBytes;
 
         long threadsAt;
         long usageMicros = Value.ABSENT;
@@ -73,6 +77,11 @@ public final class RuntimeWatcher {
             return cores;
         }
 
+        /** A launcher may have started the real program, which may not live until the next search. */
+        boolean hasDoubled() {
+            return runtime != null && searchedBytes > 0 && container.runtime().usedBytes() > 2 * searchedBytes;
+        }
+
         boolean isYoung(long now) {
             return container.cgroup().isSeenFromBirth() && now - seenAt < YOUNG_NANOS;
         }
@@ -82,6 +91,7 @@ public final class RuntimeWatcher {
     private final RuntimeFinder finder;
     private final Path procfs;
     private final CommandLineReader commandLines;
+    private final JvmReader jvms;
     private final List<Watched> all = new ArrayList<>();
     private double readsLeft = MAX_SAVED_READS;
     private long tickedAt;
@@ -92,6 +102,7 @@ public final class RuntimeWatcher {
         this.finder = finder;
         this.procfs = procfs;
         commandLines = new CommandLineReader(procfs);
+        jvms = new JvmReader(reader, procfs);
     }
 
     /** For simulated time, in which a tick waits for its files. */
@@ -111,7 +122,7 @@ public final class RuntimeWatcher {
         int searchesLeft = SEARCHES_PER_TICK;
         for (int i = all.size() - 1; i >= 0 && searchesLeft > 0; i--) { // a new container may not live long
             Watched each = all.get(i);
-            if (each.isYoung(now) && needsSearch(each, now)) {
+            if (each.isYoung(now) && (needsSearch(each, now) || each.hasDoubled())) {
                 search(each, now);
                 searchesLeft--;
             }
@@ -152,6 +163,7 @@ public final class RuntimeWatcher {
         long age = now - each.seenAt;
         boolean isYoung = each.isYoung(now);
         each.searchAt = now + (isYoung ? Math.max(SECOND / 2, age) : SEARCH_AGAIN_NANOS);
+        each.searchedBytes = container.runtime().usedBytes();
         each.isSearchOver = !isYoung && name(found) == null;
         if (found == AdaptiveRuntime.HIDDEN) {
             return; // or it has just ended, and what was seen before explains why
@@ -159,15 +171,27 @@ public final class RuntimeWatcher {
         each.runtime = found;
         int[] pids =
                 found == null || name(found) == null ? new int[0] : finder.processes(container.processes(), found, now);
-        container.runtime().setProcesses(name(found), pids.length > 1);
-        int pid = pids.length == 1 && found != AdaptiveRuntime.DOTNET ? pids[0] : 0;
-        if (pid != each.pid) {
-            container.runtime().setCommandLine(null);
-            each.pid = pid;
+        container.runtime().setProcesses(name(found), pids);
+        if (found == AdaptiveRuntime.JVM || found == AdaptiveRuntime.NODE) {
+            container.runtime().processes().stream()
+                    .limit(MAX_PROCESSES)
+                    .filter(process -> process.commandLine() == null)
+                    .forEach(process ->
+                            commandLines.request(process, container.pod().namespace()));
         }
-        if (pid != 0 && !container.runtime().hasCommandLine()) {
-            commandLines.request(pid, container.pod().namespace(), container.runtime());
+        if (found == AdaptiveRuntime.JVM) {
+            readSigns(container, now);
         }
+    }
+
+    private void readSigns(ContainerState container, long now) {
+        List<String> threadNames = finder.threadNames(container.processes(), now);
+        container.runtime().processes().stream().limit(MAX_PROCESSES).forEach(process -> {
+            JvmSigns signs = jvms.read(process.pid(), threadNames, now);
+            if (signs != null) {
+                process.setSigns(signs);
+            }
+        });
     }
 
     private static @Nullable String name(@Nullable AdaptiveRuntime runtime) {

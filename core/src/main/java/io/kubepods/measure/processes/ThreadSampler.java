@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Measures the threads of one container: all of them, or only those of a JVM's garbage collector. */
 final class ThreadSampler implements RuntimeState.Threads {
-    /** HotSpot 11 to 25, and OpenJ9. */
-    private static final Pattern WORKER =
-            Pattern.compile("(GC Thread#|ParGC Thread#|[XZ]Worker|Shenandoah GC|GC Worker|GC Slave).*");
+    /** HotSpot 8 to 25, and OpenJ9. */
+    private static final Pattern WORKER = Pattern.compile(
+            "(GC Thread#|ParGC Thread#|GC task thread#|Gang worker#|[XZ]Worker|Shenandoah GC|GC Worker|GC Slave).*");
 
     /** The serial collector runs in the VM thread. G1's refinement follows the program's writes, not a full heap. */
-    private static final Pattern OTHER_COLLECTOR =
-            Pattern.compile("VM Thread|(G1 Conc#|G1 Main Marker|CMS |[XZ]Driver|Shenandoah Cont).*");
+    private static final Pattern OTHER_COLLECTOR = Pattern.compile(
+            "VM Thread|(G1 Conc#|G1 Marker#|G1 Main |CMS |Concurrent Mark|[XZ]Driver|Shenandoah Cont).*");
 
     /** A JVM starts further workers when it first needs them. */
     private static final int READS_PER_LISTING = 6;

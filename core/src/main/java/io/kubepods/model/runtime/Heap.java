@@ -17,6 +17,13 @@ public record Heap(long bytes, String option, boolean isFixed, long initialBytes
 
     private static final long USUALLY_BESIDE = 128 * MIB;
 
+    /** Elasticsearch's launcher has -Xmx64m (bin/elasticsearch-cli, version 8). */
+    public static final long MOST_OF_LAUNCHER = 128 * MIB;
+
+    public static Heap ofJvm(long bytes, long initialBytes) {
+        return new Heap(bytes, Option.MAX_HEAP.text(), true, initialBytes);
+    }
+
     /** GOMEMLIMIT covers all memory of Go's runtime, not only the heap. */
     public boolean isWholeRuntime() {
         return option.equals(Option.GO_MEMORY.text());

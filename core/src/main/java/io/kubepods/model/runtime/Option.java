@@ -4,10 +4,17 @@ package io.kubepods.model.runtime;
 public enum Option {
     MAX_HEAP("-Xmx"),
     INITIAL_HEAP("-Xms"),
+    MIN_HEAP("-XX:MinHeapSize"),
+    YOUNG_GENERATION("-Xmn"),
     MAX_RAM_PERCENTAGE("-XX:MaxRAMPercentage"),
+    MAX_RAM_FRACTION("-XX:MaxRAMFraction"),
     MIN_RAM_PERCENTAGE("-XX:MinRAMPercentage"),
-    /** The JVM does not take its percentages of the container's limit. */
+    /** Without -Xmx, the JVM's heap may not be its percentage of the container's limit. */
     OTHER_RAM("-XX:MaxRAM"),
+    /** The JVM may reserve fewer addresses for classes than usual. */
+    CLASS_SPACE("-XX:CompressedClassSpaceSize"),
+    /** Some options are from this variable, which Java 8 ignores. */
+    SINCE_JAVA_9("JDK_JAVA_OPTIONS"),
     COLLECTOR("-XX:+UseG1GC"),
     ACTIVE_PROCESSORS("-XX:ActiveProcessorCount"),
     COLLECTOR_THREADS("-XX:ParallelGCThreads"),

@@ -1,5 +1,6 @@
 package io.kubepods.model.runtime;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -37,8 +38,8 @@ public final class OptionParser {
             "--patch-module",
             "--source");
 
-    private static final Set<String> NODE_WITH_VALUE =
-            Set.of("-r", "--require", "--import", "--loader", "--experimental-loader", "--env-file");
+    private static final Set<String> NODE_WITH_VALUE = Set.of(
+            "-r", "--require", "--import", "--loader", "--experimental-loader", "--env-file", "-C", "--conditions");
 
     private OptionParser() {}
 
@@ -53,16 +54,25 @@ public final class OptionParser {
 
     /** Stops at the main class, jar or script. What follows belongs to the program, even if it looks like -Xmx. */
     public static Map<Option, Double> ofArguments(List<String> words) {
-        int end = 0;
-        while (end < words.size() && isOption(words.get(end))) {
-            boolean hasValue = JAVA_WITH_VALUE.contains(words.get(end)) || NODE_WITH_VALUE.contains(words.get(end));
-            end += hasValue ? 2 : 1;
+        List<String> options = new ArrayList<>();
+        int at = 0;
+        while (at < words.size() && isOption(words.get(at))) {
+            String word = words.get(at++);
+            options.add(word);
+            // A value sets no option, even if it is in a file: -cp @file.
+            // But the last word may stand for text that was cut.
+            if ((JAVA_WITH_VALUE.contains(word) || NODE_WITH_VALUE.contains(word)) && at < words.size() - 1) {
+                at++;
+            }
         }
-        return ofOptions(words.subList(0, Math.min(end, words.size())));
+        return ofOptions(options);
     }
 
     private static boolean isOption(String word) {
-        return word.equals(HIDDEN) || word.startsWith("@") || (word.startsWith("-") && !word.startsWith("--module="));
+        if (word.startsWith("@")) {
+            return !word.endsWith("/jib-main-class-file");
+        }
+        return word.equals(HIDDEN) || (word.startsWith("-") && !word.startsWith("--module="));
     }
 
     /** The last value of an option counts. */
@@ -74,6 +84,8 @@ public final class OptionParser {
                 found.put(Option.OLD_SPACE, Double.NaN);
             } else if (word.startsWith("-Xm")) {
                 addHeap(word, found);
+            } else if (word.startsWith("-mx") || word.startsWith("-ms")) {
+                addHeap("-X" + word.substring(1), found);
             } else if (COLLECTOR.matcher(word).matches()) {
                 found.put(Option.COLLECTOR, 1.0);
             } else {
@@ -85,7 +97,7 @@ public final class OptionParser {
     }
 
     private static void addHeap(String word, Map<Option, Double> found) {
-        for (Option option : List.of(Option.MAX_HEAP, Option.INITIAL_HEAP)) {
+        for (Option option : List.of(Option.MAX_HEAP, Option.INITIAL_HEAP, Option.YOUNG_GENERATION)) {
             if (word.startsWith(option.text())) {
                 found.put(option, size(word.substring(option.text().length())));
             }
@@ -96,10 +108,21 @@ public final class OptionParser {
         switch (name.replace('_', '-')) {
             case "-XX:MaxHeapSize" -> found.put(Option.MAX_HEAP, size(value));
             case "-XX:InitialHeapSize" -> found.put(Option.INITIAL_HEAP, size(value));
+            case "-XX:MinHeapSize" -> found.put(Option.MIN_HEAP, size(value));
+            case "-XX:NewSize" -> found.put(Option.YOUNG_GENERATION, size(value));
             case "-XX:MaxRAMPercentage" -> found.put(Option.MAX_RAM_PERCENTAGE, number(value));
-            case "-XX:MaxRAMFraction" -> found.put(Option.MAX_RAM_PERCENTAGE, 100 / number(value));
+            case "-XX:MaxRAMFraction" -> found.put(Option.MAX_RAM_FRACTION, number(value));
             case "-XX:MinRAMPercentage" -> found.put(Option.MIN_RAM_PERCENTAGE, number(value));
-            case "-XX:MaxRAM", "-XX:-UseContainerSupport" -> found.put(Option.OTHER_RAM, 1.0);
+            case "-XX:MaxRAM",
+                    "-XX:-UseContainerSupport",
+                    "-XX:ErgoHeapSizeLimit",
+                    "-XX:MinRAMFraction",
+                    "-XX:Flags",
+                    "-XX:+AggressiveHeap" -> found.put(Option.OTHER_RAM, 1.0);
+            case "-XX:CompressedClassSpaceSize",
+                    "-XX:MaxMetaspaceSize",
+                    "-XX:-UseCompressedOops",
+                    "-XX:-UseCompressedClassPointers" -> found.put(Option.CLASS_SPACE, 1.0);
             case "-XX:ActiveProcessorCount" -> found.put(Option.ACTIVE_PROCESSORS, number(value));
             case "-XX:ParallelGCThreads" -> found.put(Option.COLLECTOR_THREADS, number(value));
             case "--max-old-space-size" -> found.put(Option.OLD_SPACE, number(value) * (1 << 20));

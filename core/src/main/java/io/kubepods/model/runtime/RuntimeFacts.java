@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
  * @param isProven false if the settings are from the spec alone, and the process may have others
  * @param choosesCollector true for a JVM that may choose its garbage collector by the limits
  * @param threads null also if the container is too calm for them to matter
+ * @param pid of the process whose heap this is
+ * @param uncheckedHeap why the size of the heap is unknown or in doubt
+ * @param defaultHeapBytes the heap of a JVM for which no visible option decides it
+ * @param nodeHeap null unless a JVM may have missed its memory limit
  */
 public record RuntimeFacts(
         @Nullable String name,
@@ -16,16 +20,38 @@ public record RuntimeFacts(
         @Nullable Heap heap,
         @Nullable Parallelism parallelism,
         boolean choosesCollector,
-        @Nullable ThreadUse threads) {
+        @Nullable ThreadUse threads,
+        @Nullable Integer pid,
+        @Nullable String uncheckedHeap,
+        @Nullable Long defaultHeapBytes,
+        @Nullable NodeHeap nodeHeap) {
     public static final String JVM = "JVM";
     public static final String NODE = "Node.js";
     public static final String DOTNET = ".NET";
     public static final String GO = "Go";
 
-    public static final RuntimeFacts UNKNOWN = new RuntimeFacts(null, false, null, null, false, null);
+    public static final RuntimeFacts UNKNOWN = ofOtherProgram(null);
 
     /** An option that tells the runtime how many threads to run at once. */
     public record Parallelism(int threads, String option) {}
+
+    /**
+     * The heap that a JVM has if it takes its percentage of the node's memory.
+     *
+     * @param isLikely true if no heap within the limit explains the addresses that it has reserved
+     * @param areControllersListed see {@link JvmSigns}
+     */
+    public record NodeHeap(long bytes, boolean isLikely, boolean areControllersListed) {}
+
+    static RuntimeFacts ofOtherProgram(@Nullable ThreadUse threads) {
+        return new RuntimeFacts(null, false, null, null, false, threads, null, null, null, null);
+    }
+
+    /** For a container whose processes each have a heap, none of which stands for all. */
+    static RuntimeFacts ofSeveral(String name, @Nullable ThreadUse threads) {
+        String why = "several processes each have one";
+        return new RuntimeFacts(name, false, null, null, name.equals(JVM), threads, null, why, null, null);
+    }
 
     public boolean isJvm() {
         return JVM.equals(name);

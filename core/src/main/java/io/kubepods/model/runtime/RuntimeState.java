@@ -5,25 +5,19 @@ import static io.kubepods.model.runtime.RuntimeFacts.GO;
 import static io.kubepods.model.runtime.RuntimeFacts.JVM;
 import static io.kubepods.model.runtime.RuntimeFacts.NODE;
 
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.LongSummaryStatistics;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the processes of one container have shown of its runtime. Only {@link #setCommandLine} may be called without the sampler's lock. */
+/** What the processes of one container have shown of its runtime. */
 public final class RuntimeState {
-    private static final long MIB = 1 << 20;
-
-    /** Below this limit, MinRAMPercentage applies instead of MaxRAMPercentage (Arguments::set_heap_size, JDK 11 to 25). */
-    private static final long SMALL_JVM_BYTES = 2 * 130_862_280L;
-
-    /** Scripts that compute -Xmx from the limit give the heap at least a quarter. */
-    private static final double LEAST_COMPUTED_SHARE = 0.2;
-
     private boolean areProcessesSeen;
     private @Nullable String name;
-    private boolean hasSeveralProcesses;
-    private volatile @Nullable Map<Option, Double> commandLine;
+    private List<RuntimeProcess> processes = List.of();
+    private long usedBytes;
     private @Nullable Threads sampler;
 
     /** Measures a container's threads. */
@@ -39,18 +33,30 @@ public final class RuntimeState {
     }
 
     /** @param found null if none of the processes is a JVM, Node.js or .NET */
-    public void setProcesses(@Nullable String found, boolean areSeveral) {
+    public void setProcesses(@Nullable String found, int... pids) {
         areProcessesSeen = true;
         name = found;
-        hasSeveralProcesses = areSeveral;
+        processes = IntStream.of(pids).mapToObj(this::process).toList();
     }
 
-    public void setCommandLine(@Nullable Map<Option, Double> options) {
-        commandLine = options;
+    private RuntimeProcess process(int pid) {
+        return processes.stream()
+                .filter(each -> each.pid() == pid)
+                .findFirst()
+                .orElseGet(() -> new RuntimeProcess(pid));
     }
 
-    public boolean hasCommandLine() {
-        return commandLine != null;
+    public List<RuntimeProcess> processes() {
+        return processes;
+    }
+
+    /** The container's memory without page cache; 0 until it was read. */
+    public long usedBytes() {
+        return usedBytes;
+    }
+
+    public void setUsedBytes(long value) {
+        usedBytes = value;
     }
 
     public void setThreads(@Nullable Threads value) {
@@ -63,101 +69,44 @@ public final class RuntimeState {
         if (name == null && threads == null && spec.equals(RuntimeSettings.NONE)) {
             return null;
         }
-        Map<Option, Double> seen = commandLine;
-        Map<Option, Double> options = hasSeveralProcesses ? Map.of() : spec.options(seen);
-        String runtime = name != null ? name : guess(options);
+        String runtime = name != null ? name : guess(spec);
         if (runtime == null) {
-            return threads == null ? null : new RuntimeFacts(null, false, null, null, false, threads);
+            return threads == null ? null : RuntimeFacts.ofOtherProgram(threads);
         }
-        return new RuntimeFacts(
-                runtime,
-                seen != null || runtime.equals(GO) || DOTNET.equals(name),
-                heap(runtime, options, spec, limitBytes),
-                parallelism(runtime, options),
-                runtime.equals(JVM) && !options.containsKey(Option.COLLECTOR),
-                threads);
+        if (processes.isEmpty()) {
+            return new ProcessOptions(runtime, spec, limitBytes, null).facts(name != null, threads);
+        }
+        List<RuntimeFacts> all = processes.stream()
+                .map(each -> new ProcessOptions(runtime, spec, limitBytes, each).facts(true, threads))
+                .sorted(Comparator.comparingLong(RuntimeState::provenBytes).reversed())
+                .toList();
+        return all.size() == 1 || standsForAll(all.get(0), all.subList(1, all.size()), limitBytes)
+                ? all.get(0)
+                : RuntimeFacts.ofSeveral(runtime, threads);
     }
 
     /** Go's processes have no name by which to know them. */
-    private @Nullable String guess(Map<Option, Double> options) {
+    private @Nullable String guess(RuntimeSettings spec) {
         return (areProcessesSeen ? Stream.of(GO) : Stream.of(JVM, NODE, DOTNET, GO))
-                .filter(runtime -> Stream.concat(heapOptions(runtime).stream(), threadOptions(runtime).stream())
-                        .anyMatch(option -> value(options, option) > 0))
+                .filter(runtime -> new ProcessOptions(runtime, spec, null, null).hasAny())
                 .findFirst()
                 .orElse(null);
     }
 
-    /** The size, and the percentage that applies without one. */
-    private static List<Option> heapOptions(String runtime) {
-        return switch (runtime) {
-            case JVM -> List.of(Option.MAX_HEAP, Option.MAX_RAM_PERCENTAGE);
-            case NODE -> List.of(Option.OLD_SPACE, Option.OLD_SPACE_PERCENTAGE);
-            case DOTNET -> List.of(Option.DOTNET_HEAP, Option.DOTNET_HEAP_PERCENTAGE);
-            default -> List.of(Option.GO_MEMORY);
-        };
-    }
-
-    private static List<Option> threadOptions(String runtime) {
-        return switch (runtime) {
-            case JVM -> List.of(Option.COLLECTOR_THREADS, Option.ACTIVE_PROCESSORS);
-            case DOTNET -> List.of(Option.DOTNET_PROCESSORS);
-            case GO -> List.of(Option.GO_PROCESSORS);
-            default -> List.of();
-        };
-    }
-
-    private static @Nullable Heap heap(
-            String runtime, Map<Option, Double> options, RuntimeSettings spec, @Nullable Long limitBytes) {
-        // Only Node.js prefers the percentage.
-        Option option = options.containsKey(Option.OLD_SPACE_PERCENTAGE) && runtime.equals(NODE)
-                ? Option.OLD_SPACE_PERCENTAGE
-                : heapOptions(runtime).stream()
-                        .filter(options::containsKey)
-                        .findFirst()
-                        .orElse(null);
-        if (option == null) {
-            return null;
+    /** True if the largest heap is too large by itself, or if the other processes are launchers or tools. */
+    private static boolean standsForAll(RuntimeFacts largest, List<RuntimeFacts> others, @Nullable Long limitBytes) {
+        Heap heap = largest.heap();
+        if (heap == null || !largest.isProven()) {
+            return false;
         }
-        double bytes = value(options, option);
-        if (option != heapOptions(runtime).get(0)) {
-            return limitBytes == null ? null : share(option, options, limitBytes);
-        }
-        boolean isInSpec = bytes == value(spec.options(null), option);
-        boolean isSmall = limitBytes != null && bytes < LEAST_COMPUTED_SHARE * limitBytes;
-        return bytes > 0
-                ? new Heap(
-                        (long) bytes,
-                        option.text(),
-                        !spec.followsLimit() && (isInSpec || isSmall),
-                        initial(runtime.equals(JVM), options))
-                : null;
+        LongSummaryStatistics rest =
+                others.stream().mapToLong(RuntimeState::provenBytes).summaryStatistics();
+        boolean areSmall = rest.getMin() > 0 && rest.getSum() <= Math.min(Heap.MOST_OF_LAUNCHER, heap.bytes() / 2);
+        return areSmall || (limitBytes != null && heap.isTooLargeFor(limitBytes));
     }
 
-    private static @Nullable Heap share(Option percentage, Map<Option, Double> options, long limitBytes) {
-        boolean isJvm = percentage == Option.MAX_RAM_PERCENTAGE;
-        Option option = isJvm && limitBytes < SMALL_JVM_BYTES ? Option.MIN_RAM_PERCENTAGE : percentage;
-        double bytes = Math.floor(value(options, option) / 100 * limitBytes / MIB) * MIB;
-        boolean isOverridden = isJvm
-                && (options.containsKey(Option.OTHER_RAM)
-                        || !(options.getOrDefault(Option.INITIAL_HEAP, 0.0) <= bytes));
-        return bytes > 0 && bytes <= limitBytes && !isOverridden
-                ? new Heap((long) bytes, option.text(), false, initial(isJvm, options))
-                : null;
-    }
-
-    private static RuntimeFacts.@Nullable Parallelism parallelism(String runtime, Map<Option, Double> options) {
-        return threadOptions(runtime).stream()
-                .filter(option -> value(options, option) >= 1)
-                .map(option -> new RuntimeFacts.Parallelism((int) value(options, option), option.text()))
-                .findFirst()
-                .orElse(null);
-    }
-
-    private static long initial(boolean isJvm, Map<Option, Double> options) {
-        return isJvm ? (long) value(options, Option.INITIAL_HEAP) : 0;
-    }
-
-    private static double value(Map<Option, Double> options, Option option) {
-        return options.getOrDefault(option, Double.NaN);
+    private static long provenBytes(RuntimeFacts process) {
+        Heap heap = process.heap();
+        return heap != null && process.isProven() ? heap.bytes() : 0;
     }
 }

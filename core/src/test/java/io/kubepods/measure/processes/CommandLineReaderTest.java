@@ -1,11 +1,15 @@
 package io.kubepods.measure.processes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.kubepods.model.runtime.RuntimeState;
+import io.kubepods.model.runtime.RuntimeProcess;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -18,25 +22,56 @@ class CommandLineReaderTest {
     /** A named pipe blocks its reader until it gets a writer. */
     @Test
     void aReadThatBlocksHoldsUpOnlyItsNamespace(@TempDir Path procfs) throws Exception {
-        Path pipe = Files.createDirectory(procfs.resolve("1")).resolve("cmdline");
-        assertEquals(0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());
-        Files.writeString(Files.createDirectory(procfs.resolve("2")).resolve("cmdline"), COMMAND_LINE);
-        RuntimeState behind = new RuntimeState();
-        RuntimeState other = new RuntimeState();
+        Path pipe = pipe(procfs, 1);
+        Files.writeString(commandLine(procfs, 2), COMMAND_LINE);
+        RuntimeProcess behind = new RuntimeProcess(2);
+        RuntimeProcess other = new RuntimeProcess(2);
         CommandLineReader reader = new CommandLineReader(procfs);
 
-        reader.request(1, "ci", new RuntimeState());
-        reader.request(2, "ci", behind);
-        reader.request(2, "bank", other);
+        reader.request(new RuntimeProcess(1), "ci");
+        reader.request(behind, "ci");
+        reader.request(other, "bank");
         await(other);
-        assertFalse(behind.hasCommandLine());
+        assertNull(behind.commandLine());
 
         Files.writeString(pipe, COMMAND_LINE);
         await(behind);
     }
 
-    private static void await(RuntimeState state) throws InterruptedException {
-        while (!state.hasCommandLine()) {
+    @Test
+    void namespacesWaitForAFreeThread(@TempDir Path procfs) throws Exception {
+        CommandLineReader reader = new CommandLineReader(procfs);
+        List<RuntimeProcess> all =
+                IntStream.range(0, 40).mapToObj(RuntimeProcess::new).toList();
+        List<Path> pipes = new ArrayList<>();
+        for (RuntimeProcess each : all) {
+            if (each.pid() < CommandLineReader.MAX_THREADS) {
+                pipes.add(pipe(procfs, each.pid()));
+            } else {
+                Files.writeString(commandLine(procfs, each.pid()), COMMAND_LINE);
+            }
+            reader.request(each, "team-" + each.pid());
+        }
+        for (Path pipe : pipes) {
+            Files.writeString(pipe, COMMAND_LINE);
+        }
+        for (RuntimeProcess each : all) {
+            await(each);
+        }
+    }
+
+    private static Path commandLine(Path procfs, int pid) throws IOException {
+        return Files.createDirectory(procfs.resolve(Integer.toString(pid))).resolve("cmdline");
+    }
+
+    private static Path pipe(Path procfs, int pid) throws Exception {
+        Path pipe = commandLine(procfs, pid);
+        assertEquals(0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());
+        return pipe;
+    }
+
+    private static void await(RuntimeProcess process) throws InterruptedException {
+        while (process.commandLine() == null) {
             if (Thread.interrupted()) {
                 throw new InterruptedException("the command line was not read");
             }

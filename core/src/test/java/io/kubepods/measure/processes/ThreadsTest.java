@@ -89,6 +89,10 @@ class ThreadsTest {
     @ParameterizedTest
     @CsvSource({
         "GC Thread#0, 89, heap_full",
+        "GC task thread#, 89, heap_full",
+        "Gang worker#0 (, 89, heap_full",
+        "Concurrent Mark, 89, heap_full",
+        "G1 Concurrent R, 59, ''",
         "VM Thread, 59, heap_full",
         "GC Thread#0, 16, ''",
         "G1 Refine#0, 59, ''",

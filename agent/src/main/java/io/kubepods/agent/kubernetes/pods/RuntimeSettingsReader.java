@@ -165,6 +165,9 @@ final class RuntimeSettingsReader {
             }
         }
         READ.forEach(name -> environment.putAll(options(name)));
+        if (!options(Option.SINCE_JAVA_9.text()).isEmpty()) {
+            environment.put(Option.SINCE_JAVA_9, 1.0);
+        }
         List<String> command = words(expand(text(container, "command") + text(container, "args")));
         environment.putAll(ofCache(command));
         Map<Option, Double> launch = ofCommand(command);

@@ -15,6 +15,7 @@ import io.kubepods.diagnosis.checks.cpu.Throttled;
 import io.kubepods.diagnosis.checks.cpu.ThrottledInBursts;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.runtime.Heap;
+import io.kubepods.model.runtime.Option;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.model.runtime.ThreadUse;
 import java.util.Set;
@@ -22,6 +23,11 @@ import org.jspecify.annotations.Nullable;
 
 public final class HeapFull implements Check {
     public static final String ID = "heap_full";
+
+    private static final String THEN = " If the heap fills again, look for a leak. More CPU does not help.";
+
+    /** A JVM that uses more beside its default heap probably has a larger heap, from an option that cannot be seen. */
+    private static final long MOST_BESIDE_HEAP = 320 << 20;
 
     @Override
     public Kind kind() {
@@ -62,14 +68,40 @@ public final class HeapFull implements Check {
                     .suspicion("The program calls System.gc(), or its young generation or metaspace is too small.")
                     .fix("Find the cause of the collections with -Xlog:gc."));
         }
-        return Result.of(
-                problem.evidence(heap == null ? "" : heap.option() + " limits the heap to " + limit(heap.bytes()) + ".")
-                        .fix(fix(heap) + " If the heap fills again, look for a leak. More CPU does not help."));
+        Long byDefault = runtime.defaultHeapBytes();
+        Long limit = measured.memory().limitBytes();
+        if (byDefault != null && limit != null && anon != null && shared != null) {
+            long beside = anon + shared - byDefault;
+            if (beside > -byDefault / 2 && beside <= MOST_BESIDE_HEAP + byDefault / 10) {
+                return Result.of(ofDefault(problem, byDefault, beside, limit, runtime.nodeHeap() != null));
+            }
+        }
+        Heap known = runtime.nodeHeap() == null ? heap : null;
+        return Result.of(problem.evidence(
+                        known == null ? "" : known.option() + " limits the heap to " + limit(known.bytes()) + ".")
+                .fix(fix(known) + THEN));
+    }
+
+    private static Problem.Builder ofDefault(
+            Problem.Builder problem, long bytes, long beside, long limit, boolean mayIgnoreLimit) {
+        double share = (double) bytes / limit;
+        problem.evidence("The agent sees no option that sizes the heap. HotSpot's default is " + limit(bytes) + ", "
+                + (Math.round(100 * share) == 25 ? "a quarter" : percent(share)) + " of the memory limit.");
+        Heap heap = new Heap(bytes, Option.MAX_RAM_PERCENTAGE.text(), false, 0);
+        long larger = Math.min(heap.fittingBytes(limit), limit - beside * 5 / 4);
+        if (larger < 1.2 * bytes) {
+            return problem.fix("Raise limits.memory to " + limit(2 * limit) + ", and set "
+                    + heap.optionFor(limit, 2 * limit) + "." + THEN);
+        }
+        String fixed = mayIgnoreLimit
+                ? ", or " + Heap.ofJvm(bytes, 0).optionFor(larger, limit) + " if the JVM does not see the limit"
+                : "";
+        return problem.fix("Set " + heap.optionFor(larger, limit) + fixed + "." + THEN);
     }
 
     private static String fix(@Nullable Heap heap) {
         if (heap == null) {
-            return "Give the heap more room: raise -Xmx, or without that option limits.memory.";
+            return "Give the heap more room: raise -Xmx or -XX:MaxRAMPercentage, and limits.memory if the larger heap does not fit.";
         }
         return heap.isPercentage()
                 ? "Raise limits.memory, of which the heap gets a share."

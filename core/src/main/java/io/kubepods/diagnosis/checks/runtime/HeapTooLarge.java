@@ -20,7 +20,8 @@ public final class HeapTooLarge implements Check {
                         "heap_too_large",
                         Scope.RUNNING_CONTAINER,
                         "The heap of a JVM, Node.js or .NET may exceed the memory limit, or leaves too little beside it: less than a sixth of a small heap,"
-                                + " or about a tenth of a large one. Or `GOMEMLIMIT` is above the limit. The container is OOM-killed before its heap is full.",
+                                + " or about a tenth of a large one. Or `GOMEMLIMIT` is above the limit. The container is OOM-killed before its heap is full."
+                                + " A JVM that seems to have sized its heap by the node's memory is a suspicion.",
                         "Lower the heap's maximum, or raise `limits.memory`.")
                 .with(Trait.MAY_BE_UNPROVEN);
     }
@@ -30,20 +31,29 @@ public final class HeapTooLarge implements Check {
         RuntimeFacts runtime = facts.measured().runtimeOrUnknown();
         Heap heap = runtime.heap();
         Long limit = facts.measured().memory().limitBytes();
-        if (heap == null || limit == null || !heap.isTooLargeFor(limit)) {
+        if (limit == null) {
             return Result.FINE;
         }
-        boolean exceeds = heap.bytes() > limit;
-        String title = exceeds
-                ? "its heap may grow beyond its memory limit of " + limit(limit)
-                : "its heap leaves too little of its memory limit of " + limit(limit);
-        return Result.of(Problem.titled(title)
-                .severity(exceeds ? 14 : 10)
+        RuntimeFacts.NodeHeap byNode = runtime.nodeHeap();
+        if (byNode != null && byNode.isLikely()) {
+            return Result.of(IgnoredLimit.addTo(problem(true, limit), runtime, byNode, limit));
+        }
+        if (heap == null || !heap.isTooLargeFor(limit)) {
+            String why = runtime.uncheckedHeap();
+            return why == null ? Result.FINE : Result.unknown("the heap of " + facts.container(), why);
+        }
+        return Result.of(problem(heap.bytes() > limit, limit)
                 .evidence(evidence(heap, limit))
                 .evidence("The kernel would kill it before the heap is full.")
                 .suspicion(runtime.isProven() ? null : UNPROVEN)
-                .fix(fix(heap, limit))
-                .lacks(Problem.MEMORY));
+                .fix(byNode == null ? fix(heap, limit) : IgnoredLimit.fix(runtime, byNode, limit)));
+    }
+
+    private static Problem.Builder problem(boolean exceeds, long limit) {
+        String title = exceeds
+                ? "its heap may grow beyond its memory limit of " + limit(limit)
+                : "its heap leaves too little of its memory limit of " + limit(limit);
+        return Problem.titled(title).severity(exceeds ? 14 : 10).lacks(Problem.MEMORY);
     }
 
     static String evidence(Heap heap, long limit) {

@@ -35,22 +35,36 @@ public final class RuntimeEvidence {
         Heap heap = runtime.heap();
         long held = held(oom.victim());
         // Files, or another process, have filled the memory.
-        if (heap == null || (held >= 0 && held < oom.limitBytes() / 2)) {
+        if (held >= 0 && held < oom.limitBytes() / 2) {
             return;
         }
-        long outside = heap.isWholeRuntime() ? 0 : held - heap.bytes();
-        if (heap.isTooLargeFor(oom.limitBytes())) {
+        if (heap != null && heap.isTooLargeFor(oom.limitBytes())) {
             problem.evidence(HeapTooLarge.evidence(heap, oom.limitBytes()))
+                    .evidence(runtime.isProven() ? "" : HeapTooLarge.UNPROVEN)
                     .fix(HeapTooLarge.fix(heap, oom.limitBytes()));
-        } else if (outside > oom.limitBytes() / 10) {
-            problem.evidence("At least " + bytes(outside) + " of it were outside the heap, which " + heap.option()
-                            + " limits to " + limit(heap.bytes()) + ".")
+        } else if (heap != null
+                && held - heap.bytes() > oom.limitBytes() / 10
+                && boundsVictim(runtime, heap, oom.victim())) {
+            problem.evidence("At least " + bytes(held - heap.bytes()) + " of it were outside the heap, which "
+                            + heap.option() + " limits to " + limit(heap.bytes()) + ".")
+                    .evidence(runtime.isProven() ? "" : HeapTooLarge.UNPROVEN)
                     .fix("Find out what takes memory outside the heap: " + suspects(runtime)
                             + ". If it needs that much, raise limits.memory or lower " + heap.option() + ".");
-        } else {
-            return;
         }
-        problem.evidence(runtime.isProven() ? "" : HeapTooLarge.UNPROVEN);
+        RuntimeFacts.NodeHeap byNode = runtime.nodeHeap();
+        if (byNode != null && Heap.ofJvm(byNode.bytes(), 0).isTooLargeFor(oom.limitBytes())) {
+            IgnoredLimit.addTo(problem, runtime, byNode, oom.limitBytes());
+        }
+    }
+
+    /** False if the victim's heap may have been larger. Pids alone do not decide, because the log has other pids on a node of kind. */
+    private static boolean boundsVictim(RuntimeFacts runtime, Heap heap, @Nullable OomKill victim) {
+        Integer pid = runtime.pid();
+        boolean mayBeLauncher =
+                heap.bytes() <= Heap.MOST_OF_LAUNCHER && pid != null && victim != null && victim.pid() != pid;
+        boolean mayBeOfNode =
+                runtime.isJvm() && heap.isPercentage() && (runtime.nodeHeap() != null || !runtime.isProven());
+        return !heap.isWholeRuntime() && !mayBeLauncher && !mayBeOfNode;
     }
 
     /** Negative if it is unknown. ZGC keeps its heap in shared memory. */

@@ -2,6 +2,7 @@ package io.kubepods.diagnosis.checks.runtime;
 
 import static io.kubepods.diagnosis.FactsText.assertVerdict;
 import static io.kubepods.diagnosis.FactsText.verdict;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.FactsText;
@@ -13,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RuntimeChecksTest {
     private static String runtime(String facts) {
         return facts.replaceAll(
-                "(^|, )(name|choosesCollector|isProven|heap\\.|threads\\.|parallelism\\.)", "$1running.0.runtime.$2");
+                "(^|, )(name|pid|defaultHeapBytes|nodeHeap|choosesCollector|isProven|heap\\.|threads\\.|parallelism\\.)",
+                "$1running.0.runtime.$2");
     }
 
     @ParameterizedTest
@@ -94,5 +96,42 @@ class RuntimeChecksTest {
     void theInitialHeapFallsToo() {
         String facts = "heap.option=-Xmx, heap.bytes=512Mi, heap.initialBytes=512Mi, memory.limitBytes=512Mi";
         assertVerdict("…with -Xms384m -Xmx384m…", verdict(new HeapTooLarge(), runtime(facts)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1024 | 256 | 330 | …default is 256Mi, a quarter of the memory limit. Set -XX:MaxRAMPercentage=75. …
+            1024 | 256 | 560 | …a quarter…Set -XX:MaxRAMPercentage=62. …
+            200  | 100 | 150 | …100Mi, 50 % of the memory limit. Raise limits.memory to 400Mi, and set -XX:MaxRAMPercentage=50. …
+            1024 | 256 | 900 | …collector used 1. Give the heap more room…
+            """)
+    void aFullDefaultHeapNamesItsShare(int limit, int heap, int used, String expected) {
+        String facts =
+                "name=JVM, isProven=true, threads.collectorShare=0.9, threads.collectorCores=1, memory.shmemBytes=0, "
+                        + "memory.limitBytes=%dMi, defaultHeapBytes=%dMi, memory.anonBytes=%dMi"
+                                .formatted(limit, heap, used);
+        assertVerdict(expected, verdict(new HeapFull(), runtime(facts)));
+    }
+
+    /** "~" stands for a heap of 50 %. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | ~, isProven=true                                         | …At least 500Mi…
+            false | ~, isProven=false                                        | …Find out what fills the memory…
+            false | ~, isProven=true, nodeHeap.bytes=4096Mi                  | …JDK-8346874…Suspicion: …about 4Gi. Set -Xmx500m…killed again…
+            false | ~, isProven=true, nodeHeap.bytes=4096Mi, nodeHeap.areControllersListed=true | …8u372…If this is one…Find out what fills…
+            false | defaultHeapBytes=250Mi, nodeHeap.bytes=2048Mi            | …Set -Xmx250m…
+            false | defaultHeapBytes=250Mi, nodeHeap.bytes=8192Mi, nodeHeap.isLikely=true | …reserved…Set -Xmx750m…
+            true  | heap.option=-Xmx, heap.bytes=64Mi, isProven=true, pid=7  | …At least 936Mi…
+            false | heap.option=-Xmx, heap.bytes=64Mi, isProven=true, pid=6  | …Find out what fills the memory…
+            """)
+    void memoryIsOutsideTheHeapOnlyIfTheVictimHadThatHeap(boolean isOutside, String heap, String expected) {
+        String facts =
+                "cause=OOM, watched=true, oom.cause=CONTAINER_LIMIT, oom.limitBytes=1000Mi, oom.victim.pid=7, oom.victim.anonRss=1000Mi, name=JVM, "
+                        + heap.replace("~", "heap.option=-XX:MaxRAMPercentage, heap.bytes=500Mi");
+        String verdict =
+                FactsText.line(EndProblems.problem(FactsText.end(runtime(facts).replace("running.0.", "before.0."))));
+        assertVerdict(expected, verdict);
+        assertEquals(isOutside, verdict.contains("were outside the heap"), verdict);
     }
 }
