@@ -1,5 +1,5 @@
 #!/bin/bash
-# runtimes.sh: real JVMs and Go programs with wrong settings, and healthy twins. Its test builds the programs. Leaves the agent's
+# runtimes.sh: real JVMs, Node.js and Go programs with wrong settings, and healthy twins. Its test builds the programs. Leaves the agent's
 # report on each pod in NAME.http, and everything else that it has written in all.txt.
 set -u
 . "$(dirname "$0")/tree.sh"
@@ -30,6 +30,13 @@ pod three-quarters 512 1000
 pod small-heap 2048 1000
 pod full-heap 256 1000
 pod roomy-heap 256 1000
+pod jib 1024 1000
+pod launcher 1024 1000
+pod launcher-fits 1024 1000
+pod node-24 1024 1000
+pod by-node 300 1000
+pod default-heap 512 1000
+pod full-heap-8 256 1000
 pod go-64 256 50 GOMAXPROCS=64
 pod go-2 256 50 GOMAXPROCS=2
 
@@ -44,7 +51,7 @@ launch() { # NAME COMMAND ...
 }
 jvm() { # NAME OPTIONS ARGUMENT ...
   # shellcheck disable=SC2086
-  launch "$1" "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -Dpassword=hunter2 $2 -cp "$programs" HeapUser "${@:3}"
+  launch "$1" "$programs/java${version-25}/java" -XX:TieredStopAtLevel=1 -Dpassword=hunter2 $2 -cp "$programs" HeapUser "${@:3}"
 }
 
 has() { get agent "/api/v1/explain?pod=$1" >"$1.http" && grep -q "$2" "$1.http"; }
@@ -66,14 +73,32 @@ jvm three-quarters -XX:MaxRAMPercentage=75 idle -Xmx2g
 jvm small-heap -Xmx128m idle
 jvm above-limit -Xmx2g heap
 jvm direct-buffers '-Xmx32m -XX:MaxDirectMemorySize=1g' direct
+version=8 jvm by-node -XX:MaxRAMPercentage=50.0 heap
+report has by-node heap_too_large
 report has above-limit heap_too_large
 await_ticks agent 10 # it has read the other command line too
 touch leak
 await killed "${containers[above-limit]}"
 await killed "${containers[direct-buffers]}"
-end above-limit direct-buffers
+await killed "${containers[by-node]}"
+end above-limit direct-buffers by-node
+report has by-node oom_killed
 report has above-limit oom_killed
 report has direct-buffers oom_killed
+
+echo "$programs" >classpath
+launch jib "$programs/java17/java" -Xmx4g -cp @classpath HeapUser idle
+jvm launcher-fits -Xmx64m launch "$programs/java25/java" -Xmx512m -cp "$programs" HeapUser idle
+jvm launcher -Xmx64m launch "$programs/java25/java" -Xmx2g -cp "$programs" HeapUser idle
+launch node-24 "$programs/node" --max-old-space-size=4096 -e 'setInterval(() => {}, 1000)'
+for name in jib launcher node-24; do report has $name heap_too_large; done
+report has launcher-fits problems
+
+jvm default-heap -XX:+UseSerialGC churn 100
+version=8 jvm full-heap-8 '-XX:+UseParallelGC -XX:-UseGCOverheadLimit -Xms32m -Xmx32m' churn 22
+report has default-heap heap_full
+report has full-heap-8 heap_full
+end default-heap full-heap-8
 
 jvm full-heap '-XX:+UseSerialGC -Xms32m -Xmx32m' churn 24
 jvm roomy-heap '-XX:+UseSerialGC -Xms160m -Xmx160m' churn 24

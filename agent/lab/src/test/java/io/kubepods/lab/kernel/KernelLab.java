@@ -51,6 +51,10 @@ final class KernelLab {
         return lab;
     }
 
+    Path path(String file) {
+        return results.resolve(file);
+    }
+
     String text(String file) throws IOException {
         return Files.readString(results.resolve(file));
     }
@@ -90,7 +94,11 @@ final class KernelLab {
         // wait for other guests.
         boolean isMeasured = script.equals("throttle.sh") || script.equals("advice.sh");
         List<String> command = new ArrayList<>(List.of("nice", "-n", isMeasured ? "-10" : "0"));
-        String memory = script.equals("advice.sh") ? "MEM=2048" : "MEM=1024";
+        String memory = switch (script) {
+            case "advice.sh" -> "MEM=2048";
+            case "heaps.sh", "runtimes.sh" -> "MEM=8192"; // far above the limits; little of it is used
+            default -> "MEM=1024";
+        };
         command.addAll(List.of("env", memory, "KERNEL=" + kernel, Lab.RUN, "bare"));
         command.addAll(List.of(
                 "env",

@@ -16,13 +16,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** The verdicts on real JVMs and Go programs: {@code ./mvnw -Pkernel-lab verify}, as root on Debian 12. */
+/** The verdicts on real JVMs, Node.js and Go programs: {@code ./mvnw -Pkernel-lab verify}, as root on Debian 12. */
 class KernelLabRuntimesLiveTest {
     private static final String BUILD = """
             . packages.sh
             command -v go || install_packages golang-go
             GOCACHE=$1/cache go build -o "$1/spin" guest/spin.go
-            "$2/bin/javac" -d "$1" guest/HeapUser.java""";
+            ./build-runtimes "$1"
+            """;
 
     private static KernelLab lab;
 
@@ -31,7 +32,7 @@ class KernelLabRuntimesLiveTest {
         Path programs = Path.of("target/runtime-programs").toAbsolutePath();
         Lab.clear(programs);
         Lab.run(
-                new ProcessBuilder("bash", "-ec", BUILD, "build", programs.toString(), System.getProperty("java.home"))
+                new ProcessBuilder("bash", "-ec", BUILD, "build", programs.toString())
                         .directory(Lab.DIRECTORY.toFile()),
                 programs.resolve("build.log"));
         lab = KernelLab.boot(KernelLab.KERNEL, "runtimes.sh");
@@ -46,6 +47,13 @@ class KernelLabRuntimesLiveTest {
             small-heap     |                |
             full-heap      | heap_full      | its heap is full
             roomy-heap     |                |
+            jib            | heap_too_large | grow to 4Gi
+            launcher       | heap_too_large | grow to 2Gi
+            launcher-fits  |                |
+            node-24        | heap_too_large | --max-old-space-size lets the heap grow to 4Gi
+            by-node        | oom_killed     | reserved.*sized its heap by the node's memory.*Set -Xmx150m
+            default-heap   | heap_full      | 128Mi, a quarter of the memory limit.*Set -XX:MaxRAMPercentage=75
+            full-heap-8    | heap_full      | its heap is full
             go-64          | throttled      | GOMAXPROCS lets Go run 64 threads.*Set GOMAXPROCS=1
             go-2           | throttled      | Raise its limits.cpu
             """)
