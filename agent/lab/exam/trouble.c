@@ -17,6 +17,7 @@
 //   open FILES           opens so many, or as many as it can          limit-files FILES      sets its own RLIMIT_NOFILE
 //   threads COUNT        starts so many, or as many as it can         or-exit CODE           if one of these two has failed
 //   limit-threads COUNT [..]                   writes pids.max of its container, or of its pod; needs a privileged container
+//   zombies COUNT        leaves so many orphans that exit. Only process 1 can reap them
 //   spin THREADS         uses the CPU in the background
 //   burst MILLISECONDS SECONDS                 is nearly idle for SECONDS, uses so much CPU time, and repeats
 #include <fcntl.h>
@@ -30,6 +31,7 @@
 #include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
+#include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -74,6 +76,13 @@ static void doze(int seconds) {
 
 static void *spin(void *unused) {
   for (;;) {}
+}
+
+static void leave_orphan(void) {
+  pid_t child = fork();
+  if (child == 0) _exit(fork() < 0);
+  if (child > 0) waitpid(child, NULL, 0);
+  usleep(200000);
 }
 
 static void *serve(void *unused) {
@@ -204,6 +213,7 @@ static void act(char *argument) {
   ON("open") { while (number-- > 0 && !was_refused) was_refused = dup(STDERR_FILENO) < 0; }
   ON("limit-files") check(setrlimit(RLIMIT_NOFILE, &(struct rlimit){number, number}) == 0, verb);
   ON("threads") start_threads(number);
+  ON("zombies") while (number-- > 0) leave_orphan();
   ON("limit-threads") limit_threads(number, *after ? after + 1 : ".");
   ON("or-exit") { if (was_refused) exit(number); }
   ON("spin") while (number-- > 0) in_background(spin);

@@ -117,7 +117,7 @@ public record Raise(Problem problem, String setting) {
                         : Edit.of(
                                 setting,
                                 QuantityText.bytes(now),
-                                QuantityText.bytes(resource.roundLimit(Needs.raisedAfterKill(now)))));
+                                QuantityText.bytes(resource.roundLimit(Needs.raisedAfterKill(now, false)))));
     }
 
     /** @param edits one of them must be for {@link #setting} */

@@ -252,7 +252,7 @@ public final class PodSizer {
         for (Sized each : sized.values()) {
             if (each.heldByPod.contains(resource)) {
                 long more = resource == CPU
-                        ? (long) Math.ceil(CpuObserver.LEAST_RAISE * limitNow)
+                        ? Math.max((long) Math.ceil(CpuObserver.LEAST_RAISE * limitNow), each.needs.cpuLimit().amount())
                         : Needs.raisedAfterKill(limitNow, hasKillBelowLimit);
                 limit = limit.atLeast(Math.min(most, more), resource == CPU ? Kind.THROTTLED_BY_POD : Kind.OOM_KILL);
             }
@@ -374,17 +374,13 @@ public final class PodSizer {
                 && container.cpu.limit.now() != ABSENT
                 && CPU.limit(spec.podLevel()) == ABSENT
                 && memoryCapacity > 0) {
-            notes.add(withoutCpuLimit(spec.container(name), container.memory.limit.applied()));
+            notes.add(withoutCpuLimit(spec.container(name)));
         }
         return List.copyOf(notes);
     }
 
-    private SideEffect withoutCpuLimit(ContainerSpec now, long memoryLimit) {
-        boolean canRequestLimit = !MEMORY.isSetIn(spec.podLevel())
-                && memoryLimit <= Math.max(room(now, MEMORY), now.requests().memoryBytes());
-        long memory = canRequestLimit ? memoryLimit : ABSENT;
-        Resources resources = new Resources(
-                now.resources().requests().replacedBy(MEMORY.amounts(memory)), MEMORY.amounts(memoryLimit));
+    private SideEffect withoutCpuLimit(ContainerSpec now) {
+Resources resources = new Resources(now.resources().requests(), MEMORY.amounts(MEMORY.limit(now.resources())));
         ContainerSpec then = new ContainerSpec(now.name(), resources, now.sidecar());
         Function<List<ContainerSpec>, List<ContainerSpec>> replace =
                 all -> all.stream().map(each -> each.equals(now) ? then : each).toList();
@@ -393,10 +389,7 @@ public final class PodSizer {
                 .status(spec.resize(), false, null)
                 .build();
         return new SideEffect.WithoutCpuLimit(
-                memory,
-                qos,
-                QosClass.of(changed),
-                OomScoreAdj.of(spec, now, memoryCapacity),
+                qos, QosClass.of(changed),
                 OomScoreAdj.of(changed, then, memoryCapacity));
     }
 }

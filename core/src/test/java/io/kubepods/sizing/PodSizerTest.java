@@ -86,7 +86,7 @@ class PodSizerTest {
     @Test
     void aThrottledContainerMayDropItsLimit() {
         assertEquals(
-                List.of(new SideEffect.WithoutCpuLimit(2L << 30, QosClass.GUARANTEED, QosClass.BURSTABLE, -997, 875)),
+                List.of(new SideEffect.WithoutCpuLimit(QosClass.GUARANTEED, QosClass.BURSTABLE, 875)),
                 size("500 500 2048 2048", "600 900 100 115", Kind.THROTTLED).notes());
     }
 }

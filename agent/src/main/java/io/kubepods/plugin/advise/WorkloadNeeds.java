@@ -165,7 +165,7 @@ final class WorkloadNeeds {
 
     synchronized void addKill(String container, long limitBytes) {
         Need more = new Need(
-                Resource.MEMORY.roundLimit(Needs.raisedAfterKill(limitBytes)),
+                Resource.MEMORY.roundLimit(Needs.raisedAfterKill(limitBytes, false)),
                 true,
                 Why.withheld(Code.of(Basis.Kind.OOM_KILL).text()));
         container(container).add(Resource.MEMORY.requestName, more);

@@ -1,5 +1,6 @@
 package io.kubepods.plugin.check;
 
+import io.kubepods.agent.kubernetes.pods.DisruptionReader;
 import static io.kubepods.diagnosis.HumanUnits.duration;
 import static io.kubepods.plugin.check.PodDiagnosis.UNRECORDED;
 
@@ -221,14 +222,10 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
     static List<End> ofEvents(Events events, Instant now) {
         return events.withReason("Preempted", "Preempting", "Evicted").newest().stream()
                 .map(event -> {
-                    Lifecycle.Disruption disruption = new Lifecycle.Disruption(
-                            event.reason(),
-                            Api.bounded(event.message()),
-                            !event.node().isEmpty(),
-                            event.last(),
-                            null,
-                            null,
-                            null);
+                    String message = Api.bounded(event.message());
+Lifecycle.Disruption disruption = event.node().isEmpty()
+? new Lifecycle.Disruption(event.reason(), message, false, event.last(), null, null, null)
+: DisruptionReader.byKubelet(event.reason(), message, event.last());
                     Termination facts = termination(event.last(), event.uid(), cause(event), List.of(), disruption);
                     return new End(aged(facts, null, now), facts, false);
                 })

@@ -1,5 +1,7 @@
 package io.kubepods.plugin.fetch;
 
+import io.kubepods.agent.view.Routes;
+import java.util.concurrent.ConcurrentHashMap;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Workload;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
@@ -50,7 +52,8 @@ final class TargetCollector {
     private final Queue<OnNode<PodReport>> reports = new ConcurrentLinkedQueue<>();
     private final Queue<OnNode<IncidentReport.Incident>> ooms = new ConcurrentLinkedQueue<>();
     private final AtomicInteger skipped = new AtomicInteger();
-    private @Nullable String error;
+    private final Set<String> incomplete = ConcurrentHashMap.newKeySet();
+private @Nullable String error;
 
     TargetCollector(Collector sources, Target target, Collector.Extras extras) {
         this.extras = extras;
@@ -76,7 +79,7 @@ final class TargetCollector {
             workloads = objects.jobOf(namespace, target.name());
         }
         objects.addWorkloads(namespace, workloads);
-        Coverage coverage = objects.withNodes(askAgents(podsByNode(pods, events), hasNoObject));
+        Coverage coverage = objects.withNodes(askAgents(podsByNode(pods, events), hasNoObject)).withIncomplete(incomplete, Routes.DROPPED);
         if (pods.isEmpty() && events.isEmpty() && extras.since() == null && objects.hasFailedJob()) {
             coverage = coverage.with(
                     "Its pods and their Events are gone. Add --since 3d to ask all agents how they ended.");
@@ -159,7 +162,7 @@ final class TargetCollector {
             Set<String> pods =
                     new LinkedHashSet<>(byNode.getOrDefault(node, since == null ? Set.of(target.name()) : Set.of()));
             if (since != null) {
-                pods.addAll(endedSince(agent, since));
+                pods.addAll(endedSince(node, agent, since));
             }
             ask(agent, node, pods);
         };
@@ -179,9 +182,12 @@ final class TargetCollector {
         }
     }
 
-    private List<String> endedSince(Agents.Connection agent, Instant since) throws IOException, InterruptedException {
+    private List<String> endedSince(String node, Agents.Connection agent, Instant since) throws IOException, InterruptedException {
         Optional<TerminationReport> report = agent.find("/api/v1/terminations", TerminationReport.class);
-        return report.stream()
+        if (report.stream().flatMap(all -> all.dropped().stream()).anyMatch(gap -> !gap.until().isBefore(since) && gap.mayInclude(namespace) && (gap.pod() == null || target.mayHaveOwned(gap.pod())))) {
+incomplete.add(node);
+}
+return report.stream()
                 .flatMap(all -> all.terminations().stream())
                 .filter(end -> namespace.equals(end.namespace()) && !end.time().isBefore(since))
                 .map(end -> String.valueOf(end.pod()))

@@ -32,7 +32,7 @@ public final class ReplacedPods {
         boolean isOver = switch (problem.id()) {
             case OomKilled.ID -> hasMoreMemory(before, now, String.valueOf(problem.container()));
             case Evicted.ID ->
-                !problem.edits().isEmpty()
+                Evicted.isForOwnStorage(problem)
                         && Stream.of("ephemeral-storage", "sizeLimit")
                                 .anyMatch(field -> !before.findValues(field).equals(now.findValues(field)));
             default -> OF_PROGRAM.contains(problem.id()) && !before.equals(now);

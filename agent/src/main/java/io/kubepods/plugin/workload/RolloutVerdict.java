@@ -67,13 +67,14 @@ public final class RolloutVerdict {
                         verdict.failsEverywhere() || verdict.baseline().isPresent());
     }
 
-    /** A pod in a crash loop can be ready for a moment. */
+    /** A pod in a crash loop can be ready for a moment. An earlier pod of its name may have had another revision. */
     private static boolean isFailure(Problem problem, ApiPod pod) {
         boolean isCritical = OngoingProblem.Level.of(problem.severity()) == OngoingProblem.Level.CRITICAL;
         boolean keepsItDown = problem.time() != null
                 || problem.id().equals(NotReady.ID)
                 || problem.id().equals(NotRunning.NOT_STARTED);
-        return problem.fixedBy().equals(Problem.OWNER) && (isCritical || (keepsItDown && !pod.isReady()));
+        boolean isOwn = problem.time() == null || problem.time().isAfter(pod.created());
+return problem.fixedBy().equals(Problem.OWNER) && isOwn && (isCritical || (keepsItDown && !pod.isReady()));
     }
 
     private List<ApiPod> failingPods(Revision revision) {
@@ -180,8 +181,10 @@ public final class RolloutVerdict {
                         .anyMatch(Pattern.compile(
                                         "requests\\.|limits\\.|^(volume|node|affinity|toleration|topology|runtimeClass)")
                                 .asPredicate());
-        return mayFollow
-                && problem.commands().isEmpty()
+        // The last revision may have had an even lower limit.
+boolean hasSaferFix = lastHealthy().isEmpty() && (problem.resource() != null || !problem.edits().isEmpty());
+return mayFollow
+                && !hasSaferFix && problem.commands().isEmpty()
                 && !rollout.isPaused()
                 && !rollout.workload().hasOwner();
     }

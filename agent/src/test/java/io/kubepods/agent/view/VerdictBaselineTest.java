@@ -1,5 +1,12 @@
 package io.kubepods.agent.view;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertAll;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
+import java.util.ArrayList;
+import io.kubepods.measure.needs.ResourceSetting;
+import io.kubepods.report.AdviceReport;
 import static java.util.Objects.requireNonNullElse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -24,6 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** Every verdict on the demo and the fixture nodes, so that a change of one shows in a commit. */
 @Tag("any-jdk")
@@ -38,6 +46,23 @@ class VerdictBaselineTest {
     }
 
     @Test
+void eachFixOfTheDemoHasTheValueOfTheAdvice() throws IOException {
+try (Node node = new Node(Fixtures.demoConfig(), clock::get); NodeSampler sampler = node.sampler()) {
+run(node, sampler, 70);
+List<Executable> checks = new ArrayList<>();
+for (AdviceReport.Container advice : sampler.adviceReport().containers()) {
+for (Problem problem : PodSearch.explain(sampler, advice.podPath() + "/" + advice.container()).problems()) {
+String setting = (problem.has(Trait.OF_NODE) ? "requests." : "limits.") + problem.resource();
+advice.allSettings().filter(each -> each.is(ResourceSetting.Change.RAISE) && each.setting().endsWith(setting))
+.forEach(each -> checks.add(() -> assertTrue(problem.fix().contains(" to " + each.recommended()), each + " is not in " + problem.fix())));
+}
+}
+assertTrue(checks.size() >= 5, checks.size() + " values");
+assertAll(checks);
+}
+}
+
+@Test
     void fixtureNodes() throws IOException {
         StringBuilder all = new StringBuilder();
         for (Path node : Fixtures.nodes()) {
@@ -46,14 +71,18 @@ class VerdictBaselineTest {
         GoldenFile.check(FILES.resolve("fixtures.txt"), all.toString());
     }
 
-    private String verdicts(Config config, int seconds) throws IOException {
+    private void run(Node node, NodeSampler sampler, int seconds) throws IOException {
+for (int i = 0; i < seconds; i++) {
+clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
+node.tick();
+sampler.sample(model -> model);
+}
+}
+
+private String verdicts(Config config, int seconds) throws IOException {
         try (Node node = new Node(config, clock::get);
                 NodeSampler sampler = node.sampler()) {
-            for (int i = 0; i < seconds; i++) {
-                clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
-                node.tick();
-                sampler.sample(model -> model);
-            }
+            run(node, sampler, seconds);
             Set<List<String>> exported = exported(sampler);
             StringBuilder text = new StringBuilder();
             List<ContainerReport> rows =

@@ -114,7 +114,7 @@ class PodDiagnosisTest {
         unready(90, "readinessProbe: {}")
                 .agent(THROTTLED.replace("id: throttled", "id: drift"))
                 .event("Unhealthy", "Readiness probe failed: dial tcp: i/o timeout", 80, 2, 8)
-                .expect("drift not_ready", "Find out why the program answers late", "!also helps");
+                .expect("drift not_ready", "find out why the program answers late", "!also helps");
     }
 
     @Test
@@ -313,7 +313,7 @@ class PodDiagnosisTest {
                         "ownerReferences: [{kind: StatefulSet, name: web, controller: true}], labels: {controller-revision-hash: old}");
         scene.owners.add(
                 new Controller("StatefulSet", Scene.yaml("{metadata: {name: web}, status: {updateRevision: new}}")));
-        scene.expect("not_started", "older template", "kubectl delete pod -n shop web");
+        scene.expect("not_started", "older template", "kubectl delete pod/web -n shop");
         scene.set("/metadata/labels", "controller-revision-hash: new").expect("not_started", "!delete");
     }
 

@@ -148,4 +148,10 @@ class RolloutTest {
                 VolumeDeadlock.of(rollout(60, "{}", pod(2, RUNS), waiting), waiting)
                         .isPresent());
     }
+
+@Test
+void theCrashOfAnEarlierPodDoesNotUndoAnUndo() {
+Problem earlier = CRASH.toBuilder().time(Scene.NOW.minusSeconds(700)).build();
+assertEquals(Optional.empty(), RolloutVerdict.of(rollout(60, "{}", pod(3, "state: {waiting: {}}")), pod -> List.of(earlier), Scene.NOW));
+}
 }

@@ -8,12 +8,8 @@ public sealed interface SideEffect {
     /** The pod is BestEffort, so all values are optional. */
     record BecomesBurstable() implements SideEffect {}
 
-    /**
-     * The alternative to a higher CPU limit, and its cost.
-     *
-     * @param memoryBytes the memory request and limit; negative if there is no limit
-     */
-    record WithoutCpuLimit(long memoryBytes, QosClass from, QosClass to, int oomScoreAdjFrom, int oomScoreAdjTo)
+    /** The alternative to a higher CPU limit, and its cost. */
+    record WithoutCpuLimit(QosClass from, QosClass to, int oomScoreAdj)
             implements SideEffect {}
 
     record RuntimeAdapts(AdaptiveRuntime runtime) implements SideEffect {}

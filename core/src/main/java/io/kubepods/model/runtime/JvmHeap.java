@@ -26,7 +26,7 @@ record JvmHeap(long bytes, @Nullable Option option) {
         }
         JvmHeap heap = ofPercentages(options, memoryBytes);
         boolean isInitialHidden = Double.isNaN(options.getOrDefault(Option.INITIAL_HEAP, 0.0));
-        return isInitialHidden || isExceeded(heap.bytes, options) || heap.bytes > memoryBytes ? UNKNOWN : heap;
+        return isInitialHidden || isExceeded((double) heap.bytes, options) || heap.bytes > memoryBytes ? UNKNOWN : heap;
     }
 
     /** True if another option asks for more than this maximum. The JVM may then raise the maximum. */

@@ -40,10 +40,8 @@ class SentencesTest {
                 "at least, because it throttles the container now",
                 AdviceSentences.of(new Basis(Basis.Kind.THROTTLED_BY_POD)));
         assertEquals(
-                "Often better than these CPU values: remove limits.cpu and leave requests.cpu as it is today. Set the memory request and"
-                        + " limit both to 1Gi, so that the pod is evicted late. The QoS class changes from"
-                        + " Guaranteed to Burstable, which has no exclusive CPUs, and oom_score_adj changes from -997 to 875.",
+                "Or remove limits.cpu, if your cluster allows that. The pod then becomes Burstable, with an oom_score_adj of 875.",
                 AdviceSentences.of(
-                        new SideEffect.WithoutCpuLimit(1L << 30, QosClass.GUARANTEED, QosClass.BURSTABLE, -997, 875)));
+                        new SideEffect.WithoutCpuLimit(QosClass.GUARANTEED, QosClass.BURSTABLE, 875)));
     }
 }

@@ -22,8 +22,8 @@ import java.util.function.Function;
  */
 record Cure(Trouble trouble, Function<List<String>, String> explain, Path transcript) {
     private static final int MAX_COMMANDS = 3;
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
-    private static final Duration RETRY = Duration.ofSeconds(10);
+    private static final Duration PATIENCE = Duration.ofMinutes(8);
+    private static final Duration RETRY = Duration.ofSeconds(25);
 
     /** Throttling is measured over a minute, and a CronJob runs once in it. */
     private static final Duration LEAST_QUIET = Duration.ofSeconds(75);

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.tukaani.xz.LZMA2Options;
+import org.tukaani.xz.XZInputStream;
+import org.tukaani.xz.XZOutputStream;
 import java.util.zip.ZipOutputStream;
 
 /** One recorded wave of the exam: a zip file with the two files of the {@link Recorder}. */
@@ -22,6 +25,9 @@ public record Recording(Path file) {
     private static final Path DIRECTORY = Lab.DIRECTORY.resolve("exam/recordings");
 
     private static final String SUFFIX = ".zip";
+
+/** Deflate looks back only 32 KiB, which misses the last version of most files and objects. */
+private static final String XZ = ".xz";
 
     /** @param time monotonic, in milliseconds */
     record Line(long time, Recorder.Type type, String content) {}
@@ -36,10 +42,12 @@ public record Recording(Path file) {
     public static void pack(Path directory) throws IOException {
         Path file = directory.resolveSibling(directory.getFileName() + SUFFIX);
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
-            zip.setLevel(Deflater.BEST_COMPRESSION);
+            
             for (String name : List.of(Recorder.API, Recorder.KERNEL)) {
-                zip.putNextEntry(new ZipEntry(name));
-                Files.copy(directory.resolve(name), zip);
+                zip.putNextEntry(new ZipEntry(name + XZ));
+XZOutputStream xz = new XZOutputStream(zip, new LZMA2Options());
+Files.copy(directory.resolve(name), xz);
+xz.finish();
             }
         }
         PlainNode.deleteTree(directory);
@@ -68,7 +76,7 @@ public record Recording(Path file) {
 
     private byte[] read(String name) throws IOException {
         try (ZipFile zip = new ZipFile(file.toFile())) {
-            return zip.getInputStream(zip.getEntry(name)).readAllBytes();
+            return new XZInputStream(zip.getInputStream(zip.getEntry(name + XZ))).readAllBytes();
         }
     }
 }

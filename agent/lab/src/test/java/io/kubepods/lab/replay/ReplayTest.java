@@ -27,7 +27,7 @@ class ReplayTest {
     private static final String ONLY = System.getProperty("replay.only", "");
 
     private static final int QUICK_ASK_INTERVAL = 30_000;
-    private static final long MAX_BYTES = 18_000_000;
+    private static final long MAX_BYTES = 15_000_000;
 
     @TempDir(factory = InMemory.class)
     private Path directory;

@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
 /** Reads why Kubernetes has stopped a pod. */
-final class DisruptionReader {
+public final class DisruptionReader {
     private static final String EVICTED = "Evicted";
     private static final String STORAGE = "ephemeral-storage";
     private static final String BY_KUBELET = "TerminationByKubelet";
@@ -105,7 +105,7 @@ final class DisruptionReader {
         return message.contains("node shutdown") ? "Terminated" : BY_KUBELET;
     }
 
-    private static Disruption byKubelet(String reason, String message, @Nullable Instant time) {
+    public static Disruption byKubelet(String reason, String message, @Nullable Instant time) {
         Disruption plain = new Disruption(reason, message, true, time, null, null, null);
         if (plain.isRejection() || !reason.equals(EVICTED)) {
             return plain;

@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis.checks.cpu;
 
+import io.kubepods.diagnosis.Edit;
 import static io.kubepods.diagnosis.HumanUnits.cores;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 
@@ -61,9 +62,8 @@ public final class PodThrottled implements Check {
             problem.title(title + ", which the sidecar " + name + " uses up")
                     .evidence("The sidecar used " + cores(sidecar.cpu().cores()) + ".");
         }
-        return Result.of(
-                problem.fix("Set limits.cpu of " + name + " to " + cores(BusySidecar.fittingMillis(facts.spec()) / 1e3)
-                        + ", and find out why it is so busy. It may use up a higher limit of the pod too."));
+        Edit edit = new Edit(name, "limits.cpu", null, cores(BusySidecar.fittingMillis(facts.spec()) / 1e3));
+return Result.of(problem.fix("Set " + edit.words() + ", and find out why it is so busy. It may use up a higher limit of the pod too.", edit));
     }
 
     private static @Nullable Measurements busySidecar(Facts facts) {

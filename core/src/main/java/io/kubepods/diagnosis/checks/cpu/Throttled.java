@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis.checks.cpu;
 
+import io.kubepods.sizing.BusySidecar;
 import static io.kubepods.diagnosis.HumanUnits.cores;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 
@@ -55,7 +56,10 @@ public final class Throttled implements Check {
                 .fix("Raise its limits.cpu.")
                 .lacks(Problem.CPU)
                 .chart(Problem.THROTTLED);
-        return Result.of(RuntimeEvidence.addToThrottling(problem, facts.measured(), own));
+        if (BusySidecar.isCapped(facts.spec(), facts.measured().container())) {
+problem.fix("Find out why this sidecar is so busy. With a higher limit, it may use up that of the pod.");
+}
+return Result.of(RuntimeEvidence.addToThrottling(problem, facts.measured(), own));
     }
 
     static double severity(Measurements.Throttling limit) {

@@ -52,7 +52,7 @@ final class GrowthEvidence {
             return problem;
         }
         long limit = oom.limitBytes();
-        String raise = oom.cause() == OomCause.CONTAINER_LIMIT ? " To gain time, raise its limits.memory." : "";
+        String raise = oom.cause() == OomCause.CONTAINER_LIMIT ? GrowthWords.GAIN_TIME : "";
         boolean isCause = 2 * trend.peakBytes() >= limit && !Value.isNumber(oom.unattributedBytes());
         return isCause
                 ? problem.fix("Look for a leak. " + GrowthWords.delay(trend, limit, "the next kill") + raise)

@@ -17,7 +17,7 @@ import java.util.Objects;
 public final class OomKilled implements Check {
     public static final String ID = "oom_killed";
 
-    private static final String AGAIN = ". If it fills that too, look for a leak.";
+    private static final String AGAIN = ". If it is killed again, find out what fills the memory.";
 
     @Override
     public Kind kind() {

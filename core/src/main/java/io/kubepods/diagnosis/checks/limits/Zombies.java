@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis.checks.limits;
 
+import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.measure.node.Measurements;
@@ -19,7 +20,7 @@ final class Zombies {
                                 + " zombies: child processes that have exited, and that no parent reaps.")
                         .fix(
                                 "Give it an init process: set the pod's shareProcessNamespace to true, or start it with tini."
-                                        + " If the zombies stay, the program must wait for its own children.")
+                                        + " If the zombies stay, the program must wait for its own children.", Edit.of("spec.shareProcessNamespace", null, true))
                         .fixedBy(Problem.OWNER);
             }
         }

@@ -76,10 +76,11 @@ public final class HeapFull implements Check {
                 return Result.of(ofDefault(problem, byDefault, beside, limit, runtime.nodeHeap() != null));
             }
         }
-        Heap known = runtime.nodeHeap() == null ? heap : null;
-        return Result.of(problem.evidence(
-                        known == null ? "" : known.option() + " limits the heap to " + limit(known.bytes()) + ".")
-                .fix(fix(known) + THEN));
+        if (heap == null || runtime.nodeHeap() != null) {
+return Result.of(problem.fix("Give the heap more room: raise -Xmx or -XX:MaxRAMPercentage, and limits.memory if the larger heap does not fit." + THEN));
+}
+problem.evidence(heap.option() + " limits the heap to " + limit(heap.bytes()) + ".");
+return Result.of(HeapFixes.enlarge(problem, heap, limit, THEN));
     }
 
     private static Problem.Builder ofDefault(
@@ -96,15 +97,8 @@ public final class HeapFull implements Check {
         String fixed = mayIgnoreLimit
                 ? ", or " + Heap.ofJvm(bytes, 0).optionFor(larger, limit) + " if the JVM does not see the limit"
                 : "";
-        return problem.fix("Set " + heap.optionFor(larger, limit) + fixed + "." + THEN);
+        return problem.fix("Set " + heap.optionFor(larger, limit) + fixed + "." + THEN, HeapFixes.edit(mayIgnoreLimit ? Heap.ofJvm(bytes, 0) : heap, larger, limit));
     }
 
-    private static String fix(@Nullable Heap heap) {
-        if (heap == null) {
-            return "Give the heap more room: raise -Xmx or -XX:MaxRAMPercentage, and limits.memory if the larger heap does not fit.";
-        }
-        return heap.isPercentage()
-                ? "Raise limits.memory, of which the heap gets a share."
-                : "Raise " + heap.option() + ", and limits.memory if the larger heap does not fit.";
-    }
+    
 }

@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis.checks.runtime;
 
+import io.kubepods.diagnosis.Edit;
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 
@@ -42,11 +43,12 @@ public final class HeapTooLarge implements Check {
             String why = runtime.uncheckedHeap();
             return why == null ? Result.FINE : Result.unknown("the heap of " + facts.container(), why);
         }
-        return Result.of(problem(heap.bytes() > limit, limit)
+        Problem.Builder problem = problem(heap.bytes() > limit, limit)
                 .evidence(evidence(heap, limit))
                 .evidence("The kernel would kill it before the heap is full.")
                 .suspicion(runtime.isProven() ? null : UNPROVEN)
-                .fix(byNode == null ? fix(heap, limit) : IgnoredLimit.fix(runtime, byNode, limit)));
+                ;
+return Result.of(byNode == null ? fix(problem, heap, limit) : IgnoredLimit.fix(problem, runtime, byNode, limit, ""));
     }
 
     private static Problem.Builder problem(boolean exceeds, long limit) {
@@ -64,18 +66,19 @@ public final class HeapTooLarge implements Check {
     }
 
     /** A higher limit does not help a heap that grows with it. */
-    static String fix(Heap heap, long limit) {
-        long fitting = heap.fittingBytes(limit);
-        String lower = "Lower the heap with " + heap.optionFor(fitting, limit);
+    static Problem.Builder fix(Problem.Builder problem, Heap heap, long limit) {
+long fitting = heap.fittingBytes(limit);
+Edit edit = HeapFixes.edit(heap, fitting, limit);
+        String lower = "Lower the heap with " + edit.to();
         String raise = "limits.memory to " + limit(heap.fittingLimit()) + ".";
         if (heap.isPercentage()) {
-            return lower + ".";
+            return problem.fix(lower + ".", edit);
         }
         if (fitting >= heap.bytes()) {
-            return "Raise " + raise;
+            return problem.fix("Raise its limits.memory.");
         }
-        return heap.isFixed() || heap.bytes() > limit
+        return problem.fix(heap.isFixed() || heap.bytes() > limit
                 ? lower + ", or raise " + raise
-                : lower + ". A higher limit helps only if the option is not computed from it.";
+                : lower + ". A higher limit helps only if the option is not computed from it.", edit);
     }
 }
