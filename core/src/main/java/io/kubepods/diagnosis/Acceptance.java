@@ -3,6 +3,7 @@ package io.kubepods.diagnosis;
 import io.kubepods.model.kubelet.Pod;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.stream.Stream;
 
 /** Turns the problems that a pod's owner has accepted into notes. */
 public final class Acceptance {
@@ -21,6 +22,11 @@ public final class Acceptance {
                 .suspicion(null)
                 .fix("")
                 .build();
+    }
+
+    /** Returns the ids of all the agent's problems that these ids accept. */
+    public static Stream<String> expand(Collection<String> accepted) {
+        return Catalogue.CHECKS.stream().map(check -> check.kind().id()).filter(id -> isAccepted(id, accepted));
     }
 
     public static boolean includesEnd(Collection<String> accepted) {

@@ -18,6 +18,7 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToLongFunction;
 
 /**
  * Recommended requests and limits as metrics. A container that was killed, or a job that has ended, has them without a cgroup.
@@ -30,7 +31,7 @@ final class AdviceFamilies {
     private static final String OF_AN_HOUR =
             " Lower a value only to the highest one of all replicas and of days. No series in the first 10 minutes, or if withheld.";
 
-    static final List<Family<Row>> CONTAINERS = containers();
+    static final List<Family<Row>> CONTAINERS = containers(Profile.FULL);
     static final List<Family<PodRecommendation>> PODS = pods();
 
     record Row(PodRecommendation pod, Recommendation advice) {}
@@ -42,7 +43,7 @@ final class AdviceFamilies {
 
     AdviceFamilies(MetricSettings settings) {
         containers = settings.table(
-                CONTAINERS,
+                containers(settings.profile()),
                 row -> Labels.of(
                         "container", row.advice.container(), "namespace", row.pod.namespace(), "pod", row.pod.pod()),
                 row -> List.of(row.pod.namespace(), row.pod.pod(), row.advice.container()));
@@ -63,16 +64,16 @@ final class AdviceFamilies {
         pods.collect(latest, scrape);
     }
 
-    private static List<Family<Row>> containers() {
+    private static List<Family<Row>> containers(Profile profile) {
+        ToLongFunction<Row> cpuLimit = limit(CPU, profile, "kubepods_container_cpu_recommended_limit_cores");
+        ToLongFunction<Row> memoryLimit = limit(MEMORY, profile, "kubepods_container_memory_recommended_limit_bytes");
         Families<Row> all = new Families<>("kubepods_container_");
         all.add(
                         "cpu_recommended_request_cores",
                         row -> cores(row.advice.request(CPU).need()))
                 .help("CPU request that was enough for 95 % of the last hour, including time that the container waited."
                         + OF_AN_HOUR);
-        all.add(
-                        "cpu_recommended_limit_cores",
-                        row -> cores(row.advice.limit(CPU).need()))
+        all.add("cpu_recommended_limit_cores", row -> cores(cpuLimit.applyAsLong(row)))
                 .help(
                         "CPU limit that covers the container's start and 99 % of its periods in the last hour, with a margin."
                                 + OF_AN_HOUR);
@@ -81,9 +82,7 @@ final class AdviceFamilies {
                         row -> row.advice.request(MEMORY).need())
                 .help("Memory request that covers the working set and swap of the last hour; more after an OOM kill."
                         + OF_AN_HOUR);
-        all.amount(
-                        "memory_recommended_limit_bytes",
-                        row -> row.advice.limit(MEMORY).need())
+        all.amount("memory_recommended_limit_bytes", memoryLimit)
                 .help(
                         "Memory limit that covers the container's peaks and its page cache in use, with a margin; more after an OOM kill."
                                 + OF_AN_HOUR);
@@ -107,6 +106,16 @@ final class AdviceFamilies {
         return all.toList();
     }
 
+    /** Alerts quote a limit only if it holds the container back, so their profile has no others. */
+    private static ToLongFunction<Row> limit(Resource resource, Profile profile, String family) {
+        boolean hasAll = !profile.name().equals("alerts") || profile.hasAllOf(family);
+        return row -> {
+            ResourceSetting limit = row.advice.limit(resource);
+            boolean isQuoted = limit.change() == ResourceSetting.Change.RAISE && row.advice.isLowerBound(resource);
+            return hasAll || isQuoted ? limit.need() : Quantities.ABSENT;
+        };
+    }
+
     private static List<Family<PodRecommendation>> pods() {
         Families<PodRecommendation> all = new Families<>("kubepods_pod_");
         String ofPod =
@@ -115,6 +124,11 @@ final class AdviceFamilies {
         all.add("cpu_recommended_request_cores", pod -> cores(needed(pod, CPU))).help("CPU" + ofPod);
         all.amount("memory_recommended_request_bytes", pod -> needed(pod, MEMORY))
                 .help("Memory" + ofPod);
+        String ownLimit = " limit to write into the pod's own spec.resources. No series unless that limit must rise.";
+        all.add("cpu_recommended_limit_cores", pod -> cores(raisedLimit(pod, CPU)))
+                .help("CPU" + ownLimit);
+        all.amount("memory_recommended_limit_bytes", pod -> raisedLimit(pod, MEMORY))
+                .help("Memory" + ownLimit);
         all.add(
                         "recommendation_observed_seconds",
                         pod -> Math.ceil(pod.observed().toNanos() / 1e9))
@@ -135,6 +149,17 @@ final class AdviceFamilies {
                 && pod.containers().stream().noneMatch(each -> each.observed().isZero() && !each.isOfShortRuns());
         long needed = resource.in(pod.neededRequests());
         return isTooNew || needed == 0 ? Quantities.ABSENT : needed;
+    }
+
+    private static long raisedLimit(PodRecommendation pod, Resource resource) {
+        for (Recommendation container : pod.containers()) {
+            for (ResourceSetting setting : container.podSettings()) {
+                if (setting.isLimit() && setting.resource() == resource) {
+                    return setting.recommended();
+                }
+            }
+        }
+        return Quantities.ABSENT;
     }
 
     private static double has(ResourceSetting setting, Kind reason) {

@@ -3,6 +3,7 @@ package io.kubepods.agent.metrics;
 import io.kubepods.agent.metrics.exposition.Family;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The metric families of both paths, without the agent's own. */
@@ -21,6 +22,8 @@ public final class AllFamilies {
                         AdviceFamilies.CONTAINERS,
                         OomFamilies.CONTAINERS,
                         PodFamilies.ALL,
+                        OwnerFamilies.terminated(Map.of()),
+                        OwnerFamilies.ACCEPTED,
                         AdviceFamilies.PODS,
                         OomFamilies.PODS,
                         TerminationFamilies.CONTAINERS,

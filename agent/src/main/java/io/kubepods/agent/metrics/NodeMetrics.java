@@ -38,6 +38,7 @@ public final class NodeMetrics implements MetricSource {
     private final Table<ContainerState> containers;
     private final AdviceFamilies advice;
     private final Table<PodState> pods;
+    private final OwnerFamilies owners;
     private final Table<SliceState> slices;
     private final Table<OomSeries> containerOoms;
     private final Table<OomSeries> podOoms;
@@ -65,6 +66,7 @@ public final class NodeMetrics implements MetricSource {
         this.namesProcesses = namesProcesses;
         this.sampler = sampler;
         advice = new AdviceFamilies(settings);
+        owners = new OwnerFamilies(sampler, settings);
         this.settings = settings;
         containers = settings.table(
                 ContainerFamilies.all(settings.has("kubepods_container_cpu_throttle_tick_ratio")),
@@ -108,6 +110,7 @@ public final class NodeMetrics implements MetricSource {
             advice.collect(sampler.advisor().recommendations(), scrape);
             containerOoms.collect(ooms.containers(), exemplars, scrape);
             pods.collect(model.shownPods(), scrape);
+            owners.collect(model.shownPods(), scrape);
             podOoms.collect(ooms.pods(), exemplars, scrape);
             TerminationLog.Exported ends = sampler.terminations(all -> all.log().counts());
             terminations.collect(ends.containers(), scrape);

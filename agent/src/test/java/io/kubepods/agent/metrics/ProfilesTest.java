@@ -237,7 +237,7 @@ class ProfilesTest {
             Count troubled = count(node, "with OOM kills, reclaim and drift in every pod");
             node.removeMemoryTroubleAndDrift();
             Count usual = count(node, "without them");
-            assertTrue(troubled.alerts <= 4_500, troubled::toString);
+            assertTrue(troubled.alerts <= 4_600, troubled::toString);
             assertTrue(usual.lean <= 9_000 && usual.lean + usual.leanCadvisor < 13_500, usual::toString);
         }
     }
