@@ -171,3 +171,12 @@ prometheus is not among them: it may lead to a replacement.
 {{- $plugin.prometheus }}
 {{- end }}
 {{- end }}
+
+{{- /* A monitor's endpoint as YAML. It has the defaults that the API server would add, because Argo CD shows those as a difference. */}}
+{{- define "kubepods-exporter.endpoint" }}
+{{- $endpoint := deepCopy . }}
+{{- range concat $endpoint.relabelings ($endpoint.metricRelabelings | default list) }}
+{{- $_ := set . "action" (.action | default "replace") }}
+{{- end }}
+{{- toYaml $endpoint }}
+{{- end }}

@@ -43,7 +43,7 @@ spec:
     # honorLabels: the labels namespace, pod and container name the pods that are measured, not the agent's own. Without the labeldrop, series
     # of slices and the node would have the agent's pod. They keep its namespace, because Alertmanager routes alerts by it. instance is the
     # node, as in the dashboards; the rules find the agent by its job.
-    - {{ toYaml (merge (dict "path" "/metrics" "honorLabels" true "relabelings" (concat (list $drop $node $ours) $theirs)) $endpoint) | nindent 6 | trim }}
+    - {{ include "kubepods-exporter.endpoint" (merge (dict "path" "/metrics" "honorLabels" true "relabelings" (concat (list $drop $node $ours) $theirs)) $endpoint) | nindent 6 | trim }}
     {{- if $monitor.cadvisor }}
     {{- if kindIs "slice" $monitor.cadvisorRelabelings }}
     {{- $theirs = $monitor.cadvisorRelabelings }}
@@ -54,7 +54,7 @@ spec:
     {{- $kubeletNode := dict "sourceLabels" (list "__meta_kubernetes_pod_node_name") "targetLabel" "node" }}
     {{- $job := dict "targetLabel" "job" "replacement" "kubelet" }}
     {{- $path := dict "sourceLabels" (list "__metrics_path__") "targetLabel" "metrics_path" }}
-    - {{ toYaml (merge (dict "path" "/metrics/cadvisor" "honorLabels" true "relabelings" (concat (list $drop $node $kubeletNode $job $path) $theirs)) $endpoint) | nindent 6 | trim }}
+    - {{ include "kubepods-exporter.endpoint" (merge (dict "path" "/metrics/cadvisor" "honorLabels" true "relabelings" (concat (list $drop $node $kubeletNode $job $path) $theirs)) $endpoint) | nindent 6 | trim }}
     {{- end }}
 {{- end }}
 {{- end }}
