@@ -145,16 +145,16 @@ final class ClusterDashboard {
     static final Dashboard DASHBOARD = new Dashboard(
             "kubepods-cluster",
             "kubepods / Cluster",
-            "Start here: which pods have problems, and what to do about them.",
+            "Start here: which workloads have problems, and what to do about them.",
             "now-3h",
             List.of(Variable.CLUSTER, Variable.NAMESPACES),
             List.of(),
             List.of(
-                    Problems.WORST_OF_EACH_POD.size(21, 20),
-                    Problems.COUNT.size(3, 5),
-                    OOM_COUNT.size(3, 5),
-                    NEAR_EVICTION.size(3, 5),
-                    NODE_COUNT.size(3, 5)),
+                    ProblemsByWorkload.TABLE.size(24, 17),
+                    Problems.COUNT.size(6, 3),
+                    OOM_COUNT.size(6, 3),
+                    NEAR_EVICTION.size(6, 3),
+                    NODE_COUNT.size(6, 3)),
             List.of(
                     Row.of("All problems", Problems.EVERY_PROBLEM.size(24, 12)),
                     Row.of(

@@ -24,7 +24,11 @@ record Column(String title, String source, @Nullable Unit unit, Map<String, Obje
 
     static final Column NAMESPACE = label("Namespace", "namespace", 140);
     static final Column KIND = label("Kind", "workload_kind", 110);
-    static final Column WORKLOAD = label("Workload", "workload", 330);
+    static final Column WORKLOAD = label("Workload", "workload", 300)
+            .link(
+                    "All replicas",
+                    "/d/kubepods-pod?" + CHOICES
+                            + "&var-namespace=${__data.fields.namespace}&var-workload=${__value.raw:percentencode}&var-pod=$__all");
     static final Column CONTAINER = label("Container", "container", 160);
     static final Column POD = label("Pod", "pod", NAME)
             .link(

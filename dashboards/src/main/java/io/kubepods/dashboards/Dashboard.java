@@ -85,7 +85,9 @@ public record Dashboard(
                 || metric.startsWith("kubepods_pod_")
                 || metric.startsWith("namespace")
                 || metric.startsWith("workload");
-        Stream<Variable> chosen = variables.stream().filter(variable -> isOfPods || !variable.isOfPods());
+        Stream<Variable> chosen = variables.stream()
+                .filter(variable -> !variable.equals(Variable.WORKLOADS))
+                .filter(variable -> isOfPods || !variable.isOfPods());
         return chosen.map(Variable::matcher).collect(Collectors.joining(", "));
     }
 }

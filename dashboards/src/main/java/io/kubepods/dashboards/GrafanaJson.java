@@ -75,7 +75,7 @@ public final class GrafanaJson {
             json.put("sort", 1);
             json.put("multi", variable.several());
             json.put("includeAll", variable.all());
-            if (variable.all()) {
+            if (variable.allIsAnything()) {
                 json.put("allValue", ".*");
                 json.put("current", object("text", "All", "value", "$__all"));
             }

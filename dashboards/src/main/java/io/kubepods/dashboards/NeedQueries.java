@@ -37,47 +37,32 @@ enum NeedQueries {
         this.unit = unit;
     }
 
-    static String observedSeconds() {
-        return OBSERVED + " or 600 * count_over_time(" + CONTAINER + "recommendation_observed:group{@}[1h:10m])";
-    }
-
     static String allWithheld() {
         return higher(
                 "max_over_time(" + WITHHELD + ":max6h{@" + LASTING + "}[$__range])",
                 "max_over_time(" + WITHHELD + ":max{@}[2h])");
     }
 
-    /** A request is left out if it could exceed the limit that applies with {@link #limitToWrite}. */
-    String requestToWrite() {
-        String need = highest(name(CONTAINER, "recommended_request"));
-        // A container's request has no series. A need above its limit, or above the request of its whole pod, is a
-        // raise.
-        String podRequestBelowLimit = podRequest() + " < on (@workload) group_right () " + currentLimit();
-        String threshold =
-                "(0 * " + mayLower("requests") + " or " + podRequestBelowLimit + " or 1.001 * " + lastLimit() + ")";
-        String ceiling = higher("1.001 * " + lastLimit(), limitNeed());
-        String noLimitToGoWith = withheld("limits") + " unless ignoring (setting, reason) " + lastLimit();
-        return need + " > " + threshold + " <= " + ceiling + " unless ignoring (setting, reason) (" + noLimitToGoWith
-                + ")";
-    }
-
-    /** No value for a container that runs without a limit. A withheld request stays as it is, so its limit is not lowered either. */
-    String limitToWrite() {
-        String threshold = "(0 * " + mayLower("(requests|limits)") + " or " + lastLimit() + ")";
-        return limitNeed() + ABOVE + threshold + " unless " + lastLimit() + " == Inf";
-    }
-
-    String limitNeed() {
-        return highest(name(CONTAINER, "recommended_limit"));
-    }
-
+    /** A container in a crash loop has no limit in the kernel while it waits. */
     String limit() {
-        return name(CONTAINER, "limit") + ":min{@}";
+        return "last_over_time(" + name(CONTAINER, "limit") + ":min{@}[10m])";
     }
 
-    /** The need as a share of the limit, if that is too low. */
+    /** The current limits that are below the need. */
     String lowLimits() {
-        return "(" + limitNeed() + ABOVE + limit() + ") / " + limit();
+        return limit() + " and " + higherLimits();
+    }
+
+    /** The needs that are above the current limit. */
+    String higherLimits() {
+        return highest(name(CONTAINER, "recommended_limit")) + ABOVE + limit();
+    }
+
+    /** Pods whose limit is not just the sum of their containers' limits. */
+    String podsWithOwnLimit() {
+        String sum = "sum by (@pod) (last_over_time(" + name("kubepods_container_", "limit") + "{@}[10m]))";
+        return "abs(max by (@pod) (%s{@}) / %s - 1) > 0.001 or %s{@}"
+                .formatted(name("kubepods_pod_", "limit"), sum, name("kubepods_pod_", "recommended_limit"));
     }
 
     /** The requests of all pods of a workload together. */
@@ -93,50 +78,30 @@ enum NeedQueries {
     /** What a workload requests beyond {@link #needed}. Until a lower value is safe, it has a value only if that is negative. */
     String surplus() {
         String requested = name(POD, "request") + ":sum" + CLUSTER;
-        String mayLower = observedForADay("time()") + unlessRaised(currentLimit(), podRequest());
+        String mayLower = observedForADay() + unlessRaised();
         return "(" + requested + " - (" + needed() + " > (0 * " + ALL_PODS + " and on (@workload) (" + mayLower
                 + ") or " + requested + ")))";
-    }
-
-    /** Has a value for each container whose settings may be lowered. */
-    private String mayLower(String settings) {
-        String lastNeed = "(time() + 0 * " + name(CONTAINER, "recommended_request") + ":max" + CLUSTER
-                + " or max_over_time(" + TIMES + "))";
-        String lastPodRequest = "(" + podRequest() + " or last_over_time(" + hourlyPodRequest() + "))";
-        return "(" + observedForADay(lastNeed) + unlessRaised(lastLimit(), lastPodRequest)
-                + " unless ignoring (setting, reason) " + withheld(settings) + ")";
     }
 
     /**
      * The needs must also span 144 steps of ten minutes, because the observed time includes eight hours after each scheduled run. The offset
      * makes sure that {@link #unlessRaised} has values to compare with.
      */
-    private static String observedForADay(String timeOfLastNeed) {
-        return OBSERVED + " >= 86400 and " + timeOfLastNeed + " - min_over_time(" + TIMES + " offset 1d) >= 85800";
+    private static String observedForADay() {
+        return OBSERVED + " >= 86400 and time() - min_over_time(" + TIMES + " offset 1d) >= 85800";
     }
 
     /** The days before a raise say nothing about the release that needed it. */
-    private String unlessRaised(String limit, String podRequest) {
-        return " unless on (@workload) " + limit + " > last_over_time(" + hourlyLimit() + " offset 1d)"
-                + " unless on (@workload) " + podRequest + ABOVE + "last_over_time(" + hourlyPodRequest()
+    private String unlessRaised() {
+        return " unless on (@workload) " + currentLimit() + " > last_over_time(" + hourlyLimit() + " offset 1d)"
+                + " unless on (@workload) " + podRequest() + ABOVE + "last_over_time(" + hourlyPodRequest()
                 + " offset 1d)";
-    }
-
-    private String withheld(String settings) {
-        String matchers = CLUSTER.replace("}", ", setting=~\"" + settings + "." + resource + "\"}");
-        return "(max_over_time(" + WITHHELD + ":max6h" + matchers.replace("}", this == MEMORY ? LASTING + "}" : "}")
-                + "[$__range]) or max_over_time(" + WITHHELD + ":max" + matchers + "[2h]))";
     }
 
     /** Of a running container; +Inf for no limit. */
     private String currentLimit() {
         return "(" + name(CONTAINER, "limit") + ":min" + CLUSTER + " or Inf * " + CONTAINER + "running:group" + CLUSTER
                 + ")";
-    }
-
-    /** No value if the container was never scraped while it ran. For a job that has ended, it is up to an hour old. */
-    private String lastLimit() {
-        return "(" + currentLimit() + " or last_over_time(" + hourlyLimit() + "))";
     }
 
     private String podRequest() {

@@ -1,5 +1,7 @@
 package io.kubepods.dashboards;
 
+import java.util.function.BinaryOperator;
+
 /**
  * Queries for the number of OOM events in a time range. A counter may have no 0 before its first OOM, and the timestamps miss all but the
  * last OOM between two scrapes, so the higher of both counts. Without an OOM there is no result.
@@ -25,8 +27,19 @@ enum Ooms {
 
     /** By container and cause, including OOMs that belong to no container. */
     String inPods(String range) {
-        return inContainers(range) + " or "
-                + count(ofPods, "kubepods_pod_unattributed_oom_last_timestamp_seconds{@}", "@pod", range);
+        String ofNewSeries = both((counter, times) -> ofNewSeries(counter, times, range)) + ifSeenFromZero(range);
+        String counted = "(" + ofNewSeries + " or " + both((counter, times) -> rise(counter, range)) + ")";
+        if (this == RECORDED) {
+            // A recorded counter rises later than its timestamp. The OOM must not count again in the next bar.
+            counted += " and " + both((counter, times) -> over("max", joined(times), range)) + " > " + start(range);
+        }
+        return higher(counted, both((counter, times) -> newTimes(times, range)), "@container");
+    }
+
+    /** @param query takes a counter and its timestamps: those of containers, and those of pods */
+    private String both(BinaryOperator<String> query) {
+        return "(" + query.apply(ofContainers, "kubepods_container_oom_last_timestamp_seconds{@}") + " or "
+                + query.apply(ofPods, "kubepods_pod_unattributed_oom_last_timestamp_seconds{@}") + ")";
     }
 
     /** For each bar of a graph. */
@@ -45,22 +58,13 @@ enum Ooms {
         return " unless on (" + labels + ", cause) " + joined(times) + " == " + joined(times) + " offset $__interval";
     }
 
-    private String inContainers(String range) {
-        return count(ofContainers, "kubepods_container_oom_last_timestamp_seconds{@}", "@container", range);
-    }
-
     static String inNodes(String range) {
-        return SCRAPED.higher(rise(OF_NODES, range), TIMES_OF_NODES, "@node", range);
+        return higher(rise(OF_NODES, range), SCRAPED.newTimes(TIMES_OF_NODES, range), "@node");
     }
 
-    private String count(String counter, String times, String labels, String range) {
-        String ofNewSeries = over("last", counter, range) + ifSeenFromZero(range) + " and "
-                + over("min", joined(times), range) + " > " + start(range) + " unless last_over_time(" + joined(times)
-                + "[5m] offset " + range + ")";
-        String counted = "(" + ofNewSeries + " or " + rise(counter, range) + ")";
-        // A recorded counter rises later than its timestamp. The OOM must not count again in the next bar.
-        String inTime = this == RECORDED ? " and " + over("max", joined(times), range) + " > " + start(range) : "";
-        return higher(counted + inTime, times, labels, range);
+    private String ofNewSeries(String counter, String times, String range) {
+        return over("last", counter, range) + " and " + over("min", joined(times), range) + " > " + start(range)
+                + " unless last_over_time(" + joined(times) + "[5m] offset " + range + ")";
     }
 
     /** A series may only be new to Prometheus. It is really new if its node was scraped before, or has had as many OOMs since. */
@@ -72,11 +76,14 @@ enum Ooms {
         };
     }
 
-    private String higher(String counted, String times, String labels, String range) {
+    private String newTimes(String times, String range) {
         // VictoriaMetrics counts the first sample of a series as a change.
         String changes = "changes(" + times + "[" + range + "]) * (" + over("max", joined(times), range) + " > bool "
                 + over("min", joined(times), range) + ")";
-        String newTimes = changes + " + (" + over("min", joined(times), range) + " > bool " + start(range) + ")";
+        return changes + " + (" + over("min", joined(times), range) + " > bool " + start(range) + ")";
+    }
+
+    private static String higher(String counted, String newTimes, String labels) {
         return "max by (" + labels + ", cause) (" + counted + " or label_replace(" + newTimes
                 + ", \"from\", \"times\", \"\", \"\")) > 0";
     }

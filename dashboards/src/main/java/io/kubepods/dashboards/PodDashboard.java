@@ -110,6 +110,18 @@ final class PodDashboard {
             .size(24, 5)
             .ifEmpty("No container runs.");
 
+    private static final Table REPLICAS = Table.highest(
+                    Rows.PODS,
+                    "",
+                    "Selected pods",
+                    "To compare replicas, select their workload and All pods. The graphs then show the highest value of any replica.",
+                    value("Working set", Unit.MEBIBYTES, "kubepods_pod_memory_working_set_bytes{@}"),
+                    value("CPU", Unit.MILLICORES, "rate(kubepods_pod_cpu_usage_seconds_total{@}[$__rate_interval])"),
+                    value("Throttled", Unit.SHARE, "kubepods_container_cpu_throttle_ratio{@}"),
+                    value("Problems", Unit.COUNT, "count by (@pod) (" + Problems.ALL + ")"),
+                    value("Terminations", Unit.COUNT, "sum by (@pod) (kubepods_container_terminations_total{@})"))
+            .ifEmpty("No pod runs.");
+
     private static final Graph THREADS = Graph.of(
             "Threads",
             Unit.NUMBER,
@@ -124,9 +136,9 @@ final class PodDashboard {
     static final Dashboard DASHBOARD = new Dashboard(
             "kubepods-pod",
             "kubepods / Pod",
-            "One pod: what is wrong, what to do, and its memory and CPU beside their limits.",
+            "One pod, or all replicas of a workload: what is wrong, what to do, and its memory and CPU beside their limits.",
             "now-1h",
-            List.of(Variable.CLUSTER, Variable.NAMESPACES.oneOf(), Variable.PODS.someOf()),
+            List.of(Variable.CLUSTER, Variable.NAMESPACES.oneOf(), Variable.WORKLOADS, Variable.PODS),
             List.of(
                     new Dashboard.Mark(
                             "Start",
@@ -141,6 +153,7 @@ final class PodDashboard {
                                     + " or kubepods_pod_unattributed_oom_last_timestamp_seconds{@})")),
             List.of(Problems.OF_A_POD.size(24, 8), MEMORY.size(12, 9), CPU.size(12, 9)),
             List.of(
+                    Row.of("Replicas", REPLICAS),
                     Row.of(
                             "OOMs and other ends",
                             EndPanels.terminations("container", Column.CONTAINER)
@@ -160,8 +173,7 @@ final class PodDashboard {
     private static String ownLimitOfPod(String limit) {
         String ofPod = "kubepods_pod_" + limit + "{@}";
         String ofContainers = "kubepods_container_" + limit + "{@}";
-        return "max(%1$s < on (@pod) sum by (@pod) (%2$s) or %1$s and on (@pod) (%3$s unless %2$s))"
-                .formatted(ofPod, ofContainers, WORKING_SET);
+        return "max(%1$s < on (@pod) sum by (@pod) (%2$s or %3$s + Inf))".formatted(ofPod, ofContainers, WORKING_SET);
     }
 
     /** Fills in the zeros that the profile lean leaves out, so that {@code rate()} sees the counter's first rise. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class Problems {
     static final String MANUAL = "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md";
 
-    private static final String ALL = "kubepods_container_problem{@}";
+    static final String ALL = "kubepods_container_problem{@}";
     private static final String DIAGNOSING_NODES = "kubepods_node_problems{@}";
     private static final String EXPLAIN = "Run kubectl kubepods explain for the pod.";
 
@@ -38,7 +38,7 @@ final class Problems {
             .toList();
 
     /** The tens are the severity. Among equals, an OOM kill comes first, and then other ends. */
-    private static final String RANK =
+    static final String RANK =
             "max by (@container, problem, suspected) ((30 * %s or 20 * %s or 10 * %s) + (2 * %s or %s or 0 * %s))"
                     .formatted(
                             where("severity=\"critical\""),
@@ -54,17 +54,20 @@ final class Problems {
 
     static final String UNDIAGNOSED_NODES = "kubepods_node_info{@} unless on (@node) " + DIAGNOSING_NODES;
 
-    private static final String UNKNOWN_NODES = unknown(NOT_DIAGNOSED, UNDIAGNOSED_NODES) + " or "
+    static final String UNKNOWN_NODES = unknown(NOT_DIAGNOSED, UNDIAGNOSED_NODES) + " or "
             + unknown(AGENT_DOWN, AGENTS_DOWN) + " or " + unknown(NO_DATA, "absent(kubepods_node_info{@})");
 
-    private static final String NONE = "No problem found in what the agents check.";
+    static final String NONE = "No problem found in what the agents check.";
 
     /** A newer agent may have ids that this dashboard does not know. */
-    private static final Column PROBLEM = Column.label("Problem", "kind", 230)
+    static final Column PROBLEM = Column.label("Problem", "kind", 230)
             .mapped(
                     Words.mapping(WORDS, "/", Words::title),
                     Words.mapping(Words.ofPods(), "/true", words -> words.title() + " (suspected)"),
                     Column.replace("^(.*)/.*$", "$1"));
+
+    static final Column FIRST_STEP = Column.sentence("What to do", "problem")
+            .mapped(Words.mapping(WORDS, "", Words::firstStep), Column.replace("^.*$", EXPLAIN));
 
     static final Stat COUNT = Stat.of(
                     "Pods affected",
@@ -76,7 +79,7 @@ final class Problems {
     static final Table WORST_OF_EACH_POD = Table.of(
                     "What is wrong: the worst problem of each pod",
                     "Click a pod for all its problems, or run `kubectl kubepods explain POD -n NAMESPACE`. At most three pods of a"
-                            + " namespace are shown for the same problem. An end is critical for ten minutes, and listed for an hour."
+                            + " namespace are shown for the same problem. A termination is listed for an hour."
                             + " Pods that have no node are not covered. [The manual](" + MANUAL
                             + ") explains each problem.",
                     severity(withKind("topk(50, topk by (cluster, namespace, problem) (3, "
@@ -85,8 +88,7 @@ final class Problems {
                     Column.NAMESPACE,
                     Column.POD,
                     PROBLEM,
-                    Column.sentence("What to do", "problem")
-                            .mapped(Words.mapping(WORDS, "", Words::firstStep), Column.replace("^.*$", EXPLAIN)))
+                    FIRST_STEP)
             .ifEmpty(NONE);
 
     static final Table EVERY_PROBLEM = Table.of(
@@ -109,14 +111,17 @@ final class Problems {
             + " or " + unknown(NO_DATA, "absent(kubepods_pod_memory_working_set_bytes{@}) unless on () " + ALL) + ")";
 
     static final Table OF_A_POD = Table.of(
-                    "What is wrong with $pod",
+                    "What is wrong (pod: $pod)",
                     "The problems at the end of the time range, and those that are over. `kubectl kubepods explain POD -n NAMESPACE`"
                             + " has the evidence and the numbers. A row without a container is about the whole pod.",
-                    severity(copy(copy(withKind(OF_THE_POD), "meaning"), "manual")),
+                    severity(copy(OomLimits.addTo(copy(withKind(OF_THE_POD), "meaning")), "manual")),
                     Column.CONTAINER,
                     PROBLEM,
                     Column.sentence("What it means", "meaning")
-                            .mapped(Words.mapping(WORDS, "", Words::meaning))
+                            .mapped(Stream.concat(
+                                            Stream.of(Words.mapping(WORDS, "", Words::meaning)),
+                                            OomLimits.SENTENCES.stream())
+                                    .toArray())
                             .wrapped(),
                     Column.sentence("What to do", "problem")
                             .mapped(Words.mapping(WORDS, "", Words::fix), Column.replace("^.*$", EXPLAIN))
@@ -128,11 +133,11 @@ final class Problems {
 
     private Problems() {}
 
-    private static String where(String matcher) {
+    static String where(String matcher) {
         return ALL.replace("@", "@, " + matcher);
     }
 
-    private static String ends() {
+    static String ends() {
         return Catalogue.CHECKS.stream()
                 .map(Check::kind)
                 .filter(kind -> kind.scope() == Check.Scope.END)
@@ -146,7 +151,7 @@ final class Problems {
     }
 
     /** Turns the id and the label suspected into one label: "throttled/", "probe_failed/true". */
-    private static String withKind(String problems) {
+    static String withKind(String problems) {
         return "max without (suspected) (label_join(" + problems + ", \"kind\", \"/\", \"problem\", \"suspected\"))";
     }
 
@@ -155,7 +160,7 @@ final class Problems {
         return "label_join(" + problems + ", \"" + label + "\", \"\", \"problem\")";
     }
 
-    private static Column severity(String rank) {
+    static Column severity(String rank) {
         return Column.value("Severity", Unit.NUMBER, rank)
                 .mapped(
                         level(40, "unknown", "purple"),

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A table. It shows its columns in the given order, and is sorted by the first one that has values.
  *
  * @param empty the text if there are no rows
- * @param choice null if each column has a query of its own. Of several values, a row then needs more than the first one
+ * @param choice null if each column has a query of its own. The first value then decides which rows are shown
  */
 record Table(
         String title,
@@ -146,7 +146,7 @@ record Table(
         steps.add(step("merge", object()));
         steps.add(step("organize", organize()));
         if (choice == null && values().size() > 1) {
-            steps.add(step("filterByValue", withMoreThanTheFirstValue()));
+            steps.add(step("filterByValue", withTheFirstValue()));
         }
         // Also before the order by value, so that equal rows keep their place after a refresh.
         Stream.of(Column.POD, Column.WORKLOAD)
@@ -170,6 +170,9 @@ record Table(
         Map<String, Object> places = object();
         Map<String, Object> titles = object();
         Map<String, Object> hidden = object("Time", true, "instance", true);
+        if (columns.contains(Column.WORKLOAD)) {
+            hidden.put(Column.KIND.source(), true);
+        }
         for (Column column : columns) {
             for (String field : fieldsOf(column)) {
                 if (column.isHidden()) {
@@ -197,12 +200,9 @@ record Table(
         return index == 0 ? List.of("Value", name) : List.of(name);
     }
 
-    private Object withMoreThanTheFirstValue() {
-        List<Map<String, Object>> filters = values().stream()
-                .skip(1)
-                .map(value -> object("fieldName", value.title(), "config", step("isNotNull", object())))
-                .toList();
-        return object("type", "include", "match", "any", "filters", filters);
+    private Object withTheFirstValue() {
+        Object filter = object("fieldName", values().get(0).title(), "config", step("isNotNull", object()));
+        return object("type", "include", "match", "any", "filters", List.of(filter));
     }
 
     private static Object sortBy(Column column, boolean isDescending) {

@@ -5,7 +5,7 @@ package io.kubepods.dashboards;
  *
  * @param query Grafana's {@code label_values} or {@code query_result}
  * @param several true if several values can be selected
- * @param all true if there is a choice "All", which includes series without the label
+ * @param all true if there is a choice "All"
  */
 public record Variable(String name, String label, String title, String query, boolean several, boolean all) {
     private static final String OF_CLUSTER = "{cluster=~\"$cluster\"}";
@@ -18,10 +18,21 @@ public record Variable(String name, String label, String title, String query, bo
     static final Variable NODES = new Variable(
             "node", "instance", "Node", "label_values(kubepods_node_info" + OF_CLUSTER + ", instance)", true, true);
 
-    static final Variable NAMESPACES =
-            new Variable("namespace", "namespace", "Namespace", ofAnyPod("namespace", OF_CLUSTER, "30m"), true, true);
+    static final Variable NAMESPACES = new Variable(
+            "namespace", "namespace", "Namespace", values("namespace", anyPod(OF_CLUSTER), "30m"), true, true);
 
-    static final Variable PODS = new Variable("pod", "pod", "Pod", ofAnyPod("pod", OF_NAMESPACE, "2m"), true, true);
+    /** Only narrows the choice of {@link #PODS}, because most series have no workload. */
+    static final Variable WORKLOADS = new Variable(
+            "workload", "workload", "Workload", values("workload", owners(OF_NAMESPACE), "10m"), false, true);
+
+    /** A pod whose workload is unknown stands for itself, as in {@link ProblemsByWorkload}. */
+    static final Variable PODS = new Variable(
+            "pod",
+            "pod",
+            "Pod",
+            values("pod", owners(inWorkload("workload")) + " or " + ended(inWorkload("pod")), "2m"),
+            true,
+            true);
 
     /** For long time ranges, because it reads no samples. */
     static Variable namespacesOf(String metric) {
@@ -29,20 +40,30 @@ public record Variable(String name, String label, String title, String query, bo
         return new Variable("namespace", "namespace", "Namespace", query, true, true);
     }
 
-    /**
-     * Includes pods that have ended before their first scrape. Their series last for an hour. {@code label_values} would need a pattern for
-     * the metric's name, which Google's managed Prometheus refuses.
-     */
-    private static String ofAnyPod(String label, String matchers, String step) {
-        String pods = "group by (%s) (%s)"
-                .formatted(
-                        label,
-                        String.join(
-                                " or ",
-                                "kubepods_pod_memory_working_set_bytes" + matchers,
-                                "kubepods_container_oom_last_timestamp_seconds" + matchers,
-                                "kubepods_pod_unattributed_oom_last_timestamp_seconds" + matchers,
-                                "kubepods_container_termination_last_timestamp_seconds" + matchers));
+    private static String inWorkload(String label) {
+        return OF_NAMESPACE.replace("}", ", " + label + "=~\"$workload\"}");
+    }
+
+    private static String owners(String matchers) {
+        return "kubepods_pod_info" + matchers + " or kubepods_pod_terminated_info" + matchers;
+    }
+
+    private static String anyPod(String matchers) {
+        return "kubepods_pod_memory_working_set_bytes" + matchers + " or " + ended(matchers);
+    }
+
+    /** Includes pods that have ended before their first scrape. Their series last for an hour. */
+    private static String ended(String matchers) {
+        return String.join(
+                " or ",
+                "kubepods_container_oom_last_timestamp_seconds" + matchers,
+                "kubepods_pod_unattributed_oom_last_timestamp_seconds" + matchers,
+                "kubepods_container_termination_last_timestamp_seconds" + matchers);
+    }
+
+    /** {@code label_values} would need a pattern for the metric's name, which Google's managed Prometheus refuses. */
+    private static String values(String label, String series, String step) {
+        String pods = "group by (" + label + ") (" + series + ")";
         return "query_result(" + pods + " or last_over_time(" + pods + "[$__range:" + step + "]))";
     }
 
@@ -60,8 +81,9 @@ public record Variable(String name, String label, String title, String query, bo
         return new Variable(name, label, title, query, false, false);
     }
 
-    Variable someOf() {
-        return new Variable(name, label, title, query, true, false);
+    /** True if "All" matches any value. For pods, it means those that the selected workload has. */
+    boolean allIsAnything() {
+        return all && !equals(PODS);
     }
 
     boolean isOfPods() {

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * The metrics and labels of a PromQL expression. The expression must be valid, with label values in double quotes.
  *
  * @param selectors the metrics, each with the labels of its matchers
- * @param grouping the labels of by, without, on, ignoring, group_left and group_right, except those that label_replace adds
+ * @param grouping the labels of by, without, on, ignoring, group_left and group_right, except those that a function adds
  */
 record PromQl(List<Selector> selectors, Set<String> grouping) {
     record Selector(String metric, Set<String> labels) {}
@@ -42,7 +42,7 @@ record PromQl(List<Selector> selectors, Set<String> grouping) {
         Set<String> grouping = GROUPING.matcher(rest)
                 .results()
                 .flatMap(match -> words(match.group(1)).stream())
-                .filter(label -> !expression.contains(" \"" + label + "\", "))
+                .filter(label -> !expression.contains("\"" + label + "\", "))
                 .collect(Collectors.toSet());
         List<Selector> selectors = new ArrayList<>();
         Matcher matcher = SELECTOR.matcher(GROUPING.matcher(rest).replaceAll(" "));

@@ -11,6 +11,7 @@ import io.kubepods.Repository;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.dashboards.Dashboard;
 import io.kubepods.lab.Lab;
+import io.kubepods.report.AdviceReport;
 import java.awt.image.BufferedImage;
 import java.awt.image.DataBuffer;
 import java.awt.image.IndexColorModel;
@@ -23,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -58,7 +58,7 @@ class GrafanaLiveTest {
 
     private static RunningPrometheus prometheus;
     private static Browser browser;
-    private static List<Sample> lastScrape;
+    private static RecordedDemo.Last last;
 
     /** @param firstScreen the rows of tables, and the texts of other panels */
     private record Seen(List<String> faults, List<String> firstScreen, int height) {
@@ -80,7 +80,7 @@ class GrafanaLiveTest {
         run("node", "build.js", site.toString());
         prometheus = new RunningPrometheus(directory, "{}", RemoteWrite.FLAG, "--web.user-assets=" + site);
         prometheus.await("1", "vector(1)");
-        lastScrape = RecordedDemo.write(directory.resolve("demo"), prometheus);
+        last = RecordedDemo.write(directory.resolve("demo"), prometheus);
         browser = new Browser(directory.resolve("profile"));
         browser.show(WIDTH, 900, true);
         browser.open(prometheus.url() + "/user/page.html");
@@ -139,7 +139,7 @@ class GrafanaLiveTest {
     }
 
     private static List<String> faultsAfter(String text, String replacement) throws Exception {
-        ObjectNode dashboard = json("kubepods-cluster");
+        ObjectNode dashboard = json("kubepods-node");
         ObjectNode table = ((ObjectNode) dashboard.at("/panels/0")).put("title", "Table");
         dashboard.putArray("panels").add(JSON.readTree(table.toString().replace(text, replacement)));
         return draw(dashboard, crowded()).faults;
@@ -147,24 +147,22 @@ class GrafanaLiveTest {
 
     /** Looks at each problem of the demo in the last scrape that has it. */
     @Test
-    void theFirstScreensNameEachPodAndItsProblems() throws Exception {
+    void theFirstScreensNameEachWorkloadAndItsProblems() throws Exception {
         String lastSeen = "max by (namespace, pod, container, problem) (max_over_time(timestamp(%s)[%ds:15s]))"
                 .formatted(PROBLEM, END - BEGIN);
-        Map<Long, Seen> cluster = new HashMap<>();
         Set<String> kinds = new TreeSet<>();
         for (JsonNode series : RecordedWeek.query(prometheus, "query?time=" + END, lastSeen)) {
             long time = Long.parseLong(series.at("/value/1").asString());
             String pod = series.at("/metric/pod").asString();
             String kind = series.at("/metric/problem").asString();
             kinds.add(kind);
-            if (!cluster.containsKey(time)) {
-                cluster.put(time, draw(firstPanel("kubepods-cluster"), view(time, "", "")));
-            }
-            Objects.requireNonNull(cluster.get(time)).assertHas(pod);
+            // The problems of all namespaces together need scrolling.
+            String namespace = series.at("/metric/namespace").asString();
+            String list = firstPanel("kubepods-cluster").toString().replace("$namespace", namespace);
+            draw((ObjectNode) JSON.readTree(list), view(time, "", ""))
+                    .assertHas("| " + workload(pod) + " | " + kind.replace('_', ' '));
 
-            Seen seen = draw(
-                    firstPanel("kubepods-pod"),
-                    view(time, series.at("/metric/namespace").asString(), pod));
+            Seen seen = draw(firstPanel("kubepods-pod"), view(time, namespace, pod));
             seen.assertHas(series.at("/metric/container").asString(""), "| " + kind.replace('_', ' '));
             assertFalse(seen.has("…"), seen::toString);
         }
@@ -176,7 +174,9 @@ class GrafanaLiveTest {
     void theClusterShowsTheWorstFirstAndWhatToDo() throws Exception {
         Seen seen = draw(json("kubepods-cluster"), view(END, "", ""));
         String first = seen.firstScreen.get(0);
-        assertTrue(first.startsWith("critical | shop | " + LEAKING + " | OOM killed | Look for a leak"), first);
+        assertTrue(
+                first.matches("critical . shop . checkout . OOM killed . 1 . 2 . \\d+ minutes . Look for a leak.*"),
+                first);
         seen.assertHas("pricing", "Probe failed (suspected)");
         assertFalse(seen.has("gateway"), "a healthy pod");
         assertFalse(seen.has("…"), seen::toString);
@@ -208,14 +208,75 @@ class GrafanaLiveTest {
     }
 
     @Test
-    void recommendationsReadAsInAManifest() throws Exception {
+    void eachNewLimitIsThatOfAdviseOrLeftOut() throws Exception {
         Seen seen = draw(json("kubepods-workloads"), view(END, "", ""));
-        List<String> rows =
-                seen.firstScreen.stream().filter(line -> line.contains(" | ")).toList();
-        assertFalse(rows.isEmpty());
-        rows.forEach(row ->
-                assertTrue(row.matches(".*(minutes|–)( \\| (\\d+m|\\d+Mi|–))+") && row.matches(".*\\d(m|Mi).*"), row));
+
+        List<String> advised = new ArrayList<>();
+        for (AdviceReport.Container each : last.advice().containers()) {
+            each.settings().stream()
+                    .filter(limit -> limit.setting().startsWith("limits")
+                            && each.podSettings().isEmpty())
+                    .map(limit -> String.join(
+                            " | ",
+                            each.namespace(),
+                            workload(each.pod()),
+                            each.container(),
+                            limit.now(),
+                            limit.recommended()))
+                    .forEach(row -> advised.add(row.replaceAll(" (\\d+)(?= |$)", " $1000m")));
+        }
+        List<String> shown = seen.firstScreen.stream()
+                .filter(row -> row.contains(" | ") && !row.contains("| – |"))
+                .map(row -> row.substring(0, row.lastIndexOf(" | ")))
+                .toList();
+        assertTrue(shown.size() > 3 && advised.containsAll(shown), () -> shown + "\nis not in\n" + advised);
+        seen.assertHas("256Mi | – | Look for a leak first. kubectl kubepods advise Deployment/checkout -n shop");
+        seen.assertHas("invoices | render | 400m | – | Check the pod's limit.");
         seen.assertHas("Memory to free: None yet");
+    }
+
+    @Test
+    void anOomKillNamesItsLimit() throws Exception {
+        draw(firstPanel("kubepods-pod"), view(END, "shop", LEAKING))
+                .assertHas("OOM killed | The container hit its own memory limit of 256Mi.");
+    }
+
+    @Test
+    void replicasShareARowAndCanBeSelectedTogether() throws Exception {
+        long time = END + 300;
+        List<Sample> samples = new ArrayList<>();
+        for (String pod : List.of("web-0", "web-1", "stray")) {
+            samples.add(sample(PROBLEM, pod, 1, Map.of("problem", "oom_killed", "severity", "critical")));
+            samples.add(sample("kubepods_container_terminations_total", pod, 20, Map.of("cause", "oom")));
+        }
+        samples.add(sample("kubepods_pod_info", "web-0", 1, Map.of("workload", "web")));
+        samples.add(sample("kubepods_pod_terminated_info", "web-1", 1, Map.of("workload", "web")));
+        RecordedDemo.writeScrape(samples, time, prometheus);
+
+        Seen seen = draw(firstPanel("kubepods-cluster"), view(time, "", ""));
+        seen.assertHas("web | OOM killed | 2 | 40 |");
+        seen.assertHas("stray | OOM killed | 1 | 20 |");
+        String pods = json("kubepods-pod")
+                .at("/templating/list/4/query/query")
+                .asString()
+                .replace("query_result", "")
+                .replace("$workload", "web")
+                .replace("$__range", "1h")
+                .replaceAll("\\$\\w+", ".*");
+        assertEquals(
+                Set.of("web-0", "web-1"),
+                Set.copyOf(RecordedWeek.query(prometheus, "query?time=" + time, pods)
+                        .findValuesAsString("pod")));
+    }
+
+    private static Sample sample(String metric, String pod, double value, Map<String, String> more) {
+        Map<String, String> labels = new HashMap<>(more);
+        labels.putAll(Map.of("namespace", "shop", "pod", pod));
+        return new Sample(metric, labels, value);
+    }
+
+    private static String workload(String pod) {
+        return pod.replaceFirst("-(\\d+|\\w+-\\w{5})$", "");
     }
 
     @Test
@@ -245,7 +306,9 @@ class GrafanaLiveTest {
     }
 
     private static List<Sample> without(Predicate<String> name) {
-        return lastScrape.stream().filter(sample -> !name.test(sample.name())).toList();
+        return last.scrape().stream()
+                .filter(sample -> !name.test(sample.name()))
+                .toList();
     }
 
     private static ObjectNode json(String uid) {

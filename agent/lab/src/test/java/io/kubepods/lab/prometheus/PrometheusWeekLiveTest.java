@@ -5,6 +5,7 @@ import static io.kubepods.lab.prometheus.RecordedWeek.WEEK;
 import static io.kubepods.lab.prometheus.RecordedWeek.query;
 import static io.kubepods.lab.prometheus.RecordedWeek.sample;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.kubernetes.pods.QuantityReader;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -38,11 +38,12 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * A week of 50 workloads on 20 nodes. A real Prometheus evaluates the recording rules over the whole week. Then the same workloads live a
- * second week with the values of the dashboard.
+ * second week with the values of {@code advise}.
  */
 class PrometheusWeekLiveTest {
     private static final int WORKLOADS = 50;
-    private static final String MANIFESTS = "Write these values into the manifests, and keep the others";
+    private static final String LOW_MEMORY = "Raise these memory limits";
+    private static final List<String> CRON_JOBS = List.of("nightly", "once", "frequent");
     private static final int NODES = 20;
     private static final int SCRAPE_SECONDS = 3_600;
     private static final long MIB = 1 << 20;
@@ -61,7 +62,23 @@ class PrometheusWeekLiveTest {
             return new Workload("w" + number, need, settings, 1 + random.nextInt(6));
         }
 
-        Workload with(Settings other) {
+        String resources() {
+            return "requests: {cpu: %s, memory: %sMi}, limits: {memory: %sMi, cpu: %s}"
+                    .formatted(
+                            settings.cpuRequest(),
+                            settings.memoryRequest(),
+                            settings.memoryLimit(),
+                            settings.cpuLimit() == UNLIMITED ? null : settings.cpuLimit());
+        }
+
+        Workload patched(JsonNode resources) {
+            Quantities requests = QuantityReader.quantities(resources.path("requests"));
+            Quantities limits = QuantityReader.quantities(resources.path("limits"));
+            Settings other = new Settings(
+                    requests.cpuMillis() / 1e3,
+                    limits.cpuMillis() == Quantities.ABSENT ? settings.cpuLimit() : limits.cpuMillis() / 1e3,
+                    (double) requests.memoryBytes() / MIB,
+                    (double) limits.memoryBytes() / MIB);
             return new Workload(name, need, other, pods);
         }
     }
@@ -120,18 +137,19 @@ class PrometheusWeekLiveTest {
         Result before = live(workloads, metrics);
         List<Workload> changed = new ArrayList<>();
         try (RunningPrometheus prometheus = new RecordedWeek(directory).withRules(metrics)) {
-            assertThatThePluginAgrees(prometheus, workloads);
-            Map<String, Double> cpuRequest = column(prometheus, MANIFESTS, "requests.cpu", "7d");
-            Map<String, Double> cpuLimit = column(prometheus, MANIFESTS, "limits.cpu", "7d");
-            Map<String, Double> memoryRequest = column(prometheus, MANIFESTS, "requests.memory", "7d");
-            Map<String, Double> memoryLimit = column(prometheus, MANIFESTS, "limits.memory", "7d");
+            Map<String, JsonNode> advised = advise(
+                    prometheus, workloads.stream().collect(Collectors.toMap(Workload::name, Workload::resources)));
+            Map<String, Double> cpuLimits = column(prometheus, "Raise these CPU limits", "New", "7d");
+            Map<String, Double> memoryLimits = column(prometheus, LOW_MEMORY, "New", "7d");
+            assertFalse(cpuLimits.isEmpty() || memoryLimits.isEmpty());
             for (Workload each : workloads) {
-                changed.add(each.with(new Settings(
-                        Objects.requireNonNull(cpuRequest.get(each.name())),
-                        cpuLimit.getOrDefault(each.name(), each.settings().cpuLimit()),
-                        Objects.requireNonNull(memoryRequest.get(each.name())) / MIB,
-                        Objects.requireNonNull(memoryLimit.get(each.name())) / MIB)));
+                Workload patched = each.patched(Objects.requireNonNull(advised.get(each.name())));
+                changed.add(patched);
+                cpuLimits.remove(each.name(), patched.settings().cpuLimit());
+                memoryLimits.remove(each.name(), patched.settings().memoryLimit() * MIB);
             }
+            assertEquals(Map.of(), cpuLimits, "the dashboard differs from advise");
+            assertEquals(Map.of(), memoryLimits, "the dashboard differs from advise");
         }
         Result after = live(changed, null);
         System.out.println(
@@ -155,46 +173,34 @@ class PrometheusWeekLiveTest {
         replica(metrics, "CronJob", "nightly-0", 200, hour -> hour % 24 == 2);
         replica(metrics, "CronJob", "once-0", 200, hour -> hour == 50);
         replica(metrics, "CronJob", "frequent-0", 200, hour -> hour >= 50 && hour < 68);
-        replica(metrics, "CronWorkflow", "argo-0", 200, hour -> hour % 24 == 2);
         replica(metrics, "Deployment", "raised-0", 300, hour -> true);
         replica(metrics, "Deployment", "firstDay-0", 300, hour -> hour >= 144); // too young to show a raise
         replica(metrics, "Deployment", "killed-0", 640, hour -> hour == 100);
         replica(metrics, "Deployment", "killed-1", Quantities.ABSENT, hour -> hour == 100);
-        // Without a recommended limit, these requests could exceed the current limit.
-        replica(metrics, "CronJob", "unsure-0", 5_000, hour -> hour % 24 == 2);
-        replica(metrics, "Deployment", "unsureLimited-0", 640, hour -> hour < 100);
-        // The current limit of this one is unknown, and the recommended one is not safe.
-        replica(metrics, "CronJob", "short-0", 5_000, hour -> hour == 50);
+        replica(metrics, "Deployment", "small-0", 900, hour -> hour > 166);
         String of = "_bytes{instance=\"n\",namespace=\"shop\",container=\"c\",pod=";
         for (long hour = 0; hour < WEEK / SCRAPE_SECONDS; hour++) {
             long time = BEGIN + hour * SCRAPE_SECONDS;
             sample(metrics, "container_memory_limit" + of + "\"raised-0\"", hour < 160 ? 4_000 : 8_000, time);
             sample(metrics, "container_memory_limit" + of + "\"killed-0\"", 512, time);
             sample(metrics, "container_memory_limit" + of + "\"withheld-0\"", 4_000, time);
-            sample(metrics, "container_memory_limit" + of + "\"unsureLimited-0\"", 512, time);
+            sample(metrics, "container_memory_limit" + of + "\"small-0\"", 512, time);
         }
         try (RunningPrometheus prometheus = new RecordedWeek(directory).withRules(metrics)) {
-            assertEquals(
-                    Map.of("daily", 900.0, "nightly", 200.0, "argo", 200.0, "hungry", 5_000.0, "killed", 640.0),
-                    column(prometheus, MANIFESTS, "requests.memory", "7d"));
-            assertEquals(
-                    Map.of("killed", 640.0, "nightly", 200.0), column(prometheus, MANIFESTS, "limits.memory", "7d"));
-            assertEquals(Map.of("hungry", 5_000.0), column(prometheus, MANIFESTS, "requests.memory", "12h"));
-            assertEquals(
-                    900.0,
-                    column(prometheus, MANIFESTS, "requests.memory", "1d").get("daily"));
+            assertEquals(Map.of("hungry", 1_000.0), column(prometheus, "Low memory requests", "Missing", "12h"));
+            assertEquals(Map.of("small", 900.0), column(prometheus, LOW_MEMORY, "New", "7d"));
+            assertEquals(Map.of(), column(prometheus, "Possible savings of memory", "To free", "12h"));
             assertEquals(
                     Map.of("withheld", 1.0, "killed", 1.0), column(prometheus, "Withheld values", "Withheld", "7d"));
-            assertEquals(
-                    Map.of("daily", 3_100.0, "withheld", 0.0, "hungry", -1_000.0),
-                    column(prometheus, "Possible savings of memory", "To free", "7d"));
+            assertEquals(Map.of("daily", 3_100.0), column(prometheus, "Possible savings of memory", "To free", "7d"));
             Map<String, String> resources = new HashMap<>();
-            Stream.of("new", "hungry", "daily", "withheld", "raised")
+            Stream.of("new", "hungry", "daily", "withheld", "raised", "nightly", "once", "frequent")
                     .forEach(name -> resources.put(name, "requests: {memory: 4k}"));
             Map<String, JsonNode> advised = advise(prometheus, resources);
             advised.values().removeIf(JsonNode::isMissingNode);
             assertEquals(
-                    "{daily={\"requests\":{\"memory\":\"900\"}}, hungry={\"requests\":{\"memory\":\"5k\"}}}",
+                    "{daily={\"requests\":{\"memory\":\"900\"}}, hungry={\"requests\":{\"memory\":\"5k\"}},"
+                            + " nightly={\"requests\":{\"memory\":\"200\"}}}",
                     advised.toString());
 
             // Prometheus has not seen these raises yet.
@@ -224,7 +230,8 @@ class PrometheusWeekLiveTest {
         RecordedWeek week = new RecordedWeek(directory);
         try (RunningPrometheus prometheus = week.load(week.allRecorded(metrics).replaceAll(hourlySamples, ""))) {
             assertEquals(
-                    Map.of("earlier", 900.0, "recent", 800.0), column(prometheus, MANIFESTS, "requests.memory", "7d"));
+                    Map.of("earlier", 3_100.0, "recent", 3_200.0),
+                    column(prometheus, "Possible savings of memory", "To free", "7d"));
         }
     }
 
@@ -256,47 +263,26 @@ class PrometheusWeekLiveTest {
         }
     }
 
-    private void assertThatThePluginAgrees(RunningPrometheus prometheus, List<Workload> workloads) throws Exception {
-        Map<String, JsonNode> advised =
-                advise(prometheus, workloads.stream().collect(Collectors.toMap(Workload::name, each -> {
-                    Settings now = each.settings();
-                    return "requests: {cpu: %s, memory: %sMi}, limits: {memory: %sMi, cpu: %s}"
-                            .formatted(
-                                    now.cpuRequest(),
-                                    now.memoryRequest(),
-                                    now.memoryLimit(),
-                                    now.cpuLimit() == UNLIMITED ? null : now.cpuLimit());
-                })));
-        for (String part : List.of("requests", "limits")) {
-            Function<String, Quantities> of = name -> QuantityReader.quantities(
-                    Objects.requireNonNull(advised.get(name)).path(part));
-            column(prometheus, MANIFESTS, part + ".cpu", "7d")
-                    .forEach((name, cores) -> assertEquals(cores, of.apply(name).cpuMillis() / 1e3, name));
-            Map<String, Double> memory = column(prometheus, MANIFESTS, part + ".memory", "7d");
-            for (Workload each : workloads) {
-                long needed = Objects.requireNonNull(memory.get(each.name())).longValue();
-                long half = Resource.MEMORY.roundUp((long) (each.settings().memoryLimit() * MIB / 2));
-                assertEquals(
-                        part.equals("limits") ? Math.max(needed, half) : needed,
-                        of.apply(each.name()).memoryBytes(),
-                        each.name());
-            }
-        }
-    }
-
-    /** The resources in the kubectl plugin's patches at the end of the week, by Deployment. */
+    /** The resources in the kubectl plugin's patches at the end of the week, by workload. */
     private Map<String, JsonNode> advise(RunningPrometheus prometheus, Map<String, String> resources) throws Exception {
         try (SimulatedCluster cluster = new SimulatedCluster(directory)) {
-            resources.forEach(
-                    (name, now) -> cluster.addDeployment(name, "containers: [{name: c, resources: {" + now + "}}]"));
+            resources.forEach((name, now) -> {
+                String spec = "containers: [{name: c, resources: {" + now + "}}]";
+                if (CRON_JOBS.contains(name)) {
+                    cluster.add(
+                            "{kind: CronJob, metadata: {namespace: shop, name: %s}, spec: {jobTemplate: {spec: {template: {spec: {%s}}}}}}"
+                                    .formatted(name, spec));
+                } else {
+                    cluster.addDeployment(name, spec);
+                }
+            });
             Map<String, JsonNode> patches = new TreeMap<>();
             for (JsonNode workload : cluster.run("advise -o json --prometheus-cluster= --prometheus " + prometheus.url()
                             + "?time=" + (BEGIN + WEEK - 1))
                     .json()
                     .path("workloads")) {
                 patches.put(
-                        workload.path("name").asString(),
-                        workload.at("/patch/spec/template/spec/containers/0/resources"));
+                        workload.path("name").asString(), workload.path("patch").findPath("resources"));
             }
             return patches;
         }
@@ -313,11 +299,7 @@ class PrometheusWeekLiveTest {
                 sample(out, "pod_recommendation_observed_seconds" + workload, 600, time);
                 sample(out, "pod_info" + workload, kind.equals("CronJob") ? -1 : 1, time);
                 sample(out, "container_memory_usage_bytes" + container, kind.equals("CronJob") ? -1 : 1, time);
-                sample(
-                        out,
-                        "container_memory_recommended_limit_bytes" + container,
-                        pod.startsWith("unsure") ? -1 : (double) need,
-                        time);
+                sample(out, "container_memory_recommended_limit_bytes" + container, (double) need, time);
                 sample(out, "pod_memory_request_bytes" + labels, 4_000, time);
                 sample(out, "pod_memory_recommended_request_bytes" + labels, need < 0 ? 4_000 : (double) need, time);
                 sample(out, "container_memory_recommended_request_bytes" + container, (double) need, time);
@@ -386,6 +368,7 @@ class PrometheusWeekLiveTest {
                 .findFirst()
                 .orElseThrow()
                 .replace("$__range", range)
+                .replace("[10m]", "[1h]") // this week has one sample an hour
                 .replaceAll("\\$\\w+", ".*");
         Map<String, Double> byWorkload = new HashMap<>();
         for (JsonNode series : query(prometheus, "query?time=" + (BEGIN + WEEK - 1), expression)) {

@@ -13,6 +13,7 @@ import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.ServedCounters;
+import io.kubepods.report.AdviceReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,12 +34,14 @@ final class RecordedDemo {
     private static final int SCRAPE_SECONDS = 15;
     private static final Map<String, String> TARGET = Map.of("job", "kubepods-exporter", "instance", "node-1");
 
+    /** @param advice what {@code advise} says at the end */
+    record Last(List<Sample> scrape, AdviceReport advice) {}
+
     private RecordedDemo() {}
 
-    /** Returns the last scrape. */
-    static List<Sample> write(Path directory, RunningPrometheus prometheus) throws IOException, InterruptedException {
+    static Last write(Path directory, RunningPrometheus prometheus) throws IOException, InterruptedException {
         RemoteWrite scrapes = new RemoteWrite(SCRAPE_SECONDS);
-        List<Sample> last = simulate(directory, scrapes);
+        Last last = simulate(directory, scrapes);
         scrapes.send(prometheus.url(), END + SCRAPE_SECONDS);
         for (JsonNode group : new YAMLMapper().readTree(Rules.FILE).path("groups")) {
             long interval = Duration.parse("PT" + group.path("interval").asString("30s"))
@@ -60,7 +63,7 @@ final class RecordedDemo {
         scrape.send(prometheus.url(), second + SCRAPE_SECONDS);
     }
 
-    private static List<Sample> simulate(Path directory, RemoteWrite scrapes) throws IOException {
+    private static Last simulate(Path directory, RemoteWrite scrapes) throws IOException {
         MetricSettings settings =
                 new MetricSettings(Map.of(), Profile.of("lean", List.of()), Set.of(), MetricSettings.DEFAULT.advice());
         AtomicLong now = new AtomicLong(BEGIN);
@@ -82,9 +85,10 @@ final class RecordedDemo {
                 }
                 demo.step(Duration.ofSeconds(1));
             }
+            AdviceReport advice = node.sampler().adviceReport();
             node.sampler().close();
+            return new Last(samples, advice);
         }
-        return samples;
     }
 
     private static Map<String, String> labels(Sample sample) {
