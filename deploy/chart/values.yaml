@@ -226,6 +226,14 @@ prometheusRule:
   disabled: null
   # Other thresholds, for example {KubepodsThrottled: 0.5}. deploy/rules/README.md says what each one means.
   thresholds: {}
+  # Fixed severities, for example {KubepodsThrottled: info, KubepodsOom: warning}.
+  severities: {}
+  # Labels to add to every alert, for example {environment: production}.
+  additionalRuleLabels: {}
+  # Alert only on pods of these namespaces, for example [shop, team-*]. [] means all. Alerts about nodes and agents stay.
+  namespaces: []
+  # Never alert on pods of these namespaces.
+  excludedNamespaces: []
   # Address of your own runbooks. The alert's name in lower case is added to it.
   runbookUrl: ""
 

@@ -3,7 +3,9 @@
 # one does not delay the others.
 #
 # Descriptions look up values with the template function query. Each such line adds nothing if its value is missing, and can be deleted.
-# Their template "size" writes bytes as in a manifest: it takes the first of three forms (2Gi, 500M, 1500Mi) that has no fraction.
+#
+# An alert about a pod has three steps: its own rule for kubepods_alert:condition, the shared rule kubepods_alert:owned, and the alert with its
+# words. Search for the alert's name to find its condition. A healthy pod has none of these series.
 groups:
 - name: kubepods-exporter.records
   rules:
@@ -202,9 +204,11 @@ groups:
   - record: namespace_pod_container:kubepods_cpu_throttle_ratio_max:max5m
     expr: max_over_time(kubepods_container_cpu_throttle_ratio_max[5m])
 
-- name: kubepods-exporter.alerts
+# The conditions of the alerts that wait before they fire.
+- name: kubepods-exporter.conditions
   rules:
-  - alert: KubepodsThrottled
+  - record: namespace_pod:kubepods_alert:condition
+    labels: {alertname: KubepodsThrottled, problem: throttled}
     expr: |
       (
         namespace_pod_container:kubepods_throttled_periods:ratio5m > 0.25
@@ -212,20 +216,10 @@ groups:
         and namespace_pod_container:kubepods_cpu_utilisation:ratio5m > 0.2
       )
       unless time() - kubepods_container_start_time_seconds < 300
-    for: 10m
-    labels: {severity: warning}
-    annotations:
-      summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} is slowed down by its CPU limit.
-      description: >-
-        In the last five minutes, {{ $value | humanizePercentage }} of its CPU periods ended throttled.
-        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod $labels.container }}
-        {{- range printf `max(kubepods_container_cpu_effective_limit_cores{%s})` $container | query }} Its CPU limit is {{ value . | humanize }}.{{ end }}
-        {{- range printf `max(kubepods_container_cpu_recommended_limit_cores{%[1]s} > kubepods_container_cpu_effective_limit_cores{%[1]s})` $container | query }} The agent recommends a limit of {{ value . | humanize }}.{{ end }}
-        Raise limits.cpu, or let the program run fewer threads at once.
-        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
+      unless on (cluster, instance, namespace, pod, container) namespace_pod:kubepods_alert:condition{problem="heap_full"}
 
-  - alert: KubepodsPodThrottled
+  - record: namespace_pod:kubepods_alert:condition
+    labels: {alertname: KubepodsPodThrottled, problem: pod_throttled}
     expr: |
       (
         max without (container) (avg_over_time(kubepods_container_cpu_throttle_ratio_by_pod[5m])) > 0.25
@@ -233,129 +227,35 @@ groups:
         and rate(kubepods_pod_cpu_usage_seconds_total[5m]) / kubepods_pod_cpu_limit_cores > 0.2
       )
       unless time() - min without (container) (kubepods_container_start_time_seconds) < 300
-    for: 10m
-    labels: {severity: warning}
-    annotations:
-      summary: The containers of {{ $labels.namespace }}/{{ $labels.pod }} are slowed down by the pod's CPU limit.
-      description: >-
-        In the last five minutes, {{ $value | humanizePercentage }} of the periods ended throttled by the limit that the containers share.
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
-        {{- range printf `max(kubepods_pod_cpu_limit_cores{%s})` $pod | query }} That limit is {{ value . | humanize }}.{{ end }}
-        Raise spec.resources.limits.cpu. If the pod has none, raise the containers' limits.cpu.
-        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#pod_throttled
+      unless on (cluster, instance, namespace, pod) namespace_pod:kubepods_alert:condition{problem="heap_full"}
 
-  - alert: KubepodsPodEvicted
-    expr: time() - max_over_time(kubepods_pod_eviction_last_timestamp_seconds[15m]) < 900
-    labels: {severity: warning}
-    annotations:
-      summary: The kubelet of {{ or $labels.node $labels.instance }} has evicted {{ $labels.namespace }}/{{ $labels.pod }} ({{ $labels.resource }}).
-      description: >-
-        The kubelet ended the pod because
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
-        {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
-        {{- if eq $labels.resource "memory" }} the node was short of memory.
-        {{- range printf `max(kubepods_node_memory_eviction_threshold_bytes{cluster=%q,instance=%q}) > 0` (index $labels "cluster") $labels.instance | query }} It evicts when less than {{ template "size" (value .) }} are available.{{ end }}
-        {{- range printf `max(last_over_time(kubepods_pod_memory_request_bytes{%s}[20m])) > 0` $pod | query }} The pod requested {{ template "size" (value .) }}.{{ end }}
-        Another pod may have caused the shortage. Raise requests.memory of the node's pods to what they use.
-        {{- else if eq $labels.resource "ephemeral-storage" }} it exceeded a storage limit, or the node was short of disk space.
-        {{- range printf `max(last_over_time(kubepods_pod_ephemeral_storage_limit_bytes{%s}[20m]))` $pod | query }} Its containers' limits.ephemeral-storage add up to {{ template "size" (value .) }}.{{ end }}
-        Let it write less, or raise the limit that was hit.
-        {{- else if eq $labels.resource "inodes" }} the node was short of inodes. Find the pod that creates many files.
-        {{- else if eq $labels.resource "pids" }} the node was short of process ids. Find the pod that leaks threads or processes.
-        {{- else }} of a shortage or a limit. Read the message in the pod's status.
-        {{- end }}
-        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted
-
-  - alert: KubepodsRestartsWhileThrottled
+  - record: namespace_pod:kubepods_alert:condition
+    labels: {alertname: KubepodsCpuContention, problem: cpu_contention}
     expr: |
-      sum without (cause, throttled) (
-        (kubepods_container_terminations_total - kubepods_container_terminations_total offset 1h >= 0 or kubepods_container_terminations_total)
-        and kubepods_container_termination_last_timestamp_seconds{throttled="true", cause=~"killed|error|exited|unknown"} > time() - 900
-      ) > 1
-    labels: {severity: warning}
-    annotations:
-      summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} ends again and again while it is throttled.
-      description: >-
-        It has ended {{ $value }} times after most of its CPU periods were throttled. The CPU limit may make a probe fail.
-        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod $labels.container }}
-        {{- range printf `max(last_over_time(kubepods_container_cpu_effective_limit_cores{%s}[20m]))` $container | query }} That limit is {{ value . | humanize }}.{{ end }}
-        Raise limits.cpu, or the probe's timeoutSeconds.
-        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#probe_failed
+      avg_over_time(kubepods_container_cpu_contention_ratio[5m]) > 0.25
+      unless on (cluster, instance, namespace, pod, container) namespace_pod:kubepods_alert:condition{problem="reclaiming"}
 
-  - alert: KubepodsCpuContention
-    expr: avg_over_time(kubepods_container_cpu_contention_ratio[5m]) > 0.25
-    for: 15m
-    labels: {severity: warning}
-    annotations:
-      summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} is slowed down by others on {{ or $labels.node $labels.instance }}.
-      description: >-
-        In {{ $value | humanizePercentage }} of the last five minutes, it waited for CPUs that others used.
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
-        {{- range printf `max(kubepods_pod_cpu_request_cores{%s}) > 0` $pod | query }} Its pod's CPU request is {{ value . | humanize }}.{{ end }}
-        Raise requests.cpu, or limit the pods that use more than they request. A higher limit does not help.
-        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#cpu_contention
-
-  - alert: KubepodsReclaiming
+  - record: namespace_pod:kubepods_alert:condition
+    labels: {alertname: KubepodsReclaiming, problem: reclaiming}
     expr: |
       rate(kubepods_pod_memory_events_total{event="max"}[5m]) > 1
       and ignoring (event, resource)
         rate(kubepods_pod_pressure_stalled_seconds_total{resource="memory"}[5m]) > 0.05
-    for: 10m
-    labels: {severity: warning}
-    annotations:
-      summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} is slowed down by its memory limit.
-      description: >-
-        It reaches a memory limit {{ $value | humanize }} times a second, and waits for memory for more than 5 % of the time.
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
-        {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
-        {{- $used := printf `(kubepods_container_memory_working_set_bytes{%[1]s} + ignoring (type) kubepods_container_memory_stat_bytes{%[1]s,type="inactive_file"})` $pod }}
-        {{- $full := printf `max by (container) (kubepods_container_memory_limit_bytes{%s} < %s / 0.9)` $pod $used }}
-        {{- range printf `%s or on () max(kubepods_pod_memory_limit_bytes{%s})` $full $pod | query | sortByLabel "container" }} The limit of {{ with label "container" . }}container {{ . }}{{ else }}the pod{{ end }} is {{ template "size" (value .) }}.{{ end }}
-        Raise limits.memory, or the pod's limit if that is the one it reaches.
-        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#reclaiming
 
-  - alert: KubepodsMemoryGrows
+  - record: namespace_pod:kubepods_alert:condition
+    labels: {alertname: KubepodsMemoryGrows, problem: memory_grows}
     expr: min without (limit) (kubepods_container_memory_time_to_limit_seconds) < 86400
-    for: 2m
-    labels: {severity: warning}
-    annotations:
-      summary: The memory of container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} grows steadily.
-      description: >-
-        At this rate, it reaches a limit in {{ $value | humanizeDuration }}.
-        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod $labels.container }}
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
-        {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
-        {{- $limit := printf `max(kubepods_%%s_memory_limit_bytes{%s,container=~"%s|"})` $pod $labels.container }}
-        {{- range printf `bottomk(1, kubepods_container_memory_time_to_limit_seconds{%s})` $container | query }} That is the limit of the {{ label "limit" . }}{{ range printf $limit (label "limit" .) | query }}, {{ template "size" (value .) }}{{ end }}.{{ end }}
-        Look for a leak, or for a cache without a bound. A higher limit only delays the kill.
-        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_grows
 
-  - alert: KubepodsMemoryNearLimit
+  - record: namespace_pod:kubepods_alert:condition
+    labels: {alertname: KubepodsMemoryNearLimit, problem: memory_near_limit}
     expr: |
       namespace_pod_container:kubepods_working_set:ratio > 0.95
       and
         sum without (type) (kubepods_container_memory_stat_bytes{type=~"active_file|inactive_file|slab_reclaimable"})
         / kubepods_container_memory_limit_bytes < 0.05
-    for: 15m
-    labels: {severity: warning}
-    annotations:
-      summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} is close to its memory limit.
-      description: >-
-        Its working set is {{ $value | humanizePercentage }} of the limit, and the kernel can free hardly any of it.
-        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod $labels.container }}
-        {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
-        {{- range printf `max(kubepods_container_memory_limit_bytes{%s})` $container | query }} The limit is {{ template "size" (value .) }}.{{ end }}
-        Raise limits.memory, or let the program use less.
-        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_near_limit
 
-  - alert: KubepodsPodMemoryNearLimit
+  - record: namespace_pod:kubepods_alert:condition
+    labels: {alertname: KubepodsPodMemoryNearLimit, problem: pod_memory_near_limit}
     expr: |
       (
         kubepods_pod_memory_working_set_bytes / kubepods_pod_memory_limit_bytes > 0.95
@@ -364,73 +264,48 @@ groups:
           / kubepods_pod_memory_limit_bytes < 0.05
       )
       unless max without (container) (namespace_pod_container:kubepods_working_set:ratio) > 0.95
-    for: 15m
-    labels: {severity: warning}
-    annotations:
-      summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} is close to its memory limit, although none of its containers is.
-      description: >-
-        The pod's working set is {{ $value | humanizePercentage }} of the limit that its containers share.
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
-        {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
-        {{- range printf `max(kubepods_pod_memory_limit_bytes{%s})` $pod | query }} That limit is {{ template "size" (value .) }}.{{ end }}
-        Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory.
-        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#pod_memory_near_limit
 
-  - alert: KubepodsPodThreadsNearLimit
+  - record: namespace_pod:kubepods_alert:condition
+    labels: {alertname: KubepodsPodThreadsNearLimit, problem: threads_near_limit}
     expr: kubepods_pod_threads / kubepods_pod_threads_limit > 0.9
-    for: 5m
-    labels: {severity: warning}
-    annotations:
-      summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} is close to its limit of threads.
-      description: >-
-        It has {{ $value | humanizePercentage }} of the allowed threads. At the limit, its containers cannot start threads or processes.
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
-        {{- range printf `max(kubepods_pod_threads_limit{%s})` $pod | query }} The limit is {{ value . | printf "%.0f" }}.{{ end }}
-        Look for a leak of threads or for zombies, or raise the kubelet's podPidsLimit.
-        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#threads_near_limit
 
-  - alert: KubepodsPodStorageNearLimit
+  - record: namespace_pod:kubepods_alert:condition
+    labels: {alertname: KubepodsPodStorageNearLimit, problem: storage_near_limit}
     expr: kubepods_pod_ephemeral_storage_usage_bytes / kubepods_pod_ephemeral_storage_limit_bytes > 0.9
-    for: 2m
-    labels: {severity: warning}
-    annotations:
-      summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} is close to its limit of ephemeral storage.
-      description: >-
-        It uses {{ $value | humanizePercentage }} of the allowed disk space. Above the limit, the kubelet evicts it.
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
-        {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
-        {{- range printf `max(kubepods_pod_ephemeral_storage_limit_bytes{%s})` $pod | query }} The limit is {{ template "size" (value .) }}.{{ end }}
-        Let it write less or delete old files, or raise limits.ephemeral-storage.
-        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#storage_near_limit
 
-  - alert: KubepodsDrift
+  - record: namespace_pod:kubepods_alert:condition
+    labels: {alertname: KubepodsDrift, problem: drift}
     expr: kubepods_container_drift == 1 or kubepods_pod_drift == 1 or kubepods_slice_drift == 1
-    for: 30m
-    labels: {severity: warning}
-    annotations:
-      summary: '{{ $labels.file }} of {{ with $labels.slice }}slice {{ . }}{{ else }}{{ with $labels.container }}container {{ . }} of {{ end }}{{ $labels.namespace }}/{{ $labels.pod }}{{ end }} differs from the spec.'
-      description: >-
-        For half an hour, the kernel has been enforcing another value than the spec asks for. Find out what wrote it.
-        {{- if not $labels.slice }} A new pod gets the spec's values.{{ end }}
-        Run: kubectl kubepods {{ if $labels.slice }}top -A --node {{ or $labels.node $labels.instance }}{{ else }}explain {{ $labels.pod }} -n {{ $labels.namespace }}{{ end }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#drift
 
-  - alert: KubepodsMemoryProtectionBroken
+  - record: namespace_pod:kubepods_alert:condition
+    labels: {alertname: KubepodsMemoryProtectionBroken, problem: memory_protection_broken}
     expr: kubepods_container_finding{finding="memory_protection_broken"} == 1
-    for: 30m
-    labels: {severity: info}
-    annotations:
-      summary: memory.min or memory.low of container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} has no effect.
-      description: >-
-        The pod or its QoS class protects less memory than the container asks for.
-        Ask the node's operator to give the cgroups above the container at least the same protection.
-        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_protection_broken
 
-- name: kubepods-exporter.ooms
+# Reads an hour of each container with a CPU limit.
+- name: kubepods-exporter.bursts
+  interval: 3m
+  rules:
+  # An exporter that runs only while it is scraped has no calm seconds between its bursts. With native histograms there are no
+  # buckets, and the counters take their place: histogram_count() would make Prometheus before 2.40 reject this file.
+  - record: namespace_pod:kubepods_alert:condition
+    labels: {alertname: KubepodsThrottledInBursts, problem: throttled_in_bursts}
+    expr: |
+      (
+        (
+          increase(kubepods_container_cpu_throttle_tick_ratio_count[1h])
+          - ignoring (le) increase(kubepods_container_cpu_throttle_tick_ratio_bucket{le="0.5"}[1h])
+          or sum without (throttled) (increase(kubepods_container_cpu_throttle_ticks_total{throttled="most"}[1h]))
+        ) > 36
+        and ignoring (le, throttled) (
+          increase(kubepods_container_cpu_throttle_tick_ratio_bucket{le="0.5"}[1h:1m])
+          or increase(kubepods_container_cpu_throttle_ticks_total{throttled="few"}[1h:1m])
+        ) > 300
+        unless namespace_pod_container:kubepods_throttled_periods:ratio5m > 0.25
+      )
+      unless time() - kubepods_container_start_time_seconds < 3600
+      unless on (cluster, instance, namespace, pod, container) namespace_pod:kubepods_alert:condition{problem="heap_full"}
+
+- name: kubepods-exporter.alerts
   rules:
   # Two counts of the OOMs of the last 15 minutes, and the higher of both. They have series only after an OOM. A series without a container
   # has the OOMs that the agent could not assign to one.
@@ -459,32 +334,344 @@ groups:
       or namespace_pod_container:kubepods_oom_timestamps:count15m
       or namespace_pod_container:kubepods_oom_incidents:increase15m
 
+  - record: namespace_pod:kubepods_alert:condition
+    labels: {alertname: KubepodsOom, problem: oom_killed}
+    expr: sum without (container) (namespace_pod_container:kubepods_ooms:count15m{cause=~"inner_limit|container_limit|pod_limit|unknown"}) > 0
+
+  - record: namespace_pod:kubepods_alert:condition
+    labels: {alertname: KubepodsNodeOomVictim, problem: node_oom_killed}
+    expr: sum without (container) (namespace_pod_container:kubepods_ooms:count15m{cause=~"node|node_allocatable|qos_limit"}) > 0
+
+  - record: namespace_pod:kubepods_alert:condition
+    labels: {alertname: KubepodsPodEvicted, problem: evicted}
+    expr: time() - max_over_time(kubepods_pod_eviction_last_timestamp_seconds[15m]) < 900
+
+  - record: namespace_pod:kubepods_alert:condition
+    labels: {alertname: KubepodsRestartsWhileThrottled, problem: probe_failed}
+    expr: |
+      sum without (cause, throttled) (
+        (kubepods_container_terminations_total - kubepods_container_terminations_total offset 1h >= 0 or kubepods_container_terminations_total)
+        and kubepods_container_termination_last_timestamp_seconds{throttled="true", cause=~"killed|error|exited|unknown"} > time() - 900
+      ) > 1
+      unless on (cluster, instance, namespace, pod) last_over_time(kubepods_pod_accepted{problem=~"killed|error|exited|ended"}[20m])
+
+  # A single kill is critical for at most ten minutes, and must not make an alert critical. The ranges bridge the pauses between kills.
+  - record: namespace_pod:kubepods_critical:lasting20m
+    expr: |
+      group by (cluster, instance, namespace, pod, severity) (last_over_time(kubepods_container_problem{severity="critical"}[10m]))
+      and on (cluster, instance, namespace, pod) last_over_time(kubepods_container_problem{severity="critical"}[10m] offset 20m)
+
+  # To alert on another problem, add its id to the first selector. The other two leave out what already has an alert.
+  - record: namespace_pod:kubepods_alert:condition
+    labels: {alertname: KubepodsProblem}
+    expr: |
+      max without (suspected) (
+        kubepods_container_problem{problem=~"heap_full|volume_full|open_files_near_limit", severity!="info"}
+        or kubepods_container_problem{problem="reclaiming", severity!="info"}
+          unless on (cluster, instance, namespace, pod) namespace_pod:kubepods_alert:condition{alertname="KubepodsReclaiming"}
+        or kubepods_container_problem{problem=~"not_running|memory_unit|.*_failed|oom_handler_killed|killed|error|exited|stopped.*", severity="critical"}
+          and on (cluster, instance, namespace, pod) namespace_pod:kubepods_critical:lasting20m
+          unless on (cluster, instance, namespace, pod) namespace_pod:kubepods_alert:condition{alertname=~"Kubepods(Oom|NodeOomVictim|Restarts.*)"}
+      )
+
+  # Drops accepted problems, and adds the owner from the first source that has the pod. This rule's last result keeps an alert's labels after
+  # the pod is deleted. The condition itself is the source for a pod whose owner is unknown.
+  - record: namespace_pod:kubepods_alert:owned
+    expr: |
+      (
+        namespace_pod:kubepods_alert:condition
+        unless on (cluster, instance, namespace, pod, problem) last_over_time(kubepods_pod_accepted[20m])
+      )
+      * on (cluster, instance, namespace, pod) group_left (workload_kind, workload, label_team)
+        topk by (cluster, instance, namespace, pod) (1, group by (cluster, instance, namespace, pod, workload_kind, workload, label_team) (
+          kubepods_pod_labels
+          * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
+            topk by (cluster, instance, namespace, pod) (1, kubepods_pod_info)
+          or on (cluster, instance, namespace, pod) kubepods_pod_info
+          or on (cluster, instance, namespace, pod) kubepods_pod_terminated_info
+          or on (cluster, instance, namespace, pod) namespace_pod:kubepods_alert:owned
+          or on (cluster, instance, namespace, pod) namespace_pod:kubepods_alert:condition
+        ))
+
+  - alert: KubepodsProblem
+    expr: namespace_pod:kubepods_alert:owned{alertname="KubepodsProblem"}
+    for: 5m
+    labels: {severity: '{{ $labels.severity }}'}
+    annotations:
+      summary: >-
+        {{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }}
+        has the problem {{ $labels.problem }}.
+      description: >-
+        {{ if eq $labels.problem "heap_full" }}Garbage collection takes most of its CPU time. Give the heap more room, or look for a leak.
+        {{- else if eq $labels.problem "volume_full" }}A volume is full, or will be soon. Delete files, or enlarge the volume.
+        {{- else if eq $labels.problem "open_files_near_limit" }}It is running out of file descriptors. Look for a leak, or raise ulimit -n.
+        {{- else if eq $labels.problem "reclaiming" }}It rereads its files or waits for memory at a memory limit. Raise that limit.
+        {{- else if eq $labels.severity "critical" }}It is down, or ends again and again.
+        {{- end }}
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+
+  - alert: KubepodsThrottled
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsThrottled"})
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} is slowed down by its CPU limit.
+      description: >-
+        In the last five minutes, {{ $value | humanizePercentage }} of its CPU periods ended throttled.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
+        {{- $container := printf "%s,container=%q" $pod $labels.container }}
+        {{- $limit := printf `max(kubepods_container_cpu_effective_limit_cores{%s})` $container }}
+        {{- $advice := printf `max(kubepods_container_cpu_recommended_limit_cores{%s}) > %s` $container $limit }}
+        {{- range $limit | query }} Its CPU limit is {{ value . | humanize }}.{{ end }}
+        {{- range $advice | query }} The agent recommends a limit of {{ value . | humanize }}.{{ end }}
+        Raise limits.cpu, or let the program run fewer threads at once.
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
+
+  - alert: KubepodsPodThrottled
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsPodThrottled"})
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: The containers of {{ $labels.namespace }}/{{ $labels.pod }} are slowed down by the pod's CPU limit.
+      description: >-
+        In the last five minutes, {{ $value | humanizePercentage }} of the periods ended throttled by the limit that the containers share.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
+        {{- $advice := printf `max(kubepods_pod_cpu_recommended_limit_cores{%s})` $pod }}
+        {{- range printf `max(kubepods_pod_cpu_limit_cores{%s})` $pod | query }} That limit is {{ value . | humanize }}.{{ end }}
+        {{- range $advice | query }} The agent recommends a limit of {{ value . | humanize }}.{{ end }}
+        Raise spec.resources.limits.cpu. If the pod has none, raise the containers' limits.cpu.
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#pod_throttled
+
+  - alert: KubepodsPodEvicted
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsPodEvicted"})
+    labels: {severity: warning}
+    annotations:
+      summary: The kubelet of {{ or $labels.node $labels.instance }} has evicted {{ $labels.namespace }}/{{ $labels.pod }} ({{ $labels.resource }}).
+      description: >-
+        The kubelet ended the pod because
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
+        {{- $node := printf "cluster=%q,instance=%q" (index $labels "cluster") $labels.instance }}
+        {{- if eq $labels.resource "memory" }} the node was short of memory.
+        {{- $threshold := printf `ceil(max(kubepods_node_memory_eviction_threshold_bytes{%s}) / 2^20) > 0` $node }}
+        {{- range $threshold | query }} It evicts when less than {{ value . }}Mi are available.{{ end }}
+        {{- $request := printf `ceil(max(last_over_time(kubepods_pod_memory_request_bytes{%s}[20m])) / 2^20) > 0` $pod }}
+        {{- range $request | query }} The pod requested {{ value . }}Mi.{{ end }}
+        Another pod may have caused the shortage. Raise requests.memory of the node's pods to what they use.
+        {{- else if eq $labels.resource "ephemeral-storage" }} it exceeded a storage limit, or the node was short of disk space.
+        {{- $limit := printf `ceil(max(last_over_time(kubepods_pod_ephemeral_storage_limit_bytes{%s}[20m])) / 2^20)` $pod }}
+        {{- range $limit | query }} Its containers' limits.ephemeral-storage add up to {{ value . }}Mi.{{ end }}
+        Let it write less, or raise the limit that was hit.
+        {{- else if eq $labels.resource "inodes" }} the node was short of inodes. Find the pod that creates many files.
+        {{- else if eq $labels.resource "pids" }} the node was short of process ids. Find the pod that leaks threads or processes.
+        {{- else }} of a shortage or a limit. Read the message in the pod's status.
+        {{- end }}
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted
+
+  - alert: KubepodsRestartsWhileThrottled
+    expr: |
+      max without (problem) (
+        namespace_pod:kubepods_alert:owned{alertname="KubepodsRestartsWhileThrottled"}
+        * on (cluster, instance, namespace, pod) group_left (severity) namespace_pod:kubepods_critical:lasting20m
+        or ignoring (severity) namespace_pod:kubepods_alert:owned{alertname="KubepodsRestartsWhileThrottled"}
+      )
+    labels: {severity: '{{ or (index $labels "severity") "warning" }}'}
+    annotations:
+      summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} ends again and again while it is throttled.
+      description: >-
+        It has ended {{ $value }} times after most of its CPU periods were throttled. The CPU limit may make a probe fail.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
+        {{- $container := printf "%s,container=%q" $pod $labels.container }}
+        {{- $limit := printf `max(last_over_time(kubepods_container_cpu_effective_limit_cores{%s}[20m]))` $container }}
+        {{- $advice := printf `max(kubepods_container_cpu_recommended_limit_cores{%s}) > %s` $container $limit }}
+        {{- range $limit | query }} That limit is {{ value . | humanize }}.{{ end }}
+        {{- range $advice | query }} The agent recommends a limit of {{ value . | humanize }}.{{ end }}
+        Raise limits.cpu, or the probe's timeoutSeconds.
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#probe_failed
+
+  - alert: KubepodsCpuContention
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsCpuContention"})
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: >-
+        Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} is slowed down by others
+        on {{ or $labels.node $labels.instance }}.
+      description: >-
+        In {{ $value | humanizePercentage }} of the last five minutes, it waited for CPUs that others used.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
+        {{- range printf `max(kubepods_pod_cpu_request_cores{%s}) > 0` $pod | query }} Its pod's CPU request is {{ value . | humanize }}.{{ end }}
+        Raise requests.cpu, or limit the pods that use more than they request. A higher limit does not help.
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#cpu_contention
+
+  - alert: KubepodsReclaiming
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsReclaiming"})
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} is slowed down by its memory limit.
+      description: >-
+        It reaches a memory limit {{ $value | humanize }} times a second, and waits for memory for more than 5 % of the time.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
+        {{- $cache := printf `kubepods_container_memory_stat_bytes{%s,type="inactive_file"}` $pod }}
+        {{- $used := printf `(kubepods_container_memory_working_set_bytes{%s} + ignoring (type) %s)` $pod $cache }}
+        {{- $full := printf `ceil(max by (container) (kubepods_container_memory_limit_bytes{%s} < %s / 0.9) / 2^20)` $pod $used }}
+        {{- $shared := printf `ceil(max(kubepods_pod_memory_limit_bytes{%s}) / 2^20) unless on () %s` $pod $full }}
+        {{- range $full | query | sortByLabel "container" }} The limit of container {{ label "container" . }} is {{ value . }}Mi.{{ end }}
+        {{- range $shared | query }} The limit of the pod is {{ value . }}Mi.{{ end }}
+        Raise limits.memory, or the pod's limit if that is the one it reaches.
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#reclaiming
+
+  - alert: KubepodsMemoryGrows
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsMemoryGrows"})
+    for: 2m
+    labels: {severity: warning}
+    annotations:
+      summary: The memory of container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} grows steadily.
+      description: >-
+        At this rate, it reaches a limit in {{ $value | humanizeDuration }}.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
+        {{- $container := printf "%s,container=%q" $pod $labels.container }}
+        {{- $nearest := "" }}
+        {{- range printf `bottomk(1, kubepods_container_memory_time_to_limit_seconds{%s})` $container | query }}{{ $nearest = label "limit" . }}{{ end }}
+        {{- $limit := printf `ceil(max(kubepods_%s_memory_limit_bytes{%s,container=~"%s|"}) / 2^20)` $nearest $pod $labels.container }}
+        {{- if $nearest }} That is the limit of the {{ $nearest }}{{ range $limit | query }}, {{ value . }}Mi{{ end }}.{{ end }}
+        Look for a leak, or for a cache without a bound. A higher limit only delays the kill.
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_grows
+
+  - alert: KubepodsMemoryNearLimit
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsMemoryNearLimit"})
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} is close to its memory limit.
+      description: >-
+        Its working set is {{ $value | humanizePercentage }} of the limit, and the kernel can free hardly any of it.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
+        {{- $container := printf "%s,container=%q" $pod $labels.container }}
+        {{- range printf `ceil(max(kubepods_container_memory_limit_bytes{%s}) / 2^20)` $container | query }} The limit is {{ value . }}Mi.{{ end }}
+        Raise limits.memory, or let the program use less.
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_near_limit
+
+  - alert: KubepodsPodMemoryNearLimit
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsPodMemoryNearLimit"})
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} is close to its memory limit, although none of its containers is.
+      description: >-
+        The pod's working set is {{ $value | humanizePercentage }} of the limit that its containers share.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
+        {{- range printf `ceil(max(kubepods_pod_memory_limit_bytes{%s}) / 2^20)` $pod | query }} That limit is {{ value . }}Mi.{{ end }}
+        Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory.
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#pod_memory_near_limit
+
+  - alert: KubepodsPodThreadsNearLimit
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsPodThreadsNearLimit"})
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} is close to its limit of threads.
+      description: >-
+        It has {{ $value | humanizePercentage }} of the allowed threads. At the limit, its containers cannot start threads or processes.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
+        {{- range printf `max(kubepods_pod_threads_limit{%s})` $pod | query }} The limit is {{ value . | printf "%.0f" }}.{{ end }}
+        Look for a leak of threads or for zombies, or raise the kubelet's podPidsLimit.
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#threads_near_limit
+
+  - alert: KubepodsPodStorageNearLimit
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsPodStorageNearLimit"})
+    for: 2m
+    labels: {severity: warning}
+    annotations:
+      summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} is close to its limit of ephemeral storage.
+      description: >-
+        It uses {{ $value | humanizePercentage }} of the allowed disk space. Above the limit, the kubelet evicts it.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
+        {{- range printf `ceil(max(kubepods_pod_ephemeral_storage_limit_bytes{%s}) / 2^20)` $pod | query }} The limit is {{ value . }}Mi.{{ end }}
+        Let it write less or delete old files, or raise limits.ephemeral-storage.
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#storage_near_limit
+
+  - alert: KubepodsDrift
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsDrift"})
+    for: 30m
+    labels: {severity: warning}
+    annotations:
+      summary: >-
+        {{ $labels.file }} of {{ with $labels.slice }}slice {{ . }}
+        {{- else }}{{ with $labels.container }}container {{ . }} of {{ end }}{{ $labels.namespace }}/{{ $labels.pod }}{{ end }} differs from the spec.
+      description: >-
+        For half an hour, the kernel has been enforcing another value than the spec asks for. Find out what wrote it.
+        {{- if not $labels.slice }} A new pod gets the spec's values.{{ end }}
+        Run: kubectl kubepods {{ if $labels.slice }}top -A --node {{ or $labels.node $labels.instance }}
+        {{- else }}explain {{ $labels.pod }} -n {{ $labels.namespace }}{{ end }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#drift
+
+  - alert: KubepodsMemoryProtectionBroken
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsMemoryProtectionBroken"})
+    for: 30m
+    labels: {severity: info}
+    annotations:
+      summary: memory.min or memory.low of container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} has no effect.
+      description: >-
+        The pod or its QoS class protects less memory than the container asks for.
+        Ask the node's operator to give the cgroups above the container at least the same protection.
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_protection_broken
+
   # $hit is the limit at the time of the OOM. Older agents do not export it. Then the lowest limit that was scraped takes its place.
   - alert: KubepodsOom
-    expr: sum without (container) (namespace_pod_container:kubepods_ooms:count15m{cause=~"inner_limit|container_limit|pod_limit|unknown"}) > 0
-    labels: {severity: warning}
+    expr: |
+      max without (problem) (
+        namespace_pod:kubepods_alert:owned{alertname="KubepodsOom"}
+        * on (cluster, instance, namespace, pod) group_left (severity) namespace_pod:kubepods_critical:lasting20m
+        or ignoring (severity) namespace_pod:kubepods_alert:owned{alertname="KubepodsOom"}
+      )
+    labels: {severity: '{{ or (index $labels "severity") "warning" }}'}
     annotations:
       summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} ran out of memory ({{ $labels.cause }}).
       description: >-
         OOMs in the last 15 minutes: {{ $value | printf `%.0f` }}.
         {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
-        {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
         {{- $ooms := printf `namespace_pod_container:kubepods_ooms:count15m{%s,container!="",cause=%q}` $pod $labels.cause }}
         {{- $hit := printf `last_over_time(kubepods_container_oom_last_limit_bytes{%s,cause=%q}[15m]) and on (container) %s` $pod $labels.cause $ooms }}
+        {{- $soon := printf `min_over_time(kubepods_container_memory_time_to_limit_seconds{%s,limit!="node"}[15m]) < 1800` $pod }}
+        {{- $grows := printf `max_over_time(kubepods_container_problem{%s,problem="memory_grows"}[15m])` $pod }}
+        {{- $leak := printf `((%s or %s) and on (container) %s)` $soon $grows $ooms }}
         {{- $step := "Raise limits.memory, or find out what fills the memory." }}
+        {{- define "hit" }} Container {{ label "container" . }} hit its memory limit{{ with value . }} of {{ . }}Mi{{ end }}.{{ end }}
         {{- if eq $labels.cause "container_limit" }}
         {{- $scraped := printf `min_over_time(kubepods_container_memory_limit_bytes{%s}[20m]) and on (container) %s` $pod $ooms }}
-        {{- range printf `max by (container) (%s or on (container) %s or on (container) 0 * %s)` $hit $scraped $ooms | query | sortByLabel "container" }} Container {{ label "container" . }} hit its memory limit{{ with value . }} of {{ template "size" . }}{{ end }}.{{ end }}
+        {{- $limits := printf `ceil(max by (container) (%s or on (container) %s or on (container) 0 * %s) / 2^20)` $hit $scraped $ooms }}
+        {{- $need := printf `ceil(max by (container) (kubepods_container_memory_recommended_limit_bytes{%s}) / 2^20)` $pod }}
+        {{- $advice := printf `%s > %s unless on () %s` $need $limits $leak }}
+        {{- range $limits | query | sortByLabel "container" }}{{ template "hit" . }}{{ end }}
+        {{- range $advice | query | sortByLabel "container" }} The agent recommends {{ value . }}Mi for {{ label "container" . }}.{{ end }}
         {{- else if eq $labels.cause "pod_limit" }}
-        {{- range printf `max(%s) or max(min_over_time(kubepods_pod_memory_limit_bytes{%s}[20m]))` $hit $pod | query }} The pod hit its memory limit of {{ template "size" (value .) }}.{{ end }}
+        {{- $limit := printf `ceil((max(%s) or max(min_over_time(kubepods_pod_memory_limit_bytes{%s}[20m]))) / 2^20)` $hit $pod }}
+        {{- $advice := printf `ceil(max(kubepods_pod_memory_recommended_limit_bytes{%s}) / 2^20) unless on () %s` $pod $leak }}
+        {{- range $limit | query }} The pod hit its memory limit of {{ value . }}Mi.{{ end }}
+        {{- range $advice | query }} The agent recommends {{ value . }}Mi.{{ end }}
         {{- $step = "Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory." }}
         {{- else if eq $labels.cause "inner_limit" }}
-        {{- range printf `max by (container) (%s)` $hit | query }} A cgroup inside container {{ label "container" . }} hit its limit of {{ template "size" (value .) }}.{{ end }}
+        {{- $limits := printf `ceil(max by (container) (%s) / 2^20)` $hit }}
+        {{- range $limits | query }} A cgroup inside container {{ label "container" . }} hit its limit of {{ value . }}Mi.{{ end }}
         {{- $step = "Raise the limit where it is set: in Docker, Podman or systemd inside the container." }}
         {{- else }}
         {{- $step = "The agent could not tell which limit was hit. Compare the pod's memory with its limits." }}
         {{- end }}
-        {{- if printf `(min_over_time(kubepods_container_memory_time_to_limit_seconds{%s,limit!="node"}[15m]) < 1800 or max_over_time(kubepods_container_problem{%[1]s,problem="memory_grows"}[15m])) and on (container) %[2]s` $pod $ooms | query }}{{ $step = "Its memory grows steadily, so look for a leak. A higher limit only delays the next kill." }}{{ end }}
+        {{- if $leak | query }}{{ $step = "Its memory grows steadily, so look for a leak. A higher limit only delays the next kill." }}{{ end }}
         {{ $step }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
@@ -521,56 +708,48 @@ groups:
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
 
   - alert: KubepodsNodeOomVictim
-    expr: sum without (container) (namespace_pod_container:kubepods_ooms:count15m{cause=~"node|node_allocatable|qos_limit"}) > 0
-    labels: {severity: warning}
+    expr: |
+      max without (problem) (
+        namespace_pod:kubepods_alert:owned{alertname="KubepodsNodeOomVictim"}
+        * on (cluster, instance, namespace, pod) group_left (severity) namespace_pod:kubepods_critical:lasting20m
+        or ignoring (severity) namespace_pod:kubepods_alert:owned{alertname="KubepodsNodeOomVictim"}
+      )
+    labels: {severity: '{{ or (index $labels "severity") "warning" }}'}
     annotations:
-      summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} was OOM-killed because memory was short on {{ or $labels.node $labels.instance }} ({{ $labels.cause }}).
+      summary: >-
+        Pod {{ $labels.namespace }}/{{ $labels.pod }} was OOM-killed because memory was short
+        on {{ or $labels.node $labels.instance }} ({{ $labels.cause }}).
       description: >-
         OOMs in the last 15 minutes: {{ $value | printf `%.0f` }}. The pod was within its own limits, but
         {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
-        {{- define "size" }}{{ printf "%s %s %.0fMi" (humanize1024 .) (humanize .) (printf "vector(%f / 2^20)" . | query | first | value) | reReplaceAll `\S*\.\S* | .*` "" }}{{ end }}
+        {{- $node := printf "cluster=%q,instance=%q" (index $labels "cluster") $labels.instance }}
         {{- $ooms := printf `namespace_pod_container:kubepods_ooms:count15m{%s,container!="",cause=%q}` $pod $labels.cause }}
         {{- $hit := printf `last_over_time(kubepods_container_oom_last_limit_bytes{%s,cause=%q}[15m]) and on (container) %s` $pod $labels.cause $ooms }}
         {{- if eq $labels.cause "node" }} the node had no memory left.
-        {{- range printf `max(kubepods_node_memory_capacity_bytes{cluster=%q,instance=%q})` (index $labels "cluster") $labels.instance | query }} The node has {{ value . | humanize1024 }}.{{ end }}
+        {{- range printf `max(kubepods_node_memory_capacity_bytes{%s})` $node | query }} The node has {{ value . | humanize1024 }}.{{ end }}
         {{- else }} all pods {{ if eq $labels.cause "qos_limit" }}of its QoS class{{ else }}of the node{{ end }} together hit their limit.
         {{- range printf `max(%s)` $hit | query }} That limit is {{ value . | humanize1024 }}.{{ end }}
         {{- end }}
-        {{- range printf `max(last_over_time(kubepods_pod_memory_request_bytes{%s}[20m])) > 0` $pod | query }} The pod requested {{ template "size" (value .) }}.{{ end }}
+        {{- $request := printf `ceil(max(last_over_time(kubepods_pod_memory_request_bytes{%s}[20m])) / 2^20) > 0` $pod }}
+        {{- range $request | query }} The pod requested {{ value . }}Mi.{{ end }}
         Raise requests.memory to what the pods use. A higher limit does not help.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#node_oom_killed
 
-# Reads an hour of each container with a CPU limit.
-- name: kubepods-exporter.bursts
-  interval: 3m
-  rules:
-  # An exporter that runs only while it is scraped has no calm seconds between its bursts. With native histograms there are no
-  # buckets, and the counters take their place: histogram_count() would make Prometheus before 2.40 reject this file.
   - alert: KubepodsThrottledInBursts
-    expr: |
-      (
-        (
-          increase(kubepods_container_cpu_throttle_tick_ratio_count[1h])
-          - ignoring (le) increase(kubepods_container_cpu_throttle_tick_ratio_bucket{le="0.5"}[1h])
-          or sum without (throttled) (increase(kubepods_container_cpu_throttle_ticks_total{throttled="most"}[1h]))
-        ) > 36
-        and ignoring (le, throttled) (
-          increase(kubepods_container_cpu_throttle_tick_ratio_bucket{le="0.5"}[1h])
-          or increase(kubepods_container_cpu_throttle_ticks_total{throttled="few"}[1h])
-        ) > 300
-        unless namespace_pod_container:kubepods_throttled_periods:ratio5m > 0.25
-      )
-      unless time() - kubepods_container_start_time_seconds < 3600
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsThrottledInBursts"})
     for: 15m
     labels: {severity: info}
     annotations:
       summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} is throttled in bursts.
       description: >-
         Most CPU periods ended throttled in {{ $value | printf "%.0f" }} seconds of the last hour, although few did on average.
-        {{- $container := printf "cluster=%q,instance=%q,namespace=%q,pod=%q,container=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod $labels.container }}
-        {{- range printf `max(kubepods_container_cpu_effective_limit_cores{%s})` $container | query }} Its CPU limit is {{ value . | humanize }}.{{ end }}
-        {{- range printf `max(kubepods_container_cpu_recommended_limit_cores{%[1]s} > kubepods_container_cpu_effective_limit_cores{%[1]s})` $container | query }} The agent recommends a limit of {{ value . | humanize }}.{{ end }}
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
+        {{- $container := printf "%s,container=%q" $pod $labels.container }}
+        {{- $limit := printf `max(kubepods_container_cpu_effective_limit_cores{%s})` $container }}
+        {{- $advice := printf `max(kubepods_container_cpu_recommended_limit_cores{%s}) > %s` $container $limit }}
+        {{- range $limit | query }} Its CPU limit is {{ value . | humanize }}.{{ end }}
+        {{- range $advice | query }} The agent recommends a limit of {{ value . | humanize }}.{{ end }}
         Raise limits.cpu until it covers the bursts. The request can stay.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled_in_bursts
@@ -620,7 +799,9 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: The agent of {{ or $labels.node $labels.instance }} does not see everything on its node.
-      description: It gets no names from the API server, has lost the kernel log, has no memory for all containers, or runs in its own cgroup namespace. Its log says which.
+      description: >-
+        It gets no names from the API server, has lost the kernel log, has no memory for all containers, or runs in its own cgroup namespace.
+        Its log says which.
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentblind
 
   - alert: KubepodsAgentLagging

@@ -1,6 +1,7 @@
 # Each alert: when it fires, and the nearest cases in which it must not.
 rule_files: [kubepods-exporter.rules.yaml]
 evaluation_interval: 1m
+group_eval_order: [kubepods-exporter.records, kubepods-exporter.conditions, kubepods-exporter.bursts, kubepods-exporter.alerts]
 tests:
 - name: "KubepodsThrottled: stopped in two of three periods, at a third of its limit"
   interval: 1m
@@ -526,7 +527,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, pod: p, container: c, job: kubepods-exporter, instance: n1, severity: warning}
       exp_annotations:
-        description: "Its working set is 97% of the limit, and the kernel can free hardly any of it. The limit is 1000. Raise limits.memory, or let the program use less. Run: kubectl kubepods explain p -n shop"
+        description: "Its working set is 97% of the limit, and the kernel can free hardly any of it. The limit is 1Mi. Raise limits.memory, or let the program use less. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_near_limit"
         summary: "Container c of shop/p is close to its memory limit."
 - name: "KubepodsMemoryNearLimit: much of it is cache in use, which can be given up"
@@ -874,7 +875,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, job: kubepods-exporter, instance: n1, namespace: shop, pod: p}
       exp_annotations:
-        description: "The pod's working set is 97% of the limit that its containers share. That limit is 100. Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory. Run: kubectl kubepods explain p -n shop"
+        description: "The pod's working set is 97% of the limit that its containers share. That limit is 1Mi. Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#pod_memory_near_limit"
         summary: "Pod shop/p is close to its memory limit, although none of its containers is."
 - name: "KubepodsPodMemoryNearLimit: a container is close to its own limit, which KubepodsMemoryNearLimit reports"
@@ -984,7 +985,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, job: kubepods-exporter, instance: n1, namespace: shop, pod: p}
       exp_annotations:
-        description: "It uses 95% of the allowed disk space. Above the limit, the kubelet evicts it. The limit is 1G. Let it write less or delete old files, or raise limits.ephemeral-storage. Run: kubectl kubepods explain p -n shop"
+        description: "It uses 95% of the allowed disk space. Above the limit, the kubelet evicts it. The limit is 954Mi. Let it write less or delete old files, or raise limits.ephemeral-storage. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#storage_near_limit"
         summary: "Pod shop/p is close to its limit of ephemeral storage."
 - name: "KubepodsPodStorageNearLimit: a peak of one minute, and a pod without a limit"
@@ -1081,7 +1082,7 @@ tests:
     exp_alerts:
     - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit of 2Gi. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit of 2048Mi. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
 - name: "KubepodsOom: two containers, with limits of 1500Mi and of 500M in whole pages"
@@ -1097,7 +1098,7 @@ tests:
     exp_alerts:
     - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 2. Container c hit its memory limit of 1500Mi. Container d hit its memory limit of 500M. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: 2. Container c hit its memory limit of 1500Mi. Container d hit its memory limit of 477Mi. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
 - name: "KubepodsOom: a leak"
@@ -1156,7 +1157,7 @@ tests:
     exp_alerts:
     - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: pod_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. The pod hit its memory limit of 1Gi. Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: 1. The pod hit its memory limit of 1024Mi. Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (pod_limit)."
 - name: "KubepodsOom: the pod's limit, with an older agent"
@@ -1170,7 +1171,7 @@ tests:
     exp_alerts:
     - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: pod_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. The pod hit its memory limit of 1Gi. Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: 1. The pod hit its memory limit of 1024Mi. Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (pod_limit)."
 - name: "KubepodsOom: a limit inside the container"
@@ -1257,7 +1258,7 @@ tests:
     exp_alerts:
     - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, resource: ephemeral-storage, severity: warning}
       exp_annotations:
-        description: "The kubelet ended the pod because it exceeded a storage limit, or the node was short of disk space. Its containers' limits.ephemeral-storage add up to 1Gi. Let it write less, or raise the limit that was hit. Run: kubectl kubepods explain p -n shop"
+        description: "The kubelet ended the pod because it exceeded a storage limit, or the node was short of disk space. Its containers' limits.ephemeral-storage add up to 1024Mi. Let it write less, or raise the limit that was hit. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted"
         summary: "The kubelet of n1 has evicted shop/p (ephemeral-storage)."
 - name: "KubepodsReclaiming: names the container that is full"
@@ -1407,3 +1408,41 @@ tests:
         description: "With --state.file, OOM kills of this time are still counted later. Ratios of throttling are missing."
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentdown"
         summary: "The agent of n cannot be scraped."
+- name: "KubepodsProblem: a full volume, and a problem that has no alert"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_problem{namespace="shop", pod="p", problem="volume_full", severity="warning", suspected="true"}', values: '1x10'}
+  - {series: 'kubepods_container_problem{namespace="shop", pod="p", problem="cpu_hog", severity="warning"}', values: '1x10'}
+  alert_rule_test:
+  - {alertname: KubepodsProblem, eval_time: 4m, exp_alerts: []}
+  - alertname: KubepodsProblem
+    eval_time: 5m
+    exp_alerts:
+    - exp_labels: {namespace: shop, pod: p, problem: volume_full, severity: warning}
+      exp_annotations:
+        description: "A volume is full, or will be soon. Delete files, or enlarge the volume. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#volume_full"
+        summary: "Pod shop/p has the problem volume_full."
+- name: "KubepodsOom: the recommended limit, but not for a leak"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_ 60x10'}
+  - {series: 'kubepods_container_memory_recommended_limit_bytes{namespace="shop", pod="p", container="c"}', values: '385875968x10'}
+  - {series: 'kubepods_container_problem{namespace="shop", pod="p", container="c", problem="memory_grows"}', values: '_x5 1x5'}
+  alert_rule_test:
+  - alertname: KubepodsOom
+    eval_time: 3m
+    exp_alerts:
+    - exp_labels: {namespace: shop, pod: p, cause: container_limit, severity: warning}
+      exp_annotations:
+        description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit. The agent recommends 368Mi for c. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
+        summary: "Pod shop/p ran out of memory (container_limit)."
+  - alertname: KubepodsOom
+    eval_time: 8m
+    exp_alerts:
+    - exp_labels: {namespace: shop, pod: p, cause: container_limit, severity: warning}
+      exp_annotations:
+        description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit. Its memory grows steadily, so look for a leak. A higher limit only delays the next kill. Run: kubectl kubepods explain p -n shop"
+        runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
+        summary: "Pod shop/p ran out of memory (container_limit)."

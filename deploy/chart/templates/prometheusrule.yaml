@@ -9,21 +9,26 @@
 {{- end }}
 {{- end }}
 {{- $file := .Files.Get "files/rules/kubepods-exporter.rules.yaml" | required "The chart has no rules: files/rules, a link to the repository's deploy/rules/, was not packaged." }}
+{{- $owned := "namespace_pod:kubepods_alert:owned" }}
 {{- $groups := list }}
 {{- $names := list }}
 {{- range $group := (fromYaml $file).groups }}
 {{- $rules := list }}
 {{- range $rule := $group.rules }}
+{{- /* The condition of an alert about a pod is a recording rule with the alert's name as a label. */}}
+{{- $alert := $rule.alert | default (dig "labels" "alertname" "" $rule) }}
 {{- $names = append $names $rule.alert }}
-{{- if and $rule.alert $settings.runbookUrl }}
-{{- $_ := set $rule.annotations "runbook_url" (printf "%s%s" $settings.runbookUrl (lower $rule.alert)) }}
+{{- if $rule.alert }}
+{{- include "kubepods-exporter.labelAlert" (list $settings $rule) }}
+{{- else if eq $rule.record $owned }}
+{{- include "kubepods-exporter.chooseOwners" (list $ $rule) }}
 {{- end }}
-{{- with get $settings.thresholds ($rule.alert | default "") }}
+{{- with and (not (contains $owned $rule.expr)) (get $settings.thresholds $alert) }}
 {{- /* The first number that ends a line. */}}
-{{- $default := regexFind "(?m)[<>] [0-9.]+$" $rule.expr | required (printf "prometheusRule.thresholds: %s has no threshold." $rule.alert) }}
+{{- $default := regexFind "(?m)[<>] [0-9.]+$" $rule.expr | required (printf "prometheusRule.thresholds: %s has no threshold." $alert) }}
 {{- $_ := set $rule "expr" (replace $default (printf "%s %v" (substr 0 1 $default) .) $rule.expr) }}
 {{- end }}
-{{- if not (has $rule.alert $disabled) }}
+{{- if not (has $alert $disabled) }}
 {{- $rules = append $rules $rule }}
 {{- end }}
 {{- end }}
@@ -31,7 +36,7 @@
 {{- $groups = append $groups (set $group "rules" $rules) }}
 {{- end }}
 {{- end }}
-{{- range concat $disabled (keys $settings.thresholds) }}
+{{- range concat $disabled (keys $settings.thresholds $settings.severities) }}
 {{- if not (has . $names) }}
 {{- fail (printf "prometheusRule: there is no alert %s. deploy/rules/README.md lists them." .) }}
 {{- end }}

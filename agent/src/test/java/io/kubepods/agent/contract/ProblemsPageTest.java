@@ -59,7 +59,7 @@ class ProblemsPageTest {
             ```
 
             `throttled` also accepts `throttled_in_bursts` and `pod_throttled`. Other problems stay, even if an accepted one causes them. So a pod in
-            CrashLoopBackOff still gets `not_running`. Counters and the agent's log have every end. Of the alerts, only `KubepodsMemoryGrows` obeys the annotation.
+            CrashLoopBackOff still gets `not_running`. Counters and the agent's log have every end. An accepted problem does not alert.
             """;
 
     @Test

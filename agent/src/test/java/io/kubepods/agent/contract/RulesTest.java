@@ -8,9 +8,11 @@ import io.kubepods.agent.support.Rules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -77,7 +79,8 @@ class RulesTest {
     void everyAlertSaysWhatItIsAndWhatToDo() throws IOException {
         for (JsonNode alert : alerts()) {
             String name = text(alert, "alert");
-            assertTrue(SEVERITIES.contains(text(alert, "labels", "severity")), name);
+            String severity = text(alert, "labels", "severity");
+            assertTrue(SEVERITIES.contains(severity) || severity.contains("$labels"), name);
             assertTrue(text(alert, "annotations", "summary").endsWith("."), name);
             String description = text(alert, "annotations", "description");
             String end = name.startsWith("KubepodsAgent") ? "\\." : "(\\.|}}) Run: kubectl kubepods .*}}[ a-z-]*";
@@ -88,8 +91,22 @@ class RulesTest {
             String[] runbook = text(alert, "annotations", "runbook_url").split("#", -1);
             String page = description.contains("$labels.pod") ? "core/PROBLEMS.md" : MANUAL;
             assertEquals(PAGES + page, runbook[0], name);
-            assertTrue(anchors(page).contains(runbook[1]), name);
+            assertTrue(anchors(page).contains(runbook[1]) || runbook[1].equals("{{ $labels.problem }}"), name);
             assertTrue(anchors(MANUAL).contains(name.toLowerCase(Locale.ROOT)), "released rules link to " + name);
+        }
+    }
+
+    @Test
+    void everyAlertAboutAPodGetsItsOwnerAndCanBeAccepted() throws IOException {
+        Map<String, String> problems = new HashMap<>();
+        Rules.all().forEach(rule -> problems.put(text(rule, "labels", "alertname"), text(rule, "labels", "problem")));
+        for (JsonNode alert : alerts()) {
+            String name = text(alert, "alert");
+            if (text(alert, "annotations", "description").contains("$labels.pod")) {
+                assertTrue(text(alert, "expr").contains(":owned{alertname=\"" + name + "\"}"), name);
+                String linked = text(alert, "annotations", "runbook_url").replaceFirst(".*#(\\w*).*", "$1");
+                assertEquals(linked, problems.get(name), name);
+            }
         }
     }
 

@@ -26,6 +26,7 @@ final class ServedSeries {
     static ServedSeries of(Path directory) throws Exception {
         ServedSeries served = new ServedSeries();
         AllFamilies.ofTheNode().forEach(served::add);
+        served.labels.put("kubepods_pod_labels", Set.of("namespace", "pod", "label_team"));
         served.addTheAgentsOwn(directory);
         return served;
     }
@@ -43,11 +44,13 @@ final class ServedSeries {
         for (JsonNode rule : rules) {
             if (rule.has("record")) {
                 PromQl query = PromQl.of(rule.path("expr").asString());
-                labels.put(
-                        rule.path("record").asString(),
-                        query.grouping().isEmpty()
-                                ? labels(query.selectors().get(0).metric())
-                                : query.grouping());
+                Set<String> own = labels.computeIfAbsent(rule.path("record").asString(), name -> new HashSet<>());
+                String first = query.selectors().get(0).metric();
+                own.addAll(query.grouping());
+                own.addAll(rule.path("labels").propertyNames());
+                if (query.grouping().isEmpty() || first.endsWith(":condition")) {
+                    own.addAll(labels(first));
+                }
             }
         }
     }

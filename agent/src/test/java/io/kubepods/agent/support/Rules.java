@@ -33,15 +33,10 @@ public final class Rules {
     /** The alert's condition with the expressions of the recorded series in their place, for times at which no rules ran. */
     public static String expanded(String alert) throws IOException {
         List<JsonNode> rules = all();
-        String expression = rules.stream()
-                .filter(rule -> rule.path("alert").asString("").equals(alert))
-                .findFirst()
-                .orElseThrow()
-                .get("expr")
-                .asString();
+        String expression = condition(alert);
         Collections.reverse(rules); // a rule reads only earlier ones
         for (JsonNode rule : rules) {
-            if (rule.has("record")) {
+            if (rule.has("record") && !rule.get("record").asString().contains(":kubepods_alert:")) {
                 String inner = "(" + rule.get("expr").asString() + ")";
                 expression = Pattern.compile(rule.get("record").asString() + "(?:\\{(\\w+)=~\"(.*?)\"})?")
                         .matcher(expression)
@@ -50,6 +45,18 @@ public final class Rules {
             }
         }
         return expression;
+    }
+
+    /** The expression that decides whether the alert fires. For an alert about a pod, it is in a recording rule. */
+    public static String condition(String alert) throws IOException {
+        return all().stream()
+                .filter(rule -> rule.at(rule.has("alert") ? "/alert" : "/labels/alertname")
+                        .asString("")
+                        .equals(alert))
+                .findFirst()
+                .orElseThrow()
+                .get("expr")
+                .asString();
     }
 
     /** A matcher cannot follow an expression. */

@@ -29,7 +29,7 @@ import tools.jackson.databind.ObjectMapper;
 /** Runs every rule and every query of the dashboards on the history of a {@link Fleet}, in a real Prometheus with its default limits. */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class FleetBenchmark {
-    private static final String BASELINE = "493012cb";
+    private static final String BASELINE = "91f658b8";
 
     /** @param peak the most samples that one query held at once; Prometheus allows 50 million */
     private record Cost(double samples, double cpuSeconds, long peak) {

@@ -86,6 +86,7 @@ class PrometheusAlertsLiveTest {
     static Stream<Object[]> alertsAboutAPod() throws IOException {
         return Rules.all().stream()
                 .filter(rule -> rule.path("annotations").toString().contains("$labels.pod"))
+                .filter(rule -> !rule.get("alert").asString().equals("KubepodsProblem")) // it reads the diagnosis
                 .map(rule -> new Object[] {
                     rule.get("alert").asString(),
                     rule.at("/annotations/runbook_url").asString().replaceFirst(".*#", ""),

@@ -81,10 +81,8 @@ class PrometheusFormatsLiveTest {
     }
 
     private static String burstsAlertWithoutWaits() throws IOException {
-        return Rules.all().stream()
-                .filter(rule -> rule.path("alert").asString("").equals("KubepodsThrottledInBursts"))
-                .map(rule -> rule.path("expr").asString().replaceAll("([<>]) (36|300|3600)\\b", "$1 1"))
-                .findFirst()
-                .orElseThrow();
+        return Rules.condition("KubepodsThrottledInBursts")
+                .replace(":1m]", ":1s]")
+                .replaceAll("([<>]) (36|300|3600)\\b", "$1 1");
     }
 }

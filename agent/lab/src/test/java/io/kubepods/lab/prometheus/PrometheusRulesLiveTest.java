@@ -34,13 +34,14 @@ class PrometheusRulesLiveTest {
     void promtoolFindsNoFault() throws Exception {
         promtool("check", "rules", RULES.resolve("kubepods-exporter.rules.yaml").toString());
         promtool("test", "rules", RULES.resolve("kubepods-exporter.test.yaml").toString());
+        promtool("test", "rules", RULES.resolve("owners.test.yaml").toString());
     }
 
     /** The recipe of the manual for a ruler that rejects the template function query. */
     @Test
     void theRulesWorkWithoutLookups() throws Exception {
         String rules = Files.readString(Rules.FILE).replaceAll("(?m)^.*\\| query.*\n", "");
-        assertFalse(rules.replaceAll("(?m)^ *#.*", "").matches("(?s).*(query|\"size\").*"));
+        assertFalse(rules.replaceAll("(?m)^ *#.*", "").matches("(?s).*query.*"));
         Files.writeString(directory.resolve("rules.yml"), rules);
         Path test = Files.writeString(directory.resolve("test.yml"), """
                 rule_files: [rules.yml]

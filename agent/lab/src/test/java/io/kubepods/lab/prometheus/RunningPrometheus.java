@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A real Prometheus for one test: {@code prometheus} on the PATH, or the program in the environment variable PROMETHEUS. */
-final class RunningPrometheus implements AutoCloseable {
+public final class RunningPrometheus implements AutoCloseable {
     private static final String PROGRAM = Objects.requireNonNullElse(System.getenv("PROMETHEUS"), "prometheus");
     private static final int TIMEOUT_SECONDS = 1;
 
@@ -42,7 +42,7 @@ final class RunningPrometheus implements AutoCloseable {
      * @param config the configuration; file names in it are relative to the directory
      * @param flags additional flags
      */
-    RunningPrometheus(Path directory, String config, String... flags) throws IOException {
+    public RunningPrometheus(Path directory, String config, String... flags) throws IOException {
         log = directory.resolve("prometheus.log");
         List<String> command = new ArrayList<>(List.of(
                 PROGRAM,
@@ -58,7 +58,7 @@ final class RunningPrometheus implements AutoCloseable {
     }
 
     /** Returns the port that Prometheus or Alertmanager has logged. */
-    static int awaitPort(Process process, Path log) throws IOException {
+    public static int awaitPort(Process process, Path log) throws IOException {
         while (process.isAlive()) {
             Matcher matcher = LISTENING.matcher(Files.readString(log));
             if (matcher.find()) {
@@ -86,7 +86,7 @@ final class RunningPrometheus implements AutoCloseable {
     }
 
     /** Waits until the first value is the expected one. */
-    void await(String expected, String expression) throws IOException, InterruptedException {
+    public void await(String expected, String expression) throws IOException, InterruptedException {
         String value = query(expression);
         try {
             while (!value.equals(expected)) {
@@ -119,7 +119,7 @@ final class RunningPrometheus implements AutoCloseable {
     }
 
     /** The response of its HTTP API. */
-    String get(String path) throws IOException, InterruptedException {
+    public String get(String path) throws IOException, InterruptedException {
         URI uri = URI.create("http://127.0.0.1:" + port + path);
         return client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
                 .body();

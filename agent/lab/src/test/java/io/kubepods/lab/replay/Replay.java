@@ -3,9 +3,11 @@ package io.kubepods.lab.replay;
 import io.kubepods.SimulatedNode;
 import io.kubepods.lab.exam.Recorder;
 import io.kubepods.lab.exam.Trouble;
+import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -27,6 +29,10 @@ final class Replay implements AutoCloseable {
 
     /** @param texts the last answers of the plain variant */
     record Result(List<String> faults, String texts) {}
+
+    interface Watcher {
+        void look(NodeSampler agent, Instant now) throws IOException;
+    }
 
     private final List<String> faults = new ArrayList<>();
     private final Recording recording;
@@ -56,14 +62,21 @@ final class Replay implements AutoCloseable {
     static Result of(
             Recording recording, Map<String, Trouble> troubles, List<Long> seeds, int askInterval, Path directory) {
         try (Replay replay = new Replay(recording, troubles, seeds, askInterval, directory)) {
-            replay.run();
+            replay.run((agent, now) -> {});
             return new Result(replay.faults, replay.texts());
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException("Cannot replay " + recording.file(), e);
         }
     }
 
-    private void run() throws IOException, InterruptedException {
+    /** Shows the plain variant's agent to the watcher after each tick, and asks about no trouble. */
+    static void watch(Recording recording, Path directory, Watcher watcher) throws IOException, InterruptedException {
+        try (Replay replay = new Replay(recording, Map.of(), List.of(), ASK_INTERVAL, directory)) {
+            replay.run(watcher);
+        }
+    }
+
+    private void run(Watcher watcher) throws IOException, InterruptedException {
         Deque<Recording.Line> lines = new ArrayDeque<>(recording.lines());
         KernelPlayer kernel = new KernelPlayer(recording.kernel(), node.clock, files);
         long askAt = 0;
@@ -74,6 +87,9 @@ final class Replay implements AutoCloseable {
             }
             for (Variant variant : variants) {
                 variant.run(step, now);
+            }
+            if (step == KernelPlayer.Step.ROUND && variants.get(0).agent.isRunning()) {
+                watcher.look(variants.get(0).agent.sampler(), node.clock.instant());
             }
             if (step == KernelPlayer.Step.ROUND && now >= askAt) {
                 askAt = now + askInterval - 500;

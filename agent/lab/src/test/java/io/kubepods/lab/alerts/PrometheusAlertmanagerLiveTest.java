@@ -1,0 +1,139 @@
+package io.kubepods.lab.alerts;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.agent.kubernetes.kube.Wait;
+import io.kubepods.agent.support.Rules;
+import io.kubepods.agent.support.RunningJar;
+import io.kubepods.lab.prometheus.RunningPrometheus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** The agent, a real Prometheus and Debian's {@code prometheus-alertmanager} deliver alerts to a webhook. */
+class PrometheusAlertmanagerLiveTest {
+    private static final String POD = "recommender-84c7b5d9f6-tq2vj";
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void eachTeamGetsOneMessageUnlessItHasSilencedOrAcceptedTheProblem() throws Exception {
+        Files.writeString(
+                directory.resolve("rules.yml"), Files.readString(Rules.FILE).replace("for: 10m", "for: 0m"));
+        try (ThrottledReplicas node = new ThrottledReplicas(directory)) {
+            node.rollOut("cart", "old", "checkout", "");
+            node.rollOut("index", "old", "search", "oom_killed");
+            node.rollOut("batch", "old", "search", "throttled");
+            try (RunningJar agent = RunningJar.start(node.flags("--kube.pod-labels=team", "--metrics.profile=alerts"));
+                    RunningAlertmanager alertmanager = new RunningAlertmanager(directory, "4h");
+                    RunningPrometheus prometheus = prometheus(agent, alertmanager, "rules.yml")) {
+                assertEquals(
+                        Set.of("checkout: 10 x KubepodsThrottled of cart", "search: 10 x KubepodsThrottled of index"),
+                        Set.of(next(alertmanager), next(alertmanager)));
+                prometheus.await(
+                        "10", "count(namespace_pod:kubepods_alert:condition{problem='throttled', pod=~'batch.*'})");
+
+                alertmanager.silence("workload=cart");
+                node.rollOut("cart", "new", "checkout", "");
+                Wait.until(
+                        "the new pods are silenced",
+                        () -> alertmanager.silencedAlerts().findValuesAsString("pod").stream()
+                                        .filter(pod -> pod.startsWith("cart-new-"))
+                                        .count()
+                                == ThrottledReplicas.REPLICAS);
+
+                // Any message about cart or batch would come before this one.
+                node.rollOut("stray", "old", "", "");
+                assertEquals("platform: 10 x KubepodsThrottled of stray", next(alertmanager));
+            }
+        }
+    }
+
+    private static String next(RunningAlertmanager alertmanager) throws InterruptedException {
+        JsonNode message = alertmanager.messages.take();
+        return "%s: %d x %s of %s"
+                .formatted(
+                        message.path("receiver").asString(),
+                        message.path("alerts").size(),
+                        message.at("/commonLabels/alertname").asString(""),
+                        message.at("/groupLabels/workload").asString(""));
+    }
+
+    private RunningPrometheus prometheus(RunningJar agent, RunningAlertmanager alertmanager, String ruleFiles)
+            throws IOException {
+        // A scrape that times out would resolve the alerts, which is a message too.
+        String config = """
+                global: {scrape_interval: 4s, evaluation_interval: 1s}
+                scrape_configs:
+                - {job_name: agent, honor_labels: true, static_configs: [{targets: ["127.0.0.1:%d"], labels: {cluster: prod}}]}
+                rule_files: [%s]
+                """.formatted(agent.port(), ruleFiles);
+        return new RunningPrometheus(directory, config + alertmanager.alerting());
+    }
+
+    @Test
+    void theWebhookGetsThePodTheLimitAndTheNextStep() throws Exception {
+        Files.writeString(directory.resolve("own.yml"), "groups: [{name: own, rules: [" + ruleOfTheManual() + "]}]");
+        try (RunningJar demo = RunningJar.start("--demo", "--metrics.profile=alerts");
+                RunningAlertmanager alertmanager = new RunningAlertmanager(directory, "1s");
+                RunningPrometheus prometheus =
+                        prometheus(demo, alertmanager, Rules.FILE.toAbsolutePath() + ", own.yml")) {
+            JsonNode oom =
+                    await(alertmanager, alert -> is(alert, "KubepodsOom")).path("annotations");
+            System.out.println(oom.toPrettyString());
+            String description = oom.path("description").asString();
+            assertEquals(
+                    "Pod shop/" + POD + " ran out of memory (container_limit).",
+                    oom.path("summary").asString());
+            assertTrue(description.contains(" Container recommender hit its memory limit of 192Mi. "), description);
+            assertTrue(
+                    description.matches(".*\\. (Raise limits.memory|Its memory grows steadily, so look for a leak).*"),
+                    description);
+            assertTrue(
+                    description.matches(".*(The agent recommends 304Mi for recommender|look for a leak).*"),
+                    description);
+            assertTrue(description.endsWith(" Run: kubectl kubepods explain " + POD + " -n shop"), description);
+            assertTrue(oom.path("runbook_url").asString().endsWith("/core/PROBLEMS.md#oom_killed"));
+
+            await(
+                    alertmanager,
+                    alert -> is(alert, "PodHasProblem")
+                            && alert.at("/labels/problem").asString().equals("oom_killed"));
+            assertFalse(prometheus.get("/api/v1/alerts").contains("error expanding template"));
+        }
+    }
+
+    /** The line that alerts on any problem, without its waiting time. */
+    private static String ruleOfTheManual() throws IOException {
+        return Files.readAllLines(Rules.FILE.resolveSibling("README.md")).stream()
+                .filter(line -> line.startsWith("- {alert: PodHasProblem"))
+                .map(line -> line.substring(2).replaceFirst("for: \\w+", "for: 0s"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static boolean is(JsonNode alert, String name) {
+        return alert.at("/labels/alertname").asString().equals(name)
+                && alert.at("/labels/pod").asString("").equals(POD);
+    }
+
+    /** Alertmanager repeats each alert, so one that is skipped here comes again. */
+    private static JsonNode await(RunningAlertmanager alertmanager, Predicate<JsonNode> isWanted)
+            throws InterruptedException {
+        while (true) {
+            for (JsonNode alert : alertmanager.messages.take().path("alerts")) {
+                if (isWanted.test(alert)) {
+                    return alert;
+                }
+            }
+        }
+    }
+}

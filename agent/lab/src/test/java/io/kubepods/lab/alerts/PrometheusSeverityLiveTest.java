@@ -1,0 +1,45 @@
+package io.kubepods.lab.alerts;
+
+import io.kubepods.agent.Node;
+import io.kubepods.agent.demo.DemoNode;
+import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.support.Fixtures;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares the alerts for an hour of the demo with the problems that the dashboards show. */
+class PrometheusSeverityLiveTest {
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+    private static final int STEP = 5;
+
+    private long second;
+
+    @Test
+    void eachAlertHasItsWorkloadAndTheSeverityOfItsPod(@TempDir Path directory) throws Exception {
+        SimulatedRuler ruler = new SimulatedRuler();
+        Path files = directory.resolve("demo");
+        try (DemoNode demo = DemoNode.create(files, START);
+                Node node = new Node(Fixtures.config(files), () -> second * 1_000_000_000L)) {
+            node.sampler().useWallClock(() -> START.plusSeconds(second).toEpochMilli());
+            NodeMetrics metrics = new NodeMetrics(node.sampler());
+            for (; second <= 55 * 60; second += STEP) {
+                node.tick();
+                ruler.scrapeIfDue(metrics, START.plusSeconds(second));
+                demo.step(Duration.ofSeconds(STEP));
+            }
+            node.sampler().close();
+        }
+
+        String problems = "kubepods_container_problem{severity='critical'}";
+        String alerts = "ALERTS{severity='critical', alertstate='firing'}";
+        ruler.expect("group(count(" + alerts + ") > 3)", "{}");
+        ruler.expect("count by (pod) (" + alerts + ") > 1");
+        ruler.expect(problems + " unless on (pod) " + alerts);
+        ruler.expect(alerts + " unless on (pod) " + problems);
+        ruler.expect("last_over_time(ALERTS{pod!='', workload=''}[1h])");
+        ruler.check(directory);
+    }
+}

@@ -1,0 +1,34 @@
+package io.kubepods.lab.replay;
+
+import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.lab.alerts.SimulatedRuler;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs all rules on the metrics of the exam's healthy software. */
+class PrometheusHealthyWaveLiveTest {
+    private static final String FIRED = "last_over_time(ALERTS{alertstate='firing', %s}[1d])";
+
+    /** The exam's node has too little CPU for all its pods. The kernel's own counter must show five minutes of waiting. */
+    private static final String HELD_BACK = "(" + FIRED.formatted("alertname='KubepodsCpuContention'")
+            + " and on (namespace, pod) max_over_time(kubepods_pod_pressure_waiting_seconds_total{resource='cpu'}[1d]) > 300)";
+
+    static Stream<Recording> waves() throws IOException {
+        return Recording.all().stream().filter(Recording::isHealthyWave);
+    }
+
+    @ParameterizedTest
+    @MethodSource("waves")
+    void onlyLeaksAndStarvedPodsAlert(Recording wave, @TempDir Path directory) throws Exception {
+        SimulatedRuler ruler = new SimulatedRuler();
+        Replay.watch(wave, directory, (sampler, now) -> ruler.scrapeIfDue(new NodeMetrics(sampler), now));
+
+        ruler.expect("group(count_over_time(namespace_pod_container:kubepods_working_set:ratio[1d:1m]) > 15)", "{}");
+        ruler.expect(FIRED.formatted("namespace!~'leak-of-an-hour|files-grow-for-an-hour'") + " unless " + HELD_BACK);
+        ruler.check(directory);
+    }
+}

@@ -1,0 +1,44 @@
+{{- /* The names that the agent gives the labels of --kube.pod-labels, separated by commas. Empty without the flag or its variable. */}}
+{{- define "kubepods-exporter.podLabelNames" }}
+{{- $variable := "KUBEPODS_KUBE_POD_LABELS" }}
+{{- $keys := "" }}
+{{- if kindIs "map" .Values.env }}
+{{- $keys = get .Values.env $variable }}
+{{- else }}
+{{- range .Values.env }}{{ if eq .name $variable }}{{ $keys = .value }}{{ end }}{{ end }}
+{{- end }}
+{{- range .Values.extraArgs }}
+{{- if hasPrefix "--kube.pod-labels=" . }}{{ $keys = trimPrefix "--kube.pod-labels=" . }}{{ end }}
+{{- end }}
+{{- $names := list }}
+{{- range kindIs "string" $keys | ternary $keys "" | nospace | splitList "," | compact }}
+{{- $name := regexReplaceAll "[^A-Za-z0-9]" . "_" }}
+{{- $names = append $names (regexReplaceAll "([a-z0-9])([A-Z])" $name "${1}_${2}" | lower | print "label_") }}
+{{- end }}
+{{- join ", " $names }}
+{{- end }}
+
+{{- /* Changes the rule that all alerts about pods go through. Takes a list: the root, and the rule. */}}
+{{- define "kubepods-exporter.chooseOwners" }}
+{{- $settings := (first .).Values.prometheusRule }}
+{{- $expr := (last .).expr | replace "label_team" (include "kubepods-exporter.podLabelNames" (first .) | default "label_team") }}
+{{- range $operator, $namespaces := dict "!~" $settings.namespaces "=~" $settings.excludedNamespaces }}
+{{- with join "|" $namespaces | replace "*" ".*" }}
+{{- $expr = printf "%sunless on (namespace, pod) namespace_pod:kubepods_alert:condition{pod!=\"\", namespace%s%q}\n" $expr $operator . }}
+{{- end }}
+{{- end }}
+{{- $_ := set (last .) "expr" $expr }}
+{{- end }}
+
+{{- /* Sets the user's labels and runbook. Takes a list: prometheusRule, and the alert. */}}
+{{- define "kubepods-exporter.labelAlert" }}
+{{- $settings := first . }}
+{{- $rule := last . }}
+{{- range $name, $value := merge (dict "severity" (get $settings.severities $rule.alert)) $settings.additionalRuleLabels }}
+{{- /* Prometheus reads a label's value as a template. */}}
+{{- if $value }}{{ $_ := set $rule.labels $name (contains "{{" $value | ternary (printf "{{ %q }}" $value) $value) }}{{ end }}
+{{- end }}
+{{- with $settings.runbookUrl }}
+{{- $_ := set $rule.annotations "runbook_url" (print . (lower $rule.alert)) }}
+{{- end }}
+{{- end }}

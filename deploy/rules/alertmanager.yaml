@@ -1,0 +1,21 @@
+# A route for Alertmanager: one message for each workload, sent to its team. The agent needs --kube.pod-labels=team.
+route:
+  receiver: platform # alerts about nodes and agents, and about pods of no known team
+  group_by: [cluster, namespace, workload_kind, workload]
+  routes:
+  - {matchers: [label_team = checkout], receiver: checkout}
+  - {matchers: [label_team = search], receiver: search}
+
+# Leaves out a symptom while its pod has the alert that says more.
+inhibit_rules:
+- source_matchers: ['alertname =~ "KubepodsOom|KubepodsMemoryGrows|KubepodsReclaiming"']
+  target_matchers: ['alertname =~ "Kubepods(Pod)?MemoryNearLimit"']
+  equal: [cluster, namespace, pod]
+- source_matchers: [alertname = KubepodsRestartsWhileThrottled]
+  target_matchers: ['alertname =~ "Kubepods(Pod)?Throttled.*"']
+  equal: [cluster, namespace, pod]
+
+receivers:
+- {name: platform, webhook_configs: [{url: "https://chat.example.com/platform"}]}
+- {name: checkout, webhook_configs: [{url: "https://chat.example.com/checkout"}]}
+- {name: search, webhook_configs: [{url: "https://chat.example.com/search"}]}

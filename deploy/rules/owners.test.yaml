@@ -1,0 +1,73 @@
+# What all alerts about pods share: the owner, accepted problems, severity, and one alert for each problem.
+rule_files: [kubepods-exporter.rules.yaml]
+evaluation_interval: 1m
+group_eval_order: [kubepods-exporter.records, kubepods-exporter.conditions, kubepods-exporter.bursts, kubepods-exporter.alerts]
+tests:
+- name: each pod has one alert, whatever is known about its owner
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{pod="deleted", cause="container_limit"}', values: '_ 60x2 stale'}
+  - {series: 'kubepods_pod_info{pod="deleted", workload="a"}', values: '1x2 stale'}
+  - {series: 'kubepods_pod_labels{pod="deleted", label_team="t"}', values: '1x2 stale'}
+  - {series: 'kubepods_pod_eviction_last_timestamp_seconds{pod="never-scraped"}', values: '_ 60x20'}
+  - {series: 'kubepods_pod_terminated_info{pod="never-scraped", workload="b", label_team="u"}', values: '_ 1x2 stale'}
+  - {series: 'kubepods_pod_eviction_last_timestamp_seconds{pod="unknown"}', values: '_ 60x20'}
+  - {series: 'kubepods_pod_eviction_last_timestamp_seconds{pod="two-uids"}', values: '_ 60x20'}
+  - {series: 'kubepods_pod_info{pod="two-uids", uid="1", workload="c"}', values: '1x2'}
+  - {series: 'kubepods_pod_info{pod="two-uids", uid="2", workload="c"}', values: '_ 1x20'}
+  promql_expr_test:
+  - expr: sum by (pod, workload, label_team) (count_over_time(ALERTS[1h]))
+    eval_time: 30m
+    exp_samples:
+    - {labels: '{pod="deleted", workload="a", label_team="t"}', value: 15}
+    - {labels: '{pod="never-scraped", workload="b", label_team="u"}', value: 15}
+    - {labels: '{pod="unknown"}', value: 15}
+    - {labels: '{pod="two-uids", workload="c"}', value: 15}
+- name: an accepted problem stays quiet after its pod is deleted, and other problems alert
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{pod="p", cause="container_limit"}', values: '_ 60x20'}
+  - {series: 'kubepods_pod_eviction_last_timestamp_seconds{pod="p"}', values: '_ 60x20'}
+  - {series: 'kubepods_pod_accepted{pod="p", problem="oom_killed"}', values: '1 1 stale'}
+  promql_expr_test:
+  - expr: &fired count by (alertname, pod, severity) (last_over_time(ALERTS{alertstate="firing"}[2h]))
+    eval_time: 30m
+    exp_samples: [{labels: '{alertname="KubepodsPodEvicted", pod="p", severity="warning"}', value: 1}]
+- name: only a problem that stays critical makes its alert critical
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{pod="once", cause="container_limit"}', values: '_ 60x40'}
+  - {series: 'kubepods_container_problem{pod="once", problem="oom_killed", severity="critical"}', values: '_ 1x10 stale'}
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{pod="killed", cause="container_limit"}', values: '0+60x40'}
+  - {series: 'kubepods_container_problem{pod="killed", problem="oom_killed", severity="critical"}', values: '1x40'}
+  - {series: 'kubepods_container_problem{pod="killed", problem="not_running", severity="critical"}', values: '1x40'}
+  - {series: 'kubepods_container_problem{pod="crashed", problem="error", severity="critical"}', values: '1x10 stale'}
+  - {series: 'kubepods_container_problem{pod="loops", problem="error", severity="critical"}', values: '1x40'}
+  promql_expr_test:
+  - expr: *fired
+    eval_time: 40m
+    exp_samples:
+    - {labels: '{alertname="KubepodsOom", pod="once", severity="warning"}', value: 1}
+    - {labels: '{alertname="KubepodsOom", pod="killed", severity="warning"}', value: 1}
+    - {labels: '{alertname="KubepodsOom", pod="killed", severity="critical"}', value: 1}
+    - {labels: '{alertname="KubepodsProblem", pod="loops", severity="critical"}', value: 1}
+  - {expr: 'count(ALERTS{pod="killed"})', eval_time: 40m, exp_samples: [{labels: '{}', value: 1}]}
+- name: a problem and its symptom have one alert
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_problem{pod="waits", container="c", problem="reclaiming", severity="warning"}', values: '1x30'}
+  - {series: 'kubepods_pod_memory_events_total{pod="waits", event="max"}', values: '0+600x30'}
+  - {series: 'kubepods_pod_pressure_stalled_seconds_total{pod="waits", resource="memory"}', values: '0+6x30'}
+  - {series: 'kubepods_container_problem{pod="rereads", container="c", problem="reclaiming", severity="warning"}', values: '1x30'}
+  - {series: 'kubepods_container_cpu_contention_ratio{pod="rereads", container="c"}', values: '0.5x30'}
+  - {series: 'kubepods_container_problem{pod="heap", container="c", problem="heap_full", severity="warning"}', values: '1x30'}
+  - {series: 'namespace_pod_container:kubepods_throttled_periods:ratio5m{pod="heap", container="c"}', values: '1x30'}
+  - {series: 'namespace_pod_container:kubepods_cpu_utilisation:ratio5m{pod="heap", container="c"}', values: '1x30'}
+  - {series: 'kubepods_container_cpu_stalled_seconds_total{pod="heap", container="c"}', values: '0+30x30'}
+  promql_expr_test:
+  - expr: *fired
+    eval_time: 30m
+    exp_samples:
+    - {labels: '{alertname="KubepodsReclaiming", pod="waits", severity="warning"}', value: 1}
+    - {labels: '{alertname="KubepodsProblem", pod="rereads", severity="warning"}', value: 1}
+    - {labels: '{alertname="KubepodsProblem", pod="heap", severity="warning"}', value: 1}
