@@ -226,7 +226,7 @@ prometheusRule:
   disabled: null
   # Other thresholds, for example {KubepodsThrottled: 0.5}. deploy/rules/README.md says what each one means.
   thresholds: {}
-  # Fixed severities, for example {KubepodsThrottled: info, KubepodsOom: warning}.
+  # Fixed severities, for example {KubepodsThrottled: info, KubepodsOom: critical}.
   severities: {}
   # Labels to add to every alert, for example {environment: production}.
   additionalRuleLabels: {}

@@ -8,6 +8,9 @@ route:
 
 # Leaves out a symptom while its pod has the alert that says more.
 inhibit_rules:
+- source_matchers: [alertname = KubepodsProblem, severity = critical]
+  target_matchers: ['alertname =~ "KubepodsOom|KubepodsNodeOomVictim|KubepodsRestartsWhileThrottled"']
+  equal: [cluster, namespace, pod]
 - source_matchers: ['alertname =~ "KubepodsOom|KubepodsMemoryGrows|KubepodsReclaiming"']
   target_matchers: ['alertname =~ "Kubepods(Pod)?MemoryNearLimit"']
   equal: [cluster, namespace, pod]

@@ -361,7 +361,7 @@ groups:
       group by (cluster, instance, namespace, pod, severity) (last_over_time(kubepods_container_problem{severity="critical"}[10m]))
       and on (cluster, instance, namespace, pod) last_over_time(kubepods_container_problem{severity="critical"}[10m] offset 20m)
 
-  # To alert on another problem, add its id to the first selector. The other two leave out what already has an alert.
+  # To alert on another problem, add its id to the first selector. The last part is for a pod that stays down.
   - record: namespace_pod:kubepods_alert:condition
     labels: {alertname: KubepodsProblem}
     expr: |
@@ -369,9 +369,10 @@ groups:
         kubepods_container_problem{problem=~"heap_full|volume_full|open_files_near_limit", severity!="info"}
         or kubepods_container_problem{problem="reclaiming", severity!="info"}
           unless on (cluster, instance, namespace, pod) namespace_pod:kubepods_alert:condition{alertname="KubepodsReclaiming"}
-        or kubepods_container_problem{problem=~"not_running|memory_unit|.*_failed|oom_handler_killed|killed|error|exited|stopped.*", severity="critical"}
-          and on (cluster, instance, namespace, pod) namespace_pod:kubepods_critical:lasting20m
-          unless on (cluster, instance, namespace, pod) namespace_pod:kubepods_alert:condition{alertname=~"Kubepods(Oom|NodeOomVictim|Restarts.*)"}
+        or (
+          kubepods_container_problem{problem=~"memory_unit|.*_failed|.*killed|error|exited|stopped.*", severity="critical"}
+          or on (cluster, instance, namespace, pod) kubepods_container_problem{problem="not_running", severity="critical"}
+        ) and on (cluster, instance, namespace, pod) namespace_pod:kubepods_critical:lasting20m
       )
 
   # Drops accepted problems, and adds the owner from the first source that has the pod. This rule's last result keeps an alert's labels after
@@ -472,13 +473,8 @@ groups:
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted
 
   - alert: KubepodsRestartsWhileThrottled
-    expr: |
-      max without (problem) (
-        namespace_pod:kubepods_alert:owned{alertname="KubepodsRestartsWhileThrottled"}
-        * on (cluster, instance, namespace, pod) group_left (severity) namespace_pod:kubepods_critical:lasting20m
-        or ignoring (severity) namespace_pod:kubepods_alert:owned{alertname="KubepodsRestartsWhileThrottled"}
-      )
-    labels: {severity: '{{ or (index $labels "severity") "warning" }}'}
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsRestartsWhileThrottled"})
+    labels: {severity: warning}
     annotations:
       summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} ends again and again while it is throttled.
       description: >-
@@ -632,13 +628,8 @@ groups:
 
   # $hit is the limit at the time of the OOM. Older agents do not export it. Then the lowest limit that was scraped takes its place.
   - alert: KubepodsOom
-    expr: |
-      max without (problem) (
-        namespace_pod:kubepods_alert:owned{alertname="KubepodsOom"}
-        * on (cluster, instance, namespace, pod) group_left (severity) namespace_pod:kubepods_critical:lasting20m
-        or ignoring (severity) namespace_pod:kubepods_alert:owned{alertname="KubepodsOom"}
-      )
-    labels: {severity: '{{ or (index $labels "severity") "warning" }}'}
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsOom"})
+    labels: {severity: warning}
     annotations:
       summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} ran out of memory ({{ $labels.cause }}).
       description: >-
@@ -708,13 +699,8 @@ groups:
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
 
   - alert: KubepodsNodeOomVictim
-    expr: |
-      max without (problem) (
-        namespace_pod:kubepods_alert:owned{alertname="KubepodsNodeOomVictim"}
-        * on (cluster, instance, namespace, pod) group_left (severity) namespace_pod:kubepods_critical:lasting20m
-        or ignoring (severity) namespace_pod:kubepods_alert:owned{alertname="KubepodsNodeOomVictim"}
-      )
-    labels: {severity: '{{ or (index $labels "severity") "warning" }}'}
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsNodeOomVictim"})
+    labels: {severity: warning}
     annotations:
       summary: >-
         Pod {{ $labels.namespace }}/{{ $labels.pod }} was OOM-killed because memory was short

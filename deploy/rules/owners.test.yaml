@@ -33,7 +33,7 @@ tests:
   - expr: &fired count by (alertname, pod, severity) (last_over_time(ALERTS{alertstate="firing"}[2h]))
     eval_time: 30m
     exp_samples: [{labels: '{alertname="KubepodsPodEvicted", pod="p", severity="warning"}', value: 1}]
-- name: only a problem that stays critical makes its alert critical
+- name: only a problem that stays critical gets a critical alert
   interval: 1m
   input_series:
   - {series: 'kubepods_container_oom_last_timestamp_seconds{pod="once", cause="container_limit"}', values: '_ 60x40'}
@@ -49,9 +49,9 @@ tests:
     exp_samples:
     - {labels: '{alertname="KubepodsOom", pod="once", severity="warning"}', value: 1}
     - {labels: '{alertname="KubepodsOom", pod="killed", severity="warning"}', value: 1}
-    - {labels: '{alertname="KubepodsOom", pod="killed", severity="critical"}', value: 1}
+    - {labels: '{alertname="KubepodsProblem", pod="killed", severity="critical"}', value: 1}
     - {labels: '{alertname="KubepodsProblem", pod="loops", severity="critical"}', value: 1}
-  - {expr: 'count(ALERTS{pod="killed"})', eval_time: 40m, exp_samples: [{labels: '{}', value: 1}]}
+  - {expr: 'count(ALERTS{pod="killed", severity="critical"})', eval_time: 40m, exp_samples: [{labels: '{}', value: 1}]}
 - name: a problem and its symptom have one alert
   interval: 1m
   input_series:

@@ -6,7 +6,7 @@ import io.kubepods.measure.growth.Trend;
 
 /** The words for steady growth, before a kill and after it. */
 public final class GrowthWords {
-public static final String GAIN_TIME = " To gain time, raise its limits.memory.";
+    public static final String GAIN_TIME = " To gain time, raise its limits.memory.";
 
     public static final String UNCLEAR = "It may stop by itself. It is too early to tell, so nobody is alerted.";
 

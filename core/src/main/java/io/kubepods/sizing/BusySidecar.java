@@ -25,12 +25,14 @@ public final class BusySidecar {
     }
 
     /** True for a sidecar that has the limit of {@link #fittingMillis}. */
-public static boolean isCapped(PodSpec spec, String name) {
-ContainerSpec container = spec.container(name);
-return fittingMillis(spec) > 0 && Resource.CPU.limit(container.resources()) == fittingMillis(spec) && isSidecar(spec, container);
-}
+    public static boolean isCapped(PodSpec spec, String name) {
+        ContainerSpec container = spec.container(name);
+        return fittingMillis(spec) > 0
+                && Resource.CPU.limit(container.resources()) == fittingMillis(spec)
+                && isSidecar(spec, container);
+    }
 
-/** A limit of its own that leaves CPU time for the other containers. */
+    /** A limit of its own that leaves CPU time for the other containers. */
     public static long fittingMillis(PodSpec spec) {
         return Resource.CPU.limit(spec.podLevel()) / 2;
     }

@@ -252,7 +252,9 @@ public final class PodSizer {
         for (Sized each : sized.values()) {
             if (each.heldByPod.contains(resource)) {
                 long more = resource == CPU
-                        ? Math.max((long) Math.ceil(CpuObserver.LEAST_RAISE * limitNow), each.needs.cpuLimit().amount())
+                        ? Math.max(
+                                (long) Math.ceil(CpuObserver.LEAST_RAISE * limitNow),
+                                each.needs.cpuLimit().amount())
                         : Needs.raisedAfterKill(limitNow, hasKillBelowLimit);
                 limit = limit.atLeast(Math.min(most, more), resource == CPU ? Kind.THROTTLED_BY_POD : Kind.OOM_KILL);
             }
@@ -380,7 +382,7 @@ public final class PodSizer {
     }
 
     private SideEffect withoutCpuLimit(ContainerSpec now) {
-Resources resources = new Resources(now.resources().requests(), MEMORY.amounts(MEMORY.limit(now.resources())));
+        Resources resources = new Resources(now.resources().requests(), MEMORY.amounts(MEMORY.limit(now.resources())));
         ContainerSpec then = new ContainerSpec(now.name(), resources, now.sidecar());
         Function<List<ContainerSpec>, List<ContainerSpec>> replace =
                 all -> all.stream().map(each -> each.equals(now) ? then : each).toList();
@@ -388,8 +390,6 @@ Resources resources = new Resources(now.resources().requests(), MEMORY.amounts(M
                 .containers(replace.apply(spec.initContainers()), replace.apply(spec.containers()))
                 .status(spec.resize(), false, null)
                 .build();
-        return new SideEffect.WithoutCpuLimit(
-                qos, QosClass.of(changed),
-                OomScoreAdj.of(changed, then, memoryCapacity));
+        return new SideEffect.WithoutCpuLimit(qos, QosClass.of(changed), OomScoreAdj.of(changed, then, memoryCapacity));
     }
 }

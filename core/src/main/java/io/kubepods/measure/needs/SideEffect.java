@@ -9,8 +9,7 @@ public sealed interface SideEffect {
     record BecomesBurstable() implements SideEffect {}
 
     /** The alternative to a higher CPU limit, and its cost. */
-    record WithoutCpuLimit(QosClass from, QosClass to, int oomScoreAdj)
-            implements SideEffect {}
+    record WithoutCpuLimit(QosClass from, QosClass to, int oomScoreAdj) implements SideEffect {}
 
     record RuntimeAdapts(AdaptiveRuntime runtime) implements SideEffect {}
 

@@ -69,7 +69,8 @@ public final class AdviceSentences {
             return "Or remove limits.cpu, if your cluster allows that."
                     + (other.from() == other.to()
                             ? ""
-                            : " The pod then becomes " + other.to().apiName() + ", with an oom_score_adj of " + other.oomScoreAdj() + ".");
+                            : " The pod then becomes " + other.to().apiName() + ", with an oom_score_adj of "
+                                    + other.oomScoreAdj() + ".");
         }
         if (effect instanceof SideEffect.RuntimeAdapts adapts) {
             return behaviour(adapts.runtime()) + ": its need may change with a new limit, so look again after a day.";
@@ -81,8 +82,6 @@ public final class AdviceSentences {
         }
         throw new IllegalStateException("no sentence for " + effect);
     }
-
-    
 
     private static String behaviour(AdaptiveRuntime runtime) {
         return switch (runtime) {

@@ -1,9 +1,9 @@
 package io.kubepods.report.reporter;
 
-import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
+import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.checks.AuditFinding;
 import io.kubepods.diagnosis.checks.memory.LeftoverFiles;
 import io.kubepods.ends.oom.OomHistory;
@@ -125,7 +125,8 @@ public final class PodReporter {
 
     /** Returns the problems that last now, without ends. */
     public static List<Problem> problems(NodeModel model, PodState pod, Instant now) {
-        return Diagnosis.of(new FactsCollector(model, List.of(), now).of(pod), List.of()).map(each -> Raise.withValues(each, model.recommendation(pod.namespace(), pod.name()), pod.spec()))
+        return Diagnosis.of(new FactsCollector(model, List.of(), now).of(pod), List.of())
+                .map(each -> Raise.withValues(each, model.recommendation(pod.namespace(), pod.name()), pod.spec()))
                 .problems();
     }
 

@@ -41,7 +41,6 @@ class SentencesTest {
                 AdviceSentences.of(new Basis(Basis.Kind.THROTTLED_BY_POD)));
         assertEquals(
                 "Or remove limits.cpu, if your cluster allows that. The pod then becomes Burstable, with an oom_score_adj of 875.",
-                AdviceSentences.of(
-                        new SideEffect.WithoutCpuLimit(QosClass.GUARANTEED, QosClass.BURSTABLE, 875)));
+                AdviceSentences.of(new SideEffect.WithoutCpuLimit(QosClass.GUARANTEED, QosClass.BURSTABLE, 875)));
     }
 }

@@ -1,10 +1,10 @@
 package io.kubepods.diagnosis.checks.cpu;
 
-import io.kubepods.diagnosis.Edit;
 import static io.kubepods.diagnosis.HumanUnits.cores;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 
 import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
@@ -63,7 +63,10 @@ public final class PodThrottled implements Check {
                     .evidence("The sidecar used " + cores(sidecar.cpu().cores()) + ".");
         }
         Edit edit = new Edit(name, "limits.cpu", null, cores(BusySidecar.fittingMillis(facts.spec()) / 1e3));
-return Result.of(problem.fix("Set " + edit.words() + ", and find out why it is so busy. It may use up a higher limit of the pod too.", edit));
+        return Result.of(problem.fix(
+                "Set " + edit.words()
+                        + ", and find out why it is so busy. It may use up a higher limit of the pod too.",
+                edit));
     }
 
     private static @Nullable Measurements busySidecar(Facts facts) {

@@ -1,6 +1,5 @@
 package io.kubepods.diagnosis.checks.cpu;
 
-import io.kubepods.sizing.BusySidecar;
 import static io.kubepods.diagnosis.HumanUnits.cores;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 
@@ -11,6 +10,7 @@ import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
 import io.kubepods.measure.node.Measurements;
+import io.kubepods.sizing.BusySidecar;
 import java.util.Objects;
 import java.util.Set;
 
@@ -57,9 +57,9 @@ public final class Throttled implements Check {
                 .lacks(Problem.CPU)
                 .chart(Problem.THROTTLED);
         if (BusySidecar.isCapped(facts.spec(), facts.measured().container())) {
-problem.fix("Find out why this sidecar is so busy. With a higher limit, it may use up that of the pod.");
-}
-return Result.of(RuntimeEvidence.addToThrottling(problem, facts.measured(), own));
+            problem.fix("Find out why this sidecar is so busy. With a higher limit, it may use up that of the pod.");
+        }
+        return Result.of(RuntimeEvidence.addToThrottling(problem, facts.measured(), own));
     }
 
     static double severity(Measurements.Throttling limit) {

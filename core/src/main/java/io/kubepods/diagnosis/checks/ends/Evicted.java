@@ -48,10 +48,10 @@ public final class Evicted implements Check {
     }
 
     public static boolean isForOwnStorage(Problem eviction) {
-return eviction.fixedBy().equals(Problem.OWNER) && !Problem.MEMORY.equals(eviction.chart());
-}
+        return eviction.fixedBy().equals(Problem.OWNER) && !Problem.MEMORY.equals(eviction.chart());
+    }
 
-private static Problem.Builder forStorage(Lifecycle.Disruption disruption) {
+    private static Problem.Builder forStorage(Lifecycle.Disruption disruption) {
         String writeLess = "Let it write less to its own files, logs and emptyDir volumes";
         if (disruption.message().isEmpty()) {
             return Problem.titled("evicted by the kubelet")

@@ -20,7 +20,8 @@ final class Zombies {
                                 + " zombies: child processes that have exited, and that no parent reaps.")
                         .fix(
                                 "Give it an init process: set the pod's shareProcessNamespace to true, or start it with tini."
-                                        + " If the zombies stay, the program must wait for its own children.", Edit.of("spec.shareProcessNamespace", null, true))
+                                        + " If the zombies stay, the program must wait for its own children.",
+                                Edit.of("spec.shareProcessNamespace", null, true))
                         .fixedBy(Problem.OWNER);
             }
         }

@@ -115,6 +115,7 @@ public final class MemoryGrows implements Check {
         return "Find out what grows. "
                 + (forecast.room().limit() == Forecast.Limit.NODE
                         ? "A limits.memory that fits the node protects the other pods."
-                        : GrowthWords.delay(forecast.trend(), forecast.room().limitBytes(), "the kill")) + (forecast.room().limit() == Forecast.Limit.CONTAINER ? GrowthWords.GAIN_TIME : "");
+                        : GrowthWords.delay(forecast.trend(), forecast.room().limitBytes(), "the kill"))
+                + (forecast.room().limit() == Forecast.Limit.CONTAINER ? GrowthWords.GAIN_TIME : "");
     }
 }

@@ -19,7 +19,6 @@ import io.kubepods.model.runtime.Option;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.model.runtime.ThreadUse;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 public final class HeapFull implements Check {
     public static final String ID = "heap_full";
@@ -77,10 +76,12 @@ public final class HeapFull implements Check {
             }
         }
         if (heap == null || runtime.nodeHeap() != null) {
-return Result.of(problem.fix("Give the heap more room: raise -Xmx or -XX:MaxRAMPercentage, and limits.memory if the larger heap does not fit." + THEN));
-}
-problem.evidence(heap.option() + " limits the heap to " + limit(heap.bytes()) + ".");
-return Result.of(HeapFixes.enlarge(problem, heap, limit, THEN));
+            return Result.of(problem.fix(
+                    "Give the heap more room: raise -Xmx or -XX:MaxRAMPercentage, and limits.memory if the larger heap does not fit."
+                            + THEN));
+        }
+        problem.evidence(heap.option() + " limits the heap to " + limit(heap.bytes()) + ".");
+        return Result.of(HeapFixes.enlarge(problem, heap, limit, THEN));
     }
 
     private static Problem.Builder ofDefault(
@@ -97,8 +98,8 @@ return Result.of(HeapFixes.enlarge(problem, heap, limit, THEN));
         String fixed = mayIgnoreLimit
                 ? ", or " + Heap.ofJvm(bytes, 0).optionFor(larger, limit) + " if the JVM does not see the limit"
                 : "";
-        return problem.fix("Set " + heap.optionFor(larger, limit) + fixed + "." + THEN, HeapFixes.edit(mayIgnoreLimit ? Heap.ofJvm(bytes, 0) : heap, larger, limit));
+        return problem.fix(
+                "Set " + heap.optionFor(larger, limit) + fixed + "." + THEN,
+                HeapFixes.edit(mayIgnoreLimit ? Heap.ofJvm(bytes, 0) : heap, larger, limit));
     }
-
-    
 }

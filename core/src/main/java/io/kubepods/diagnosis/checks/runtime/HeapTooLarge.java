@@ -1,10 +1,10 @@
 package io.kubepods.diagnosis.checks.runtime;
 
-import io.kubepods.diagnosis.Edit;
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 
 import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
@@ -46,9 +46,9 @@ public final class HeapTooLarge implements Check {
         Problem.Builder problem = problem(heap.bytes() > limit, limit)
                 .evidence(evidence(heap, limit))
                 .evidence("The kernel would kill it before the heap is full.")
-                .suspicion(runtime.isProven() ? null : UNPROVEN)
-                ;
-return Result.of(byNode == null ? fix(problem, heap, limit) : IgnoredLimit.fix(problem, runtime, byNode, limit, ""));
+                .suspicion(runtime.isProven() ? null : UNPROVEN);
+        return Result.of(
+                byNode == null ? fix(problem, heap, limit) : IgnoredLimit.fix(problem, runtime, byNode, limit, ""));
     }
 
     private static Problem.Builder problem(boolean exceeds, long limit) {
@@ -67,8 +67,8 @@ return Result.of(byNode == null ? fix(problem, heap, limit) : IgnoredLimit.fix(p
 
     /** A higher limit does not help a heap that grows with it. */
     static Problem.Builder fix(Problem.Builder problem, Heap heap, long limit) {
-long fitting = heap.fittingBytes(limit);
-Edit edit = HeapFixes.edit(heap, fitting, limit);
+        long fitting = heap.fittingBytes(limit);
+        Edit edit = HeapFixes.edit(heap, fitting, limit);
         String lower = "Lower the heap with " + edit.to();
         String raise = "limits.memory to " + limit(heap.fittingLimit()) + ".";
         if (heap.isPercentage()) {
@@ -77,8 +77,10 @@ Edit edit = HeapFixes.edit(heap, fitting, limit);
         if (fitting >= heap.bytes()) {
             return problem.fix("Raise its limits.memory.");
         }
-        return problem.fix(heap.isFixed() || heap.bytes() > limit
-                ? lower + ", or raise " + raise
-                : lower + ". A higher limit helps only if the option is not computed from it.", edit);
+        return problem.fix(
+                heap.isFixed() || heap.bytes() > limit
+                        ? lower + ", or raise " + raise
+                        : lower + ". A higher limit helps only if the option is not computed from it.",
+                edit);
     }
 }

@@ -1,8 +1,8 @@
 package io.kubepods.diagnosis.checks.runtime;
 
-import io.kubepods.diagnosis.Edit;
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 
+import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.model.runtime.Heap;
 import io.kubepods.model.runtime.RuntimeFacts;
@@ -23,17 +23,23 @@ final class IgnoredLimit {
         if (!byNode.isLikely() && byNode.areControllersListed()) { // most JVMs 8 and 11 are newer
             return problem.evidence("If this is one, its heap may grow to " + size + ", and it needs -Xmx.");
         }
-        problem.suspicion("The JVM has sized its heap by the node's memory, to " + size + ".")
-                ;
-return fix(problem, runtime, byNode, limit, byNode.isLikely() ? "" : " If it is killed again, look outside the heap.");
+        problem.suspicion("The JVM has sized its heap by the node's memory, to " + size + ".");
+        return fix(
+                problem,
+                runtime,
+                byNode,
+                limit,
+                byNode.isLikely() ? "" : " If it is killed again, look outside the heap.");
     }
 
     /** In doubt, the heap must not be larger than it is if the JVM sees the limit. */
-    static Problem.Builder fix(Problem.Builder problem, RuntimeFacts runtime, NodeHeap byNode, long limit, String more) {
+    static Problem.Builder fix(
+            Problem.Builder problem, RuntimeFacts runtime, NodeHeap byNode, long limit, String more) {
         Heap heap = runtime.heap();
         long byDefault = byNode.isLikely() ? limit : Objects.requireNonNullElse(runtime.defaultHeapBytes(), limit);
         Heap meant = heap == null ? Heap.ofJvm(byDefault, 0) : Heap.ofJvm(heap.bytes(), heap.initialBytes());
-        Edit edit = Edit.of(meant.option(), null, meant.optionFor(Math.min(meant.bytes(), meant.fittingBytes(limit)), limit));
-return problem.fix("Set " + edit.to() + ", which also holds if the JVM does not see the limit." + more, edit);
+        Edit edit = Edit.of(
+                meant.option(), null, meant.optionFor(Math.min(meant.bytes(), meant.fittingBytes(limit)), limit));
+        return problem.fix("Set " + edit.to() + ", which also holds if the JVM does not see the limit." + more, edit);
     }
 }

@@ -1,9 +1,9 @@
 package io.kubepods.diagnosis.checks.runtime;
 
-import io.kubepods.diagnosis.Edit;
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 
+import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.oom.OomIncident;
@@ -41,9 +41,8 @@ public final class RuntimeEvidence {
         }
         if (heap != null && heap.isTooLargeFor(oom.limitBytes())) {
             problem.evidence(HeapTooLarge.evidence(heap, oom.limitBytes()))
-                    .evidence(runtime.isProven() ? "" : HeapTooLarge.UNPROVEN)
-                    ;
-HeapTooLarge.fix(problem, heap, oom.limitBytes());
+                    .evidence(runtime.isProven() ? "" : HeapTooLarge.UNPROVEN);
+            HeapTooLarge.fix(problem, heap, oom.limitBytes());
         } else if (heap != null
                 && held - heap.bytes() > oom.limitBytes() / 10
                 && boundsVictim(runtime, heap, oom.victim())) {
@@ -104,6 +103,8 @@ HeapTooLarge.fix(problem, heap, oom.limitBytes());
         int advised = mayChangeCollector ? Math.max(2, fitting) : fitting;
         return problem.evidence(subject
                         + " threads at once. That is too many for the limit: they use it up early in each period.")
-                .fix("Set " + option + "=" + advised + ". If it is still throttled, raise limits.cpu.", Edit.of(option, null, option + "=" + advised));
+                .fix(
+                        "Set " + option + "=" + advised + ". If it is still throttled, raise limits.cpu.",
+                        Edit.of(option, null, option + "=" + advised));
     }
 }
