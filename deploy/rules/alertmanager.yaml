@@ -8,7 +8,7 @@ route:
 
 # Leaves out a symptom while its pod has the alert that says more.
 inhibit_rules:
-- source_matchers: [alertname = KubepodsProblem, severity = critical]
+- source_matchers: [alertname = KubepodsProblem, 'problem =~ ".*_failed|.*killed|error|exited|not_running"']
   target_matchers: ['alertname =~ "KubepodsOom|KubepodsNodeOomVictim|KubepodsRestartsWhileThrottled"']
   equal: [cluster, namespace, pod]
 - source_matchers: ['alertname =~ "KubepodsOom|KubepodsMemoryGrows|KubepodsReclaiming"']

@@ -216,7 +216,7 @@ groups:
         and namespace_pod_container:kubepods_cpu_utilisation:ratio5m > 0.2
       )
       unless time() - kubepods_container_start_time_seconds < 300
-      unless on (cluster, instance, namespace, pod, container) namespace_pod:kubepods_alert:condition{problem="heap_full"}
+      unless on (cluster, instance, namespace, pod, container) ALERTS{alertname="KubepodsProblem", alertstate="firing", problem="heap_full"}
 
   - record: namespace_pod:kubepods_alert:condition
     labels: {alertname: KubepodsPodThrottled, problem: pod_throttled}
@@ -227,13 +227,13 @@ groups:
         and rate(kubepods_pod_cpu_usage_seconds_total[5m]) / kubepods_pod_cpu_limit_cores > 0.2
       )
       unless time() - min without (container) (kubepods_container_start_time_seconds) < 300
-      unless on (cluster, instance, namespace, pod) namespace_pod:kubepods_alert:condition{problem="heap_full"}
+      unless on (cluster, instance, namespace, pod) ALERTS{alertname="KubepodsProblem", alertstate="firing", problem="heap_full"}
 
   - record: namespace_pod:kubepods_alert:condition
     labels: {alertname: KubepodsCpuContention, problem: cpu_contention}
     expr: |
       avg_over_time(kubepods_container_cpu_contention_ratio[5m]) > 0.25
-      unless on (cluster, instance, namespace, pod, container) namespace_pod:kubepods_alert:condition{problem="reclaiming"}
+      unless on (cluster, instance, namespace, pod, container) ALERTS{alertname="KubepodsProblem", alertstate="firing", problem="reclaiming"}
 
   - record: namespace_pod:kubepods_alert:condition
     labels: {alertname: KubepodsReclaiming, problem: reclaiming}
@@ -303,7 +303,7 @@ groups:
         unless namespace_pod_container:kubepods_throttled_periods:ratio5m > 0.25
       )
       unless time() - kubepods_container_start_time_seconds < 3600
-      unless on (cluster, instance, namespace, pod, container) namespace_pod:kubepods_alert:condition{problem="heap_full"}
+      unless on (cluster, instance, namespace, pod, container) ALERTS{alertname="KubepodsProblem", alertstate="firing", problem="heap_full"}
 
 - name: kubepods-exporter.alerts
   rules:
@@ -368,9 +368,14 @@ groups:
       max without (suspected) (
         kubepods_container_problem{problem=~"heap_full|volume_full|open_files_near_limit", severity!="info"}
         or kubepods_container_problem{problem="reclaiming", severity!="info"}
-          unless on (cluster, instance, namespace, pod) namespace_pod:kubepods_alert:condition{alertname="KubepodsReclaiming"}
+          unless on (cluster, instance, namespace, pod) (
+            ALERTS{alertname="KubepodsReclaiming", alertstate="firing"}
+            or namespace_pod:kubepods_alert:condition{alertname="KubepodsReclaiming"}
+              unless on (cluster, instance, namespace, pod) kubepods_container_problem{problem="reclaiming"} offset 15m
+          )
         or (
-          kubepods_container_problem{problem=~"memory_unit|.*_failed|.*killed|error|exited|stopped.*", severity="critical"}
+          last_over_time(kubepods_container_problem{problem=~"memory_unit|.*_failed|.*killed|error|exited|stopped.*", severity="critical"}[10m])
+          and on (cluster, instance, namespace, pod) kubepods_container_problem{severity="critical"}
           or on (cluster, instance, namespace, pod) kubepods_container_problem{problem="not_running", severity="critical"}
         ) and on (cluster, instance, namespace, pod) namespace_pod:kubepods_critical:lasting20m
       )

@@ -71,3 +71,12 @@ tests:
     - {labels: '{alertname="KubepodsReclaiming", pod="waits", severity="warning"}', value: 1}
     - {labels: '{alertname="KubepodsProblem", pod="rereads", severity="warning"}', value: 1}
     - {labels: '{alertname="KubepodsProblem", pod="heap", severity="warning"}', value: 1}
+- name: a crash loop whose cause alternates has an alert for each cause
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_problem{pod="p", problem="error", severity="critical"}', values: '1x3 stale _x3 1x3 stale _x3 1x3 stale _x3 1x3 stale _x3 1x3 stale _x3'}
+  - {series: 'kubepods_container_problem{pod="p", problem="probe_failed", severity="critical"}', values: 'stale _x3 1x3 stale _x3 1x3 stale _x3 1x3 stale _x3 1x3 stale _x3 1x3'}
+  promql_expr_test:
+  - expr: *fired
+    eval_time: 38m
+    exp_samples: [{labels: '{alertname="KubepodsProblem", pod="p", severity="critical"}', value: 2}]

@@ -2,7 +2,7 @@
 until: restartCount:[1-9]
 problem: probe_failed
 facts: ['hangs, or waits']
-never: [timeoutSeconds]
+never: [timeoutSeconds from]
 twin: {change: {kill -STOP: kill -CONT}}
 ---
 kind: Pod

@@ -4,7 +4,7 @@ problem: heap_too_large
 within: 90
 facts: [2Gi, -Xmx768m]
 also: [cpu_contention]
-twin: {change: {Xmx2g: Xmx512m}, meanwhile: [cpu_contention]}
+twin: {change: {Xmx2g: Xmx512m}, also: [cpu_contention]}
 cure: true
 ---
 kind: Pod

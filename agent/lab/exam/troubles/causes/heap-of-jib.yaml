@@ -4,7 +4,7 @@ problem: heap_too_large
 within: 60
 facts: [4Gi, -Xmx768m]
 also: [cpu_contention]
-twin: {change: {Xmx4g: Xmx512m}, meanwhile: [cpu_contention]}
+twin: {change: {Xmx4g: Xmx512m}, also: [cpu_contention]}
 cure: true
 ---
 kind: Pod

@@ -8,7 +8,7 @@ meanwhile: [oom_killed]
 facts: [124Mi]
 says: [limits=memory=384Mi]
 never: [rollout undo]
-twin: {change: {hold 200: hold 60}, until: '(?s)\A(?=.* deleted).*ready:true', meanwhile: [oom_killed]}
+twin: {change: {hold 200: hold 60}, until: '(?s)\A(?=.* deleted).*ready:true', meanwhile: [oom_killed, killed]}
 cure: true
 ---
 kind: Deployment

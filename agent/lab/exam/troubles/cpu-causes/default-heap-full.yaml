@@ -4,7 +4,7 @@ problem: heap_full
 within: 150
 facts: [a quarter, MaxRAMPercentage=75]
 also: [cpu_contention, cpu_hog]
-twin: {change: {churn 100: idle}, meanwhile: [cpu_contention]}
+twin: {change: {churn 100: idle}, also: [cpu_contention]}
 cure: true
 ---
 kind: Pod

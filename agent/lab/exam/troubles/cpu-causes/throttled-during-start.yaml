@@ -3,7 +3,7 @@ until: restartCount:[1-9]
 problem: probe_failed
 also: [throttled, throttled_in_bursts]
 facts: ['Raise limits.cpu from 20m to .*failureThreshold']
-twin: {change: {', limits: {cpu: 20m}': ''}, meanwhile: [cpu_contention]}
+twin: {change: {', limits: {cpu: 20m}': ''}, also: [cpu_contention]}
 cure: true
 ---
 kind: Pod

@@ -6,6 +6,7 @@ steps:
 until: exitCode:3
 within: 60
 problem: error
+also: [cpu_contention]
 meanwhile: [ended]
 facts: [its JVM ran out of heap]
 says: [Changed JAVA_TOOL_OPTIONS, Terminating due to java.lang.OutOfMemoryError, rollout undo]

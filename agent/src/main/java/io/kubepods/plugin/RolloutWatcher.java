@@ -4,6 +4,8 @@ import io.kubepods.plugin.fetch.RolloutCollector;
 import io.kubepods.plugin.fetch.Target;
 import io.kubepods.plugin.print.Terminal;
 import io.kubepods.plugin.workload.Gate;
+import io.kubepods.plugin.workload.Revision;
+import io.kubepods.plugin.workload.Rollout;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,11 +22,19 @@ record RolloutWatcher(RolloutCollector collector, Terminal terminal) {
         Instant deadline = now().plus(timeout);
         Gate last = Gate.of(collector.collect(target), now());
         Instant answeredAt = now();
+        Revision followed = null;
         show(last);
         while (true) {
             Thread.sleep(INTERVAL.toMillis());
             try {
-                Gate gate = Gate.of(collector.collect(target), now());
+                Rollout rollout = collector.collect(target);
+                Revision current = rollout.current().orElse(followed);
+                if (followed != null && current != null && current.number() > followed.number()) {
+                    return new Gate(
+                            Gate.State.FAILED, followed + " was replaced by " + current + " before it was healthy");
+                }
+                followed = current;
+                Gate gate = Gate.of(rollout, now());
                 // A verdict counts the second time, because the API server's cache may not have had the last change
                 // yet.
                 if ((gate.state() != Gate.State.WAITING && gate.state() == last.state()) || now().isAfter(deadline)) {

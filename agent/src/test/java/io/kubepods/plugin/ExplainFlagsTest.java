@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Logs, --wait and --since, through the command line. */
@@ -45,8 +46,10 @@ class ExplainFlagsTest {
     }
 
     private void addCrashLoop(String name) {
-        cluster.addPod("web", name, "oak", "containers: [{name: app, terminationMessagePolicy: FallbackToLogsOnError}]")
-                .set("status", YAMLMapper.shared().readTree("""
+        ObjectNode pod = cluster.addPod(
+                "web", name, "oak", "containers: [{name: app, terminationMessagePolicy: FallbackToLogsOnError}]");
+        pod.withObject("/metadata").put("creationTimestamp", endedAt.toString());
+        pod.set("status", YAMLMapper.shared().readTree("""
                         phase: Running
                         containerStatuses:
                         - {name: app, restartCount: 3, containerID: 'c://a', state: {terminated: {containerID: 'c://a', exitCode: 1, message: hunter2,

@@ -126,6 +126,9 @@ final class Explainer {
                         .terminating()) {
             return pod;
         }
+        if (hasHealthyDaemon(pod.node())) {
+            return pod.map(ReplacedPods::settleBySuccessor);
+        }
         for (Snapshot.NamedWorkload workload : snapshot.api().workloads()) {
             for (Controller owner : workload.dependents()) {
                 if (owner.isOwnedBy(workload.controller()) && pod.pod().startsWith(owner.name() + "-")) {
@@ -135,6 +138,16 @@ final class Explainer {
             }
         }
         return pod;
+    }
+
+    private boolean hasHealthyDaemon(String node) {
+        return existing.entrySet().stream()
+                .filter(each -> each.getKey().node.equals(node)
+                        && each.getValue().pod().workload().kind().equals("DaemonSet"))
+                .anyMatch(each -> each.getValue().pod().status().equals("Running")
+                        && Objects.requireNonNull(diagnoses.get(each.getKey()))
+                                .problems()
+                                .isEmpty());
     }
 
     /** A mistyped name must not look like "no problem". */

@@ -1,9 +1,9 @@
 package io.kubepods.plugin.check;
 
-import io.kubepods.agent.kubernetes.pods.DisruptionReader;
 import static io.kubepods.diagnosis.HumanUnits.duration;
 import static io.kubepods.plugin.check.PodDiagnosis.UNRECORDED;
 
+import io.kubepods.agent.kubernetes.pods.DisruptionReader;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.ends.termination.Causes;
@@ -223,9 +223,9 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
         return events.withReason("Preempted", "Preempting", "Evicted").newest().stream()
                 .map(event -> {
                     String message = Api.bounded(event.message());
-Lifecycle.Disruption disruption = event.node().isEmpty()
-? new Lifecycle.Disruption(event.reason(), message, false, event.last(), null, null, null)
-: DisruptionReader.byKubelet(event.reason(), message, event.last());
+                    Lifecycle.Disruption disruption = event.node().isEmpty()
+                            ? new Lifecycle.Disruption(event.reason(), message, false, event.last(), null, null, null)
+                            : DisruptionReader.byKubelet(event.reason(), message, event.last());
                     Termination facts = termination(event.last(), event.uid(), cause(event), List.of(), disruption);
                     return new End(aged(facts, null, now), facts, false);
                 })

@@ -80,7 +80,10 @@ public record PodDiagnosis(
         ApiPod api = ApiPod.of(pod, events, now).orElse(null);
         AgentVerdicts agent = report == null ? AgentVerdicts.NONE : AgentVerdicts.of(report, api, now);
         Set<String> notChecked = new LinkedHashSet<>(agent.notChecked());
-        Activity activity = new Activity(isIdle, report == null ? List.of() : report.listening());
+        Activity activity = new Activity(
+                isIdle,
+                name -> report != null && KeptRunning.coresOfLastMinute(name, report) != null,
+                report == null ? List.of() : report.listening());
         List<Problem> found = new ArrayList<>(ooms);
         found.addAll(agent.others());
         step("terminations", found, notChecked, copy -> addTerminations(agent, api, activity, copy, notChecked));

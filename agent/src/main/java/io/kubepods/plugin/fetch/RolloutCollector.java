@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Fetches the revisions and the pods of a workload. */
 public record RolloutCollector(ObjectSource cluster, InstantSource clock) {
-    /** For {@code explain --wait}, which asks again and again. Only a pod that has not started needs its Events. */
+    /** For {@code explain --wait}, which asks again and again. So it lists Events only if the gate needs them. */
     public Rollout collect(Target target) throws IOException, InterruptedException {
         ObjectCollector objects = new ObjectCollector(cluster);
         Controller workload = objects.named(target).stream()
@@ -36,7 +36,10 @@ public record RolloutCollector(ObjectSource cluster, InstantSource clock) {
         List<JsonNode> pods = pods(workload);
         boolean isPending =
                 pods.stream().anyMatch(pod -> text(pod.path("status"), "phase").equals("Pending"));
-        Events events = isPending ? objects.podEvents(target.namespace(), "", name -> true) : Events.UNREADABLE;
+        boolean needsEvents = isPending || workload.template().findValue("livenessProbe") != null;
+        Events events = needsEvents
+                ? objects.podEvents(target.namespace(), isPending ? "" : ",reason=Unhealthy", name -> true)
+                : Events.UNREADABLE;
         return rollout(workload, revisions, pods, events);
     }
 

@@ -1,7 +1,6 @@
 package io.kubepods.plugin.fetch;
 
 import io.kubepods.agent.view.Routes;
-import java.util.concurrent.ConcurrentHashMap;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Workload;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
@@ -25,6 +24,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -53,7 +53,7 @@ final class TargetCollector {
     private final Queue<OnNode<IncidentReport.Incident>> ooms = new ConcurrentLinkedQueue<>();
     private final AtomicInteger skipped = new AtomicInteger();
     private final Set<String> incomplete = ConcurrentHashMap.newKeySet();
-private @Nullable String error;
+    private @Nullable String error;
 
     TargetCollector(Collector sources, Target target, Collector.Extras extras) {
         this.extras = extras;
@@ -79,7 +79,8 @@ private @Nullable String error;
             workloads = objects.jobOf(namespace, target.name());
         }
         objects.addWorkloads(namespace, workloads);
-        Coverage coverage = objects.withNodes(askAgents(podsByNode(pods, events), hasNoObject)).withIncomplete(incomplete, Routes.DROPPED);
+        Coverage coverage = objects.withNodes(askAgents(podsByNode(pods, events), hasNoObject))
+                .withIncomplete(incomplete, Routes.DROPPED);
         if (pods.isEmpty() && events.isEmpty() && extras.since() == null && objects.hasFailedJob()) {
             coverage = coverage.with(
                     "Its pods and their Events are gone. Add --since 3d to ask all agents how they ended.");
@@ -182,12 +183,17 @@ private @Nullable String error;
         }
     }
 
-    private List<String> endedSince(String node, Agents.Connection agent, Instant since) throws IOException, InterruptedException {
+    private List<String> endedSince(String node, Agents.Connection agent, Instant since)
+            throws IOException, InterruptedException {
         Optional<TerminationReport> report = agent.find("/api/v1/terminations", TerminationReport.class);
-        if (report.stream().flatMap(all -> all.dropped().stream()).anyMatch(gap -> !gap.until().isBefore(since) && gap.mayInclude(namespace) && (gap.pod() == null || target.mayHaveOwned(gap.pod())))) {
-incomplete.add(node);
-}
-return report.stream()
+        if (report.stream()
+                .flatMap(all -> all.dropped().stream())
+                .anyMatch(gap -> !gap.until().isBefore(since)
+                        && gap.mayInclude(namespace)
+                        && (gap.pod() == null || target.mayHaveOwned(gap.pod())))) {
+            incomplete.add(node);
+        }
+        return report.stream()
                 .flatMap(all -> all.terminations().stream())
                 .filter(end -> namespace.equals(end.namespace()) && !end.time().isBefore(since))
                 .map(end -> String.valueOf(end.pod()))

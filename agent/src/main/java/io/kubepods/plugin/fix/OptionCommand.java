@@ -24,7 +24,7 @@ final class OptionCommand {
             "-XX:[+-]\\w+|(-X(mx|ms|mn|ss)|-XX:\\w+=|--max[a-z_-]+=)[\\d.]+[kKmMgG]?|-server|-Dfile\\.encoding=UTF-8");
 
     /** A JVM reads this after its command line. */
-    private static final String OVERRIDES_JVM = "_JAVA_OPTIONS";
+    static final String OVERRIDES_JVM = "_JAVA_OPTIONS";
 
     private OptionCommand() {}
 

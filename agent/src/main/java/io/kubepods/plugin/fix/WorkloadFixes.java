@@ -112,6 +112,13 @@ record WorkloadFixes(
                         || Api.condition(pod.json(), "Ready", "True").isMissingNode())) {
             commands.add(Kubectl.command("delete", "pod/" + pod.pod().pod(), workload.namespace()));
         }
-        return problem.toBuilder().commands(commands).build();
+        String caveat = commands.toString().contains(OptionCommand.OVERRIDES_JVM + "=")
+                ? " The command's " + OptionCommand.OVERRIDES_JVM
+                        + " overrides all other options, so remove it when your manifest has the value."
+                : "";
+        return problem.toBuilder()
+                .fix(problem.fix() + caveat, problem.edits())
+                .commands(commands)
+                .build();
     }
 }

@@ -34,6 +34,15 @@ public final class Excerpt {
     /** A JVM prints these variables at each start, and they often have passwords. */
     private static final Pattern VARIABLE = Pattern.compile("(NOTE: )?Picked up \\w*JAVA_\\w*OPTIONS: ");
 
+    /** npm only repeats that the program has failed. */
+    private static final Pattern NPM = Pattern.compile("npm (error|ERR!|notice)");
+
+    private static final Pattern USAGE = Pattern.compile("Usage( of |:)");
+
+    /** The password of a URL, and the value of a setting whose name says that it is secret. */
+    private static final Pattern SECRET = Pattern.compile(
+            "(?i)(://[^\\s:/@]*:(?=[^\\s@]+@)|(?:password|passwd|secret|token|api_?key|secret_\\w*key)=)[^\\s@]+");
+
     private enum Level {
         PLAIN,
         ERROR,
@@ -48,7 +57,10 @@ public final class Excerpt {
     private final List<Message> messages = new ArrayList<>();
 
     public Excerpt(List<LogLine> all) {
+        boolean hasOwnLines =
+                all.stream().anyMatch(line -> !NPM.matcher(line.text()).lookingAt());
         log = all.stream()
+                .filter(line -> !hasOwnLines || !NPM.matcher(line.text()).lookingAt())
                 .filter(line -> line.text().codePoints().anyMatch(Character::isLetterOrDigit))
                 .filter(line -> !VARIABLE.matcher(line.text()).lookingAt())
                 .toList();
@@ -71,7 +83,11 @@ public final class Excerpt {
         if (HARMLESS.matcher(text).find()) {
             return Level.PLAIN;
         }
-        if (FATAL.matcher(text).find()) {
+        boolean precedesUsage = index + 1 < log.size()
+                && USAGE.matcher(log.get(index + 1).text()).lookingAt();
+        if (precedesUsage
+                || StackFrames.endsTraceback(log, index)
+                || FATAL.matcher(text).find()) {
             return Level.FATAL;
         }
         return ERROR.matcher(text).find() || Exhaustion.in(text).isPresent() ? Level.ERROR : Level.PLAIN;
@@ -87,7 +103,8 @@ public final class Excerpt {
                 .distinct()
                 .limit(MAX_LINES)
                 .sorted()
-                .map(index -> LogLine.shortened(log.get(index).text(), MAX_LENGTH))
+                .map(index ->
+                        LogLine.shortened(SECRET.matcher(log.get(index).text()).replaceAll("$1***"), MAX_LENGTH))
                 .toList();
     }
 

@@ -4,6 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -30,6 +33,9 @@ final class JsonLine {
     private static final Map<String, String> PINO_LEVELS =
             Map.of("10", "trace", "20", "debug", "30", "info", "40", "warn", "50", "error", "60", "fatal");
 
+    private static final Pattern ROUTINE = Pattern.compile("(?i)@.*|ts|.*time.*|caller|logger.*|thread.*|hostname");
+    private static final int MAX_DETAILS = 3;
+
     private JsonLine() {}
 
     /** Returns any other line unchanged. */
@@ -52,7 +58,19 @@ final class JsonLine {
         String error = first(json, ERRORS);
         String headline = PINO_LEVELS.getOrDefault(level, level).toUpperCase(Locale.ROOT) + " " + message
                 + (message.contains(error) ? "" : ": " + error);
-        return Optional.of(headline.strip() + "\n" + first(json, TRACES));
+        return Optional.of(headline.strip() + (error.isEmpty() ? details(json) : "") + "\n" + first(json, TRACES));
+    }
+
+    /** Without an error, the cause is often in a field of its own. */
+    private static String details(JsonNode json) {
+        return json.propertyStream()
+                .filter(field -> field.getValue().isString()
+                        && !ROUTINE.matcher(field.getKey()).matches())
+                .filter(field ->
+                        Stream.of(LEVELS, MESSAGES, TRACES).noneMatch(known -> known.contains("/" + field.getKey())))
+                .limit(MAX_DETAILS)
+                .map(field -> " " + field.getKey() + "=" + field.getValue().asString())
+                .collect(Collectors.joining());
     }
 
     private static String first(JsonNode json, List<String> pointers) {

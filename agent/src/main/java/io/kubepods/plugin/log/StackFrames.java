@@ -12,6 +12,7 @@ final class StackFrames {
     private static final Pattern OTHER = Pattern.compile(String.join(
             "|",
             "\\s+(at \\S|from \\S+:\\d)", // JVM, Node.js, .NET, Ruby
+            "\\S+:\\d+:in [`'][^']*'$", // rake
             "\\s*\\.\\.\\. ?\\d+ (more|common frames|frames|lines)",
             "\\s*(\\d+: +0x|#\\d+ )", // native code, PHP
             "goroutine \\d+ .*\\[|runtime stack:|\\w{2,6} +0x\\p{XDigit}+$",
@@ -27,6 +28,11 @@ final class StackFrames {
                 || has(GO_FILE, lines, index + 1)
                 || has(PYTHON, lines, index)
                 || (has(PYTHON, lines, index - 1) && text.startsWith("    "));
+    }
+
+    /** Python prints its exception after the frames, and the class can have any name. */
+    static boolean endsTraceback(List<LogLine> lines, int index) {
+        return has(PYTHON, lines, index - 1) || (has(PYTHON, lines, index - 2) && isFrame(lines, index - 1));
     }
 
     /** Returns the index of the innermost frame of the error in this line; -1 if it has none. */

@@ -37,7 +37,8 @@ public record ProbeFix(
      * @param listening the addresses of the whole pod; empty if they are not known
      * @param isAlone true if the pod has no other container that could listen
      */
-    public record Seen(List<Problem> problems, boolean isIdle, List<String> listening, boolean isAlone) {
+    public record Seen(
+            List<Problem> problems, boolean isIdle, boolean isMeasured, List<String> listening, boolean isAlone) {
         public String listeners() {
             return listening.isEmpty() ? "" : "The pod listens only on " + HumanUnits.listed(listening) + ".";
         }
@@ -99,7 +100,7 @@ public record ProbeFix(
             return problem.evidence("It used almost no CPU, so it hangs, or waits for something.")
                     .fix("Take a dump of its threads, and check what its health check calls, such as a database.");
         }
-        if (!probe.exists()) {
+        if (!probe.exists() || !(seen.isMeasured || probe.spec().has("exec"))) {
             return problem.fix("Find out why the program answers late, or raise the probe's timeoutSeconds.");
         }
         long timeout = probe.times().timeoutSeconds();

@@ -8,8 +8,10 @@ import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.probe.Probe;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,10 +26,12 @@ public record Gate(State state, String reason) {
     /** Such a container is ready before it crashes, and a busy kubelet can report the crash 20 s late. */
     private static final Duration LEAST_RUN_WITHOUT_PROBE = Duration.ofMinutes(1);
 
+    private static final Duration LONGEST_WATCH = Duration.ofMinutes(3);
+
     /** A run of this length ends the kubelet's back-off. */
     private static final Duration LONG_RUN = Duration.ofMinutes(10);
 
-    /** A program that waits for its database often fails twice. So the third instance has this long after the second crash to get ready. */
+    /** A program that waits for its database often fails twice. So the third instance has this long after the second crash to get further. */
     private static final Duration THIRD_TRY = Duration.ofSeconds(45);
 
     /** A registry may fail for a moment, and a Secret may be created just after its pod. */
@@ -87,7 +91,24 @@ public record Gate(State state, String reason) {
         Instant readySince = Api.time(Api.condition(pod.json(), "Ready", "True"), "lastTransitionTime", pod.now());
         return pod.isReady()
                 && pod.isOlder(readySince, minReady)
-                && pod.statuses().stream().allMatch(each -> hasLasted(pod, each));
+                && pod.statuses().stream().allMatch(each -> hasLasted(pod, each) && passesLiveness(pod, each));
+    }
+
+    /** A container stays ready while its liveness probe fails, and during the grace period of the kill. */
+    private static boolean passesLiveness(ApiPod pod, JsonNode status) {
+        String name = text(status, "name");
+        Probe probe = Probe.of("liveness", pod.specOf(name), pod.events().ofContainer(name));
+        Duration twoTries =
+                Duration.ofSeconds(2L * probe.spec().path("periodSeconds").asInt(10));
+        Duration firstTries =
+                twoTries.plusSeconds(probe.spec().path("initialDelaySeconds").asInt(0));
+        return !probe.exists()
+                || (pod.isOlder(
+                                Api.time(status.at("/state/running"), "startedAt", Instant.EPOCH),
+                                Collections.min(List.of(firstTries, LONGEST_WATCH)))
+                        && probe.failures()
+                                .since(pod.now().minus(twoTries).minus(LEAST_RUN))
+                                .isEmpty());
     }
 
     /** After a crash, a container must run twice as long as it did before. */
@@ -111,6 +132,15 @@ public record Gate(State state, String reason) {
         if (VolumeDeadlock.of(rollout, pod).isPresent()) {
             return Optional.of("it waits for the volume of an old pod");
         }
+        if (text(pod.status(), "phase").equals("Pending")
+                && pod.events()
+                        .newest()
+                        .filter(last -> last.reason().equals("FailedMount")
+                                && last.message().matches(".*(secret|configmap) \\S+ not found")
+                                && last.last().isAfter(last.first().plus(RETRIES)))
+                        .isPresent()) {
+            return Optional.of("the Secret or ConfigMap of a volume does not exist");
+        }
         Stream<String> crashes = pod.statuses().stream()
                 .filter(status -> keepsCrashing(pod, status))
                 .map(status -> "container " + text(status, "name") + " keeps crashing");
@@ -133,7 +163,11 @@ public record Gate(State state, String reason) {
         }
         // An init container is ready when it has completed.
         boolean isDown = !status.path("ready").asBoolean(false) && !pod.isOlder(endedAt, LONG_RUN);
-        return isDown && ((crashes > 2 && !runs) || pod.isOlder(endedAt, THIRD_TRY));
+        boolean hasGotFurther = runs
+                && pod.isOlder(
+                        Api.time(status.at("/state/running"), "startedAt", pod.now()),
+                        lastRun(status).multipliedBy(2));
+        return isDown && !hasGotFurther && ((crashes > 2 && !runs) || pod.isOlder(endedAt, THIRD_TRY));
     }
 
     /** The status keeps its error while the next pull runs, which may succeed. */

@@ -55,7 +55,8 @@ public final class HangingJob {
                         created(job).plus(usual.multipliedBy(TIMES_USUAL)).isBefore(now))
                 .filter(job -> runsSince(cronJob, job, now) >= MANY_RUNS
                         || runsSince(cronJob, job, now.minus(LONG_OVERDUE)) > 0)
-                .filter(job -> forbidsOverlap(cronJob) || !usual.isZero())
+                .filter(job -> !usual.isZero()
+                        || (forbidsOverlap(cronJob) && !job.json().path("spec").has("activeDeadlineSeconds")))
                 .map(job -> problem(cronJob, job, usual, now));
     }
 

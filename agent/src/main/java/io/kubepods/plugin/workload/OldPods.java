@@ -23,7 +23,8 @@ public record OldPods(Rollout rollout, ApiPod pod) {
             return deadlock.get().addTo(problem);
         }
         String refusal = text(Api.condition(pod.json(), "PodScheduled", "False"), "message");
-        if (!ONE_FOR_EACH_NODE.matcher(refusal).find() || others().count() < rollout.wantedPods()) {
+        if (!ONE_FOR_EACH_NODE.matcher(refusal).find()
+                || others().filter(this::hasSameDemands).count() < rollout.wantedPods()) {
             return problem;
         }
         return problem.toBuilder()
@@ -43,6 +44,13 @@ public record OldPods(Rollout rollout, ApiPod pod) {
                                 + " uses the same claim. A program that locks its data needs the strategy Recreate.")
                         .build())
                 .orElse(problem);
+    }
+
+    /** Otherwise the new pod may not fit after the old one is gone either. */
+    private boolean hasSameDemands(ApiPod old) {
+        return Stream.of("hostPort", "affinity", "nodeSelector")
+                .allMatch(
+                        field -> old.spec().findValues(field).equals(pod.spec().findValues(field)));
     }
 
     private Stream<ApiPod> others() {

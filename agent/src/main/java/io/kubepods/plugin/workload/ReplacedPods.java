@@ -6,6 +6,7 @@ import io.kubepods.diagnosis.checks.ends.Ended;
 import io.kubepods.diagnosis.checks.ends.Evicted;
 import io.kubepods.diagnosis.checks.ends.Exited;
 import io.kubepods.diagnosis.checks.ends.Failed;
+import io.kubepods.diagnosis.checks.ends.GracePeriodExceeded;
 import io.kubepods.diagnosis.checks.ends.OomKilled;
 import io.kubepods.diagnosis.checks.ends.ProbeFailed;
 import io.kubepods.diagnosis.checks.ends.StartFailed;
@@ -31,6 +32,10 @@ public final class ReplacedPods {
     public static Problem settle(Problem problem, JsonNode before, JsonNode now) {
         boolean isOver = switch (problem.id()) {
             case OomKilled.ID -> hasMoreMemory(before, now, String.valueOf(problem.container()));
+            // A program that is throttled also stops slowly.
+            case GracePeriodExceeded.ID ->
+                ProbeFailed.slowness(problem.before()).isPresent()
+                        && !before.findValues("limits").equals(now.findValues("limits"));
             case Evicted.ID ->
                 Evicted.isForOwnStorage(problem)
                         && Stream.of("ephemeral-storage", "sizeLimit")
@@ -41,6 +46,16 @@ public final class ReplacedPods {
                 ? problem.toBuilder()
                         .severity(0)
                         .fix("Nothing, unless it repeats. The template has changed since.")
+                        .build()
+                : problem;
+    }
+
+    /** For a pod of a DaemonSet, whose name does not show its revision. */
+    public static Problem settleBySuccessor(Problem problem) {
+        return OF_PROGRAM.contains(problem.id())
+                ? problem.toBuilder()
+                        .severity(0)
+                        .fix("Nothing, unless it repeats. A healthy pod has replaced this one.")
                         .build()
                 : problem;
     }

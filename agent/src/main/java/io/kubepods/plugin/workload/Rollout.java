@@ -17,7 +17,7 @@ public record Rollout(Controller workload, List<Revision> revisions, List<ApiPod
     public static final Set<String> KINDS = Set.of("Deployment", "StatefulSet", "DaemonSet");
 
     /** Is empty until the controller has seen the last change. */
-    Optional<Revision> current() {
+    public Optional<Revision> current() {
         JsonNode json = workload.json();
         boolean isSeen = json.at("/status/observedGeneration").asLong(0)
                 >= json.at("/metadata/generation").asLong(0);

@@ -7,6 +7,7 @@ import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.NotReady;
 import io.kubepods.diagnosis.checks.NotRunning;
+import io.kubepods.diagnosis.checks.ends.Killed;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
@@ -28,8 +29,8 @@ public final class RolloutVerdict {
     /** Without an old pod to compare with, only a recent rollout is a likely cause. */
     private static final Duration RECENT = Duration.ofDays(1);
 
-    /** A revision has worked if its container ran for so long before it ended. */
-    private static final Duration LONG_RUN = Duration.ofHours(1);
+    /** A revision has worked if a pod was ready at this age, and has not restarted this often. */
+    private static final Duration LONG_RUN = Duration.ofMinutes(15);
 
     private final Rollout rollout;
     private final Revision current;
@@ -73,8 +74,8 @@ public final class RolloutVerdict {
         boolean keepsItDown = problem.time() != null
                 || problem.id().equals(NotReady.ID)
                 || problem.id().equals(NotRunning.NOT_STARTED);
-        boolean isOwn = problem.time() == null || problem.time().isAfter(pod.created());
-return problem.fixedBy().equals(Problem.OWNER) && isOwn && (isCritical || (keepsItDown && !pod.isReady()));
+        boolean isOwn = problem.time() == null || !problem.time().isBefore(pod.created());
+        return problem.fixedBy().equals(Problem.OWNER) && isOwn && (isCritical || (keepsItDown && !pod.isReady()));
     }
 
     private List<ApiPod> failingPods(Revision revision) {
@@ -110,16 +111,19 @@ return problem.fixedBy().equals(Problem.OWNER) && isOwn && (isCritical || (keeps
     private Optional<Revision> baseline() {
         boolean mayBeCause = !failsEverywhere()
                 && current.created().plus(RECENT).isAfter(now)
-                && failingPods(current).stream().noneMatch(RolloutVerdict::hasRunLong);
+                && rollout.podsOf(current).stream().noneMatch(RolloutVerdict::hasRunLong);
         return lastHealthy()
                 .or(() -> older().findFirst()
                         .filter(each -> mayBeCause && rollout.podsOf(each).isEmpty()));
     }
 
     private static boolean hasRunLong(ApiPod pod) {
-        Instant readyUntil = Api.time(Api.condition(pod.json(), "Ready", "False"), "lastTransitionTime", pod.created());
+        Instant readyUntil = pod.isReady()
+                ? pod.now()
+                : Api.time(Api.condition(pod.json(), "Ready", "False"), "lastTransitionTime", pod.created());
+        long restartsOfLoop = Duration.between(pod.created(), pod.now()).dividedBy(LONG_RUN);
         boolean isLooping = pod.statuses().stream()
-                .anyMatch(each -> each.path("restartCount").asInt(0) > 2);
+                .anyMatch(each -> each.path("restartCount").asInt(0) >= restartsOfLoop);
         return !isLooping && readyUntil.isAfter(pod.created().plus(LONG_RUN));
     }
 
@@ -166,10 +170,10 @@ return problem.fixedBy().equals(Problem.OWNER) && isOwn && (isCritical || (keeps
                     what
                             + ", so going back will not help. A ConfigMap, a Secret or the image behind its tag may have changed.");
         } else if (canUndo(problem, changes)) {
-            String undo = lastHealthy().isPresent()
-                    ? "Or go back to " + baseline + ":"
-                    : "If " + baseline + " was healthy, go back to it:";
-            result.fix(problem.fix() + " " + undo).commands(undo(baseline));
+            String fix = lastHealthy().isPresent()
+                    ? "Go back to " + baseline + " with the command below. Before the next rollout: " + problem.fix()
+                    : problem.fix() + " If " + baseline + " was healthy, go back to it:";
+            result.fix(fix).commands(undo(baseline));
         }
         return result.build();
     }
@@ -182,9 +186,13 @@ return problem.fixedBy().equals(Problem.OWNER) && isOwn && (isCritical || (keeps
                                         "requests\\.|limits\\.|^(volume|node|affinity|toleration|topology|runtimeClass)")
                                 .asPredicate());
         // The last revision may have had an even lower limit.
-boolean hasSaferFix = lastHealthy().isEmpty() && (problem.resource() != null || !problem.edits().isEmpty());
-return mayFollow
-                && !hasSaferFix && problem.commands().isEmpty()
+        boolean hasSaferFix = lastHealthy().isEmpty()
+                && (problem.resource() != null
+                        || problem.id().equals(Killed.ID)
+                        || !problem.edits().isEmpty());
+        return mayFollow
+                && !hasSaferFix
+                && problem.commands().isEmpty()
                 && !rollout.isPaused()
                 && !rollout.workload().hasOwner();
     }

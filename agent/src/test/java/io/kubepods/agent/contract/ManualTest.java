@@ -185,7 +185,7 @@ class ManualTest {
                     : Commands.run(new Main(), new String[] {name, "--help"}, Map.of(), out, out);
             boolean exists = status == 0 && help.toString(UTF_8).matches("(?s).*Usage: [a-z -]+ " + name + " .*");
             return exists
-                    ? find(FLAG, help.toString(UTF_8))
+                    ? find(FLAG, help.toString(UTF_8).replaceAll("--\\[no-](\\w+)", "--$1 --no-$1"))
                             .map(flag -> flag.replaceFirst("\\.$", ""))
                             .collect(toSet())
                     : Set.of();

@@ -1,14 +1,9 @@
 package io.kubepods.agent.view;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertAll;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Trait;
-import java.util.ArrayList;
-import io.kubepods.measure.needs.ResourceSetting;
-import io.kubepods.report.AdviceReport;
 import static java.util.Objects.requireNonNullElse;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.GoldenFile;
 import io.kubepods.agent.Node;
@@ -16,13 +11,18 @@ import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.ServedCounters;
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
+import io.kubepods.diagnosis.Trait;
+import io.kubepods.measure.needs.ResourceSetting;
+import io.kubepods.report.AdviceReport;
 import io.kubepods.report.ContainerOrder;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -46,23 +46,29 @@ class VerdictBaselineTest {
     }
 
     @Test
-void eachFixOfTheDemoHasTheValueOfTheAdvice() throws IOException {
-try (Node node = new Node(Fixtures.demoConfig(), clock::get); NodeSampler sampler = node.sampler()) {
-run(node, sampler, 70);
-List<Executable> checks = new ArrayList<>();
-for (AdviceReport.Container advice : sampler.adviceReport().containers()) {
-for (Problem problem : PodSearch.explain(sampler, advice.podPath() + "/" + advice.container()).problems()) {
-String setting = (problem.has(Trait.OF_NODE) ? "requests." : "limits.") + problem.resource();
-advice.allSettings().filter(each -> each.is(ResourceSetting.Change.RAISE) && each.setting().endsWith(setting))
-.forEach(each -> checks.add(() -> assertTrue(problem.fix().contains(" to " + each.recommended()), each + " is not in " + problem.fix())));
-}
-}
-assertTrue(checks.size() >= 5, checks.size() + " values");
-assertAll(checks);
-}
-}
+    void eachFixOfTheDemoHasTheValueOfTheAdvice() throws IOException {
+        try (Node node = new Node(Fixtures.demoConfig(), clock::get);
+                NodeSampler sampler = node.sampler()) {
+            run(node, sampler, 70);
+            List<Executable> checks = new ArrayList<>();
+            for (AdviceReport.Container advice : sampler.adviceReport().containers()) {
+                for (Problem problem : PodSearch.explain(sampler, advice.podPath() + "/" + advice.container())
+                        .problems()) {
+                    String setting = (problem.has(Trait.OF_NODE) ? "requests." : "limits.") + problem.resource();
+                    advice.allSettings()
+                            .filter(each -> each.is(ResourceSetting.Change.RAISE)
+                                    && each.setting().endsWith(setting))
+                            .forEach(each -> checks.add(() -> assertTrue(
+                                    problem.fix().contains(" to " + each.recommended()),
+                                    each + " is not in " + problem.fix())));
+                }
+            }
+            assertTrue(checks.size() >= 5, checks.size() + " values");
+            assertAll(checks);
+        }
+    }
 
-@Test
+    @Test
     void fixtureNodes() throws IOException {
         StringBuilder all = new StringBuilder();
         for (Path node : Fixtures.nodes()) {
@@ -72,14 +78,14 @@ assertAll(checks);
     }
 
     private void run(Node node, NodeSampler sampler, int seconds) throws IOException {
-for (int i = 0; i < seconds; i++) {
-clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
-node.tick();
-sampler.sample(model -> model);
-}
-}
+        for (int i = 0; i < seconds; i++) {
+            clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
+            node.tick();
+            sampler.sample(model -> model);
+        }
+    }
 
-private String verdicts(Config config, int seconds) throws IOException {
+    private String verdicts(Config config, int seconds) throws IOException {
         try (Node node = new Node(config, clock::get);
                 NodeSampler sampler = node.sampler()) {
             run(node, sampler, seconds);

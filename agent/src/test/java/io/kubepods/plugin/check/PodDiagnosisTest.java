@@ -114,7 +114,7 @@ class PodDiagnosisTest {
         unready(90, "readinessProbe: {}")
                 .agent(THROTTLED.replace("id: throttled", "id: drift"))
                 .event("Unhealthy", "Readiness probe failed: dial tcp: i/o timeout", 80, 2, 8)
-                .expect("drift not_ready", "find out why the program answers late", "!also helps");
+                .expect("drift not_ready", "Find out why the program answers late", "!also helps");
     }
 
     @Test

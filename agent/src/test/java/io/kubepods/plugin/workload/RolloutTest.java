@@ -30,7 +30,7 @@ class RolloutTest {
     private static ApiPod pod(int revision, String status, Event... events) {
         JsonNode json = Scene.yaml("""
                 metadata: {namespace: shop, name: web-%1$d, uid: u, creationTimestamp: @600, labels: {pod-template-hash: '%1$d'}}
-                spec: {nodeName: oak, containers: [{name: app}], volumes: [{persistentVolumeClaim: {claimName: data}}]}
+                spec: {nodeName: oak, containers: [{name: app, livenessProbe: {}}], volumes: [{persistentVolumeClaim: {claimName: data}}]}
                 status: {phase: Pending, conditions: [{type: Ready, status: '%2$s', lastTransitionTime: @100}], containerStatuses: [{name: app, %3$s}]}
                 """.formatted(revision, status.contains("ready: true") ? "True" : "False", status));
         return ApiPod.of(json, Events.of(List.of(events)), Scene.NOW).orElseThrow();
@@ -109,10 +109,15 @@ class RolloutTest {
     /** The last run took 40 s. */
     @ParameterizedTest
     @CsvSource({
-        "1, running, true, 60, WAITING", "1, running, true, 90, PASSED", "1, running, false, 300, WAITING",
-                "1, waiting, false, 10, WAITING",
-        "2, running, false, 50, FAILED", "2, running, true, 90, PASSED", "2, waiting, false, 1, FAILED",
-                "9, running, false, 90000, WAITING"
+        "1, running, true, 60, WAITING",
+        "1, running, true, 90, PASSED",
+        "1, running, false, 300, WAITING",
+        "1, waiting, false, 10, WAITING",
+        "2, running, false, 50, FAILED",
+        "2, running, true, 90, PASSED",
+        "2, running, false, 90, WAITING",
+        "2, waiting, false, 1, FAILED",
+        "9, running, false, 90000, WAITING"
     })
     void theGateAfterCrashes(int restarts, String state, boolean isReady, int age, Gate.State expected) {
         ApiPod pod = pod(
@@ -149,9 +154,28 @@ class RolloutTest {
                         .isPresent());
     }
 
-@Test
-void theCrashOfAnEarlierPodDoesNotUndoAnUndo() {
-Problem earlier = CRASH.toBuilder().time(Scene.NOW.minusSeconds(700)).build();
-assertEquals(Optional.empty(), RolloutVerdict.of(rollout(60, "{}", pod(3, "state: {waiting: {}}")), pod -> List.of(earlier), Scene.NOW));
-}
+    @Test
+    void theCrashOfAnEarlierPodDoesNotUndoAnUndo() {
+        Problem earlier = CRASH.toBuilder().time(Scene.NOW.minusSeconds(700)).build();
+        assertEquals(
+                Optional.empty(),
+                RolloutVerdict.of(
+                        rollout(60, "{}", pod(3, "state: {waiting: {}}")), pod -> List.of(earlier), Scene.NOW));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, WAITING", "400, PASSED"})
+    void theGateWaitsWhileTheLivenessProbeFails(int age, Gate.State expected) {
+        ApiPod pod = pod(3, RUNS, event("Unhealthy", "'Liveness probe failed: 404'", age));
+        assertEquals(expected, Gate.of(rollout(60, "{}", pod), Scene.NOW).state());
+    }
+
+    @Test
+    void aRevisionThatHasWorkedForHoursIsNotBlamed() {
+        ApiPod pod = pod(3, DOWN);
+        pod.json()
+                .withObject("/metadata")
+                .put("creationTimestamp", Scene.NOW.minusSeconds(72_000).toString());
+        assertEquals(Optional.empty(), commands(rollout(72_000, "spec: {hostNetwork: true}", pod)));
+    }
 }

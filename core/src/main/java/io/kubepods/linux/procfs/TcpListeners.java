@@ -2,12 +2,13 @@ package io.kubepods.linux.procfs;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The listening sockets in /proc/PID/net/tcp and tcp6 (Documentation/networking/proc_net_tcp.rst). They come before all connections.
@@ -40,15 +41,16 @@ final class TcpListeners {
         for (int i = 0; i < hex.length(); i += 8) {
             bytes.putInt(Integer.parseUnsignedInt(hex, i, i + 8, 16));
         }
-        try {
-            InetAddress address = InetAddress.getByAddress(bytes.array());
-            if (address.isAnyLocalAddress()) {
-                return "*";
-            }
-            String text = address.getHostAddress();
-            return text.contains(":") ? "[" + (address.isLoopbackAddress() ? "::1" : text) + "]" : text;
-        } catch (UnknownHostException e) {
-            throw new IllegalStateException(e); // only for another length
+        String digits =
+                HexFormat.of().formatHex(bytes.array()).replaceFirst("^0{20}ffff", ""); // IPv4 on a socket for IPv6
+        if (digits.matches("0+")) {
+            return "*";
         }
+        if (digits.length() == 8) {
+            return IntStream.of(0, 2, 4, 6)
+                    .mapToObj(i -> String.valueOf(Integer.parseInt(digits, i, i + 2, 16)))
+                    .collect(Collectors.joining("."));
+        }
+        return digits.matches("0+1") ? "[::1]" : "[" + digits.replaceAll("(.{4})(?!$)", "$1:") + "]";
     }
 }

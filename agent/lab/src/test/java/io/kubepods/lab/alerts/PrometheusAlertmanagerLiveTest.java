@@ -35,9 +35,10 @@ class PrometheusAlertmanagerLiveTest {
             try (RunningJar agent = RunningJar.start(node.flags("--kube.pod-labels=team", "--metrics.profile=alerts"));
                     RunningAlertmanager alertmanager = new RunningAlertmanager(directory, "4h");
                     RunningPrometheus prometheus = prometheus(agent, alertmanager, "rules.yml")) {
+                String first = next(alertmanager);
                 assertEquals(
                         Set.of("checkout: 10 x KubepodsThrottled of cart", "search: 10 x KubepodsThrottled of index"),
-                        Set.of(next(alertmanager), next(alertmanager)));
+                        Set.of(first, next(alertmanager)));
                 prometheus.await(
                         "10", "count(namespace_pod:kubepods_alert:condition{problem='throttled', pod=~'batch.*'})");
 

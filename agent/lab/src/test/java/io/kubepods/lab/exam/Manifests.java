@@ -46,7 +46,10 @@ final class Manifests {
     /** No command can change a pod or a Job, so the main ones become a Deployment and a CronJob. */
     static ObjectNode patchable(ObjectNode object) {
         ObjectNode owner = object.objectNode();
-        switch (object.at("/metadata/name").asString(NAME).equals(NAME) ? object.path("kind").asString() : "") { case "Pod" ->
+        switch (object.at("/metadata/name").asString(NAME).equals(NAME)
+                ? object.path("kind").asString()
+                : "") {
+            case "Pod" ->
                 owner.put("kind", "Deployment")
                         .withObject("/spec/template")
                         .set("spec", object.withObject("/spec").without("restartPolicy"));

@@ -90,7 +90,7 @@ public record Trouble(
         String[] parts = text.split("(?m)^---\n", 2);
         JsonNode card = YAML.readTree(parts[0]);
         if (!FIELDS.containsAll(card.propertyNames())
-                || !Set.of("change", "until", "meanwhile")
+                || !Set.of("change", "until", "meanwhile", "also")
                         .containsAll(card.path("twin").propertyNames())) {
             throw new IllegalArgumentException(name + " has an unknown field: " + card.propertyNames());
         }

@@ -55,7 +55,7 @@ class KernelLabRuntimesLiveTest {
             default-heap   | heap_full      | 128Mi, a quarter of the memory limit.*Set -XX:MaxRAMPercentage=75
             full-heap-8    | heap_full      | its heap is full
             go-64          | throttled      | GOMAXPROCS lets Go run 64 threads.*Set GOMAXPROCS=1
-            go-2           | throttled      | Raise its limits.cpu
+            go-2           | throttled      | Raise (its )?limits.cpu
             """)
     void eachGetsItsVerdict(String pod, String id, String words) throws IOException {
         // The guest has one CPU, so the busy ones do wait for each other.

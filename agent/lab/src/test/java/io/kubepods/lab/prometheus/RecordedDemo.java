@@ -34,7 +34,7 @@ final class RecordedDemo {
     private static final int SCRAPE_SECONDS = 15;
     private static final Map<String, String> TARGET = Map.of("job", "kubepods-exporter", "instance", "node-1");
 
-    /** @param advice what {@code advise} says at the end */
+    /** @param advice what the command advise says at the end */
     record Last(List<Sample> scrape, AdviceReport advice) {}
 
     private RecordedDemo() {}

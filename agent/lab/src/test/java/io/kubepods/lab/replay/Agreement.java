@@ -139,7 +139,9 @@ final class Agreement {
                 found.add("top has " + problem.id() + ", but explain has " + ids(pod));
             }
         }
+        // top reads no Events of a running pod, so it cannot know that a kill has begun.
         boolean hasRowInTrouble = pod.problems().stream()
+                .filter(each -> each.time() != null || !each.id().equals("probe_failed"))
                 .anyMatch(each -> rows.stream()
                         .anyMatch(row ->
                                 each.container() == null || row.container().equals(each.container())));

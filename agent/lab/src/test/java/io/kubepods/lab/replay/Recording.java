@@ -12,13 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.XZInputStream;
 import org.tukaani.xz.XZOutputStream;
-import java.util.zip.ZipOutputStream;
 
 /** One recorded wave of the exam: a zip file with the two files of the {@link Recorder}. */
 public record Recording(Path file) {
@@ -26,8 +25,8 @@ public record Recording(Path file) {
 
     private static final String SUFFIX = ".zip";
 
-/** Deflate looks back only 32 KiB, which misses the last version of most files and objects. */
-private static final String XZ = ".xz";
+    /** Deflate looks back only 32 KiB, which misses the last version of most files and objects. */
+    private static final String XZ = ".xz";
 
     /** @param time monotonic, in milliseconds */
     record Line(long time, Recorder.Type type, String content) {}
@@ -42,12 +41,12 @@ private static final String XZ = ".xz";
     public static void pack(Path directory) throws IOException {
         Path file = directory.resolveSibling(directory.getFileName() + SUFFIX);
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
-            
+
             for (String name : List.of(Recorder.API, Recorder.KERNEL)) {
                 zip.putNextEntry(new ZipEntry(name + XZ));
-XZOutputStream xz = new XZOutputStream(zip, new LZMA2Options());
-Files.copy(directory.resolve(name), xz);
-xz.finish();
+                XZOutputStream xz = new XZOutputStream(zip, new LZMA2Options());
+                Files.copy(directory.resolve(name), xz);
+                xz.finish();
             }
         }
         PlainNode.deleteTree(directory);

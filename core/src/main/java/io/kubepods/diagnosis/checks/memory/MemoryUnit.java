@@ -74,10 +74,11 @@ public final class MemoryUnit implements Check {
                 ? amount.movePointRight(3).stripTrailingZeros().toPlainString() + "m"
                 : QuantityText.bytes(amount.longValue());
         String number = written.replaceFirst("\\D+$", "");
+        BigDecimal request = resources.requests().memoryBytes();
         List<Edit> edits = new ArrayList<>();
         String prefix = container == null ? "spec.resources." : "";
         edits.add(Edit.of(prefix + setting + "s.memory", written, number + "Mi"));
-        if (setting.equals("limit") && amount.equals(resources.requests().memoryBytes())) {
+        if (setting.equals("limit") && request != null && amount.compareTo(request) == 0) {
             edits.add(Edit.of(prefix + "requests.memory", written, number + "Mi"));
         }
         return Problem.titled("its memory " + setting + " of " + written + " has the wrong unit")

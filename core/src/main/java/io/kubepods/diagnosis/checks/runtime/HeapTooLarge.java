@@ -75,7 +75,7 @@ public final class HeapTooLarge implements Check {
             return problem.fix(lower + ".", edit);
         }
         if (fitting >= heap.bytes()) {
-            return problem.fix("Raise its limits.memory.");
+            return problem.fix("Raise " + raise);
         }
         return problem.fix(
                 heap.isFixed() || heap.bytes() > limit

@@ -9,8 +9,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OomKilledTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            oom.cause=CONTAINER_LIMIT, oom.limitBytes=64Mi, oom.limitSource=its limits.memory | oom_killed 100 OOM-killed at its memory limit of 64Mi. Find out what fills the memory, or raise its limits.memory.
-            oom.cause=POD_LIMIT, oom.limitBytes=64Mi, oom.limitSource=spec.resources.limits.memory | oom_killed 100 OOM-killed at the pod's memory limit of 64Mi. …raise spec.resources.limits.memory.
+            oom.cause=CONTAINER_LIMIT, oom.limitBytes=64Mi, oom.limitSource=its limits.memory | oom_killed 100 OOM-killed at its memory limit of 64Mi. Raise its limits.memory. If it is killed again, find out what fills the memory.
+            oom.cause=POD_LIMIT, oom.limitBytes=64Mi, oom.limitSource=spec.resources.limits.memory | oom_killed 100 OOM-killed at the pod's memory limit of 64Mi. Raise spec.resources.limits.memory.…
             oom.cause=POD_LIMIT, oom.unattributedBytes=200Mi | …200Mi of that are files of earlier containers…Delete these files, or raise the limit.
             oom.cause=INNER_LIMIT, oom.limitBytes=64Mi, oom.limitSource=docker/3f2a | …limit of 64Mi inside the container. …cgroup docker/3f2a. Raise that limit, not the container's.
             oom.cause=QOS_LIMIT, oom.limitBytes=64Mi | node_oom_killed 100 …of 64Mi that its QoS class shares…

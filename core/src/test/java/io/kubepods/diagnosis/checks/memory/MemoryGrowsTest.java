@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MemoryGrowsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            192000 | 540    | urgency=WARNING                      | 65 its memory grows by 11Mi a minute, and at this rate reaches its limit of 256Mi in about 9 min. Its memory grew steadily from 86Mi to 157Mi in 110 min…delays the kill: by about 23 min if you double it.
+            192000 | 540    | urgency=WARNING                      | 65 its memory grows by 11Mi a minute, and at this rate reaches its limit of 256Mi in about 9 min. Its memory grew steadily from 86Mi to 157Mi in 110 min…delays the kill: by about 23 min if you double it. To gain time, raise its limits.memory.
             192000 | 20     | urgency=WARNING, isAgain=true        | 65 its memory is growing again, by 11Mi a minute…in less than a minute…
             1600   | 64800  | urgency=WARNING, room.limit=POD      | 40 …by 5.5Mi an hour, and at this rate reaches the pod's limit of 256Mi in about 18 h…The pod has 99Mi left.…
             1600   | 6000   | urgency=WARNING, room.limit=NODE, room.othersBytesPerSecond=192000 | 40 …uses up the node's memory in about 100 min…other containers grow by 11Mi a minute…protects the other pods.
