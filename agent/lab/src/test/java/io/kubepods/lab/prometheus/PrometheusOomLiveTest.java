@@ -202,6 +202,7 @@ class PrometheusOomLiveTest {
             dashboard.panels().stream()
                     .map(panel -> panel.queries().get(0).expression())
                     .filter(query -> query.contains("kubepods_container_oom_last_timestamp_seconds"))
+                    .filter(query -> !query.contains("kubepods_container_problem")) // it counts nothing
                     .map(query -> dashboard
                             .expand(query)
                             .replaceAll("\\$__\\w+", "5m")
