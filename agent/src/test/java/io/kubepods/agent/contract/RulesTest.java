@@ -58,12 +58,12 @@ class RulesTest {
             for (PromQl.Selector selector : query.selectors()) {
                 Set<String> own = new HashSet<>(served.labels(selector.metric()));
                 own.addAll(OF_THE_SCRAPE);
-                if (selector.metric().equals("up")) {
-                    own.addAll(selector.labels()); // those of the target
+                boolean isOfPrometheus = Set.of("up", "ALERTS").contains(selector.metric());
+                if (isOfPrometheus) {
+                    own.addAll(selector.labels()); // those of the target or the alert
                 }
                 labels.addAll(own);
-                boolean isKnown =
-                        served.has(selector.metric()) || selector.metric().equals("up");
+                boolean isKnown = served.has(selector.metric()) || isOfPrometheus;
                 if (!isKnown || !own.containsAll(selector.labels())) {
                     unknown.add(selector.toString());
                 }
