@@ -36,8 +36,8 @@ metadata:
     app.kubernetes.io/version: 0.1.0-SNAPSHOT
   name: kubepods-exporter-plugin
 rules:
-  - {apiGroups: [""], resources: [pods, nodes, namespaces, events, limitranges, services], verbs: [list]}
-  - {apiGroups: [apps], resources: [deployments, replicasets, statefulsets, daemonsets], verbs: [list]}
+  - {apiGroups: [""], resources: [pods, nodes, namespaces, events, limitranges, services, persistentvolumeclaims], verbs: [list]}
+  - {apiGroups: [apps], resources: [deployments, replicasets, statefulsets, daemonsets, controllerrevisions], verbs: [list]}
   - {apiGroups: [batch], resources: [jobs, cronjobs], verbs: [list]}
   - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], verbs: [list]}
   - {apiGroups: [autoscaling.k8s.io], resources: [verticalpodautoscalers], verbs: [list]}
