@@ -49,6 +49,11 @@ public final class Plugin {
         CompletableFuture<Void> warmUp =
                 CompletableFuture.runAsync(Plugin::warmUp, task -> new Thread(task, "warm-up").start());
         deleteUnusableArchive();
+        if (Boolean.getBoolean("kubepods.background")) { // a login program then ignores Ctrl-C, too
+            Runtime.getRuntime()
+                    .addShutdownHook(new Thread(
+                            () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroy)));
+        }
         Logging.configure(Level.ERROR, Logging.Format.LOGFMT);
         Console console = System.console();
         Charset charset = console != null && File.separatorChar == '\\' ? console.charset() : UTF_8;

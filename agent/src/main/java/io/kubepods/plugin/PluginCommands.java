@@ -1,30 +1,22 @@
 package io.kubepods.plugin;
 
 import io.kubepods.agent.client.AgentLogin;
-import io.kubepods.agent.view.ReportJson;
+import io.kubepods.plugin.Output.Format;
 import io.kubepods.plugin.advise.Prometheus;
 import io.kubepods.plugin.advise.WorkloadAdvice;
 import io.kubepods.plugin.advise.WorkloadAdvisor;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.Incidents;
-import io.kubepods.plugin.answers.TopReport;
 import io.kubepods.plugin.fetch.AgentFinder;
 import io.kubepods.plugin.fetch.Agents;
 import io.kubepods.plugin.fetch.Cluster;
 import io.kubepods.plugin.fetch.Collector;
-import io.kubepods.plugin.fetch.Coverage;
-import io.kubepods.plugin.fetch.RolloutCollector;
 import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Target;
-import io.kubepods.plugin.fix.FixCollector;
-import io.kubepods.plugin.objects.Kubectl;
-import io.kubepods.plugin.print.ClusterText;
-import io.kubepods.plugin.print.ExplanationText;
 import io.kubepods.plugin.print.KustomizeText;
 import io.kubepods.plugin.print.Terminal;
 import io.kubepods.plugin.print.WorkloadText;
-import io.kubepods.plugin.workload.Gate;
 import io.kubepods.report.ContainerOrder;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,6 +25,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,21 +50,10 @@ import picocli.CommandLine.Parameters;
             "Exit codes: 0 for a complete answer, 1 for an error, 2 if nodes or records are missing."
         })
 final class PluginCommands {
-    private static final int INCOMPLETE = 2;
+
     private static final String EXAMPLES = "%nExamples:%n";
-    /** For each 100 nodes, because all reports pass through the API server. */
-    private static final Duration REFRESH = Duration.ofSeconds(10);
 
     private static final InstantSource CLOCK = InstantSource.system();
-
-    enum Format {
-        TEXT,
-        WIDE,
-        JSON,
-        YAML,
-        PATCH,
-        KUSTOMIZE
-    }
 
     static final class Scope {
         @Option(
@@ -92,11 +74,8 @@ final class PluginCommands {
         String node = "";
     }
 
-    @Option(
-            names = {"-o", "--output"},
-            paramLabel = "FORMAT",
-            description = "wide, json or yaml; for advise also patch or kustomize.")
-    private Format format = Format.TEXT;
+    @Mixin
+    private final Output output;
 
     @Mixin
     final KubectlOptions kubectl;
@@ -112,6 +91,7 @@ final class PluginCommands {
     PluginCommands(Map<String, String> environment, Terminal terminal) {
         kubectl = new KubectlOptions(environment, terminal::error);
         this.terminal = terminal;
+        output = new Output(terminal);
     }
 
     @Command(
@@ -134,48 +114,8 @@ final class PluginCommands {
             @Mixin ExplainOptions options)
             throws IOException, InterruptedException {
         try (Cluster cluster = connect()) {
-            Target target = target(words);
-            if (options.waits) {
-                RolloutWatcher watcher = new RolloutWatcher(new RolloutCollector(cluster, CLOCK), terminal);
-                Gate gate = watcher.await(target, options.timeout);
-                printExplanation(cluster, target, options, gate);
-                return watcher.finish(gate);
-            }
-            Explanation report = printExplanation(cluster, target, options, null);
-            if (report.error() != null) {
-                throw new IOException(report.error());
-            }
-            return exitCode(report.coverage());
+            return new ExplainCommand(cluster, collector(cluster), kubectl, options, output).run(target(words));
         }
-    }
-
-    private Explanation printExplanation(Cluster cluster, Target target, ExplainOptions options, @Nullable Gate gate)
-            throws IOException, InterruptedException {
-        Collector collector = collector(cluster);
-        Snapshot snapshot =
-                collector.collect(target, options.extras(cluster.logs(kubectl.agentTimeout()), CLOCK.instant()));
-        String flags = Kubectl.arguments(kubectl.flagsForCommands());
-        Explanation report = FixCollector.addFixes(
-                        Explanation.of(snapshot, target, options.container), snapshot, collector)
-                .with(gate)
-                .map(problem -> problem.toBuilder()
-                        .log(options.allowsLogs() ? problem.log() : List.of()) // a termination message can be a log too
-                        .commands(problem.commands().stream()
-                                .map(command -> command + flags)
-                                .toList())
-                        .build());
-        int columns = terminal.size().columns();
-        print(
-                report,
-                report.coverage(),
-                options.asksForLogs(),
-                () -> printText(report, columns, options.container, snapshot.time()));
-        return report;
-    }
-
-    private void printText(Explanation report, int columns, String container, Instant now) {
-        new ExplanationText(terminal, format == Format.WIDE, columns, container, now).print(report);
-        text().coverage(report.coverage());
     }
 
     @Command(
@@ -207,28 +147,10 @@ final class PluginCommands {
                                     "trouble, cpu, throttled, memory (share of the limit), usage, ooms, eviction (the kubelet's order) or name.")
                     ContainerOrder order)
             throws IOException, InterruptedException {
-        boolean isLive = terminal.isTerminal && !once && (format == Format.TEXT || format == Format.WIDE);
+
         Selection selection = selection(scope);
         try (Cluster cluster = connect()) {
-            Collector collector = collector(cluster);
-            int rows = limit > 0 ? limit : Integer.MAX_VALUE;
-            while (true) {
-                TopReport report = TopReport.of(collector.collect(selection, order, rows), order, rows);
-                checkIfEmpty(report.containers(), cluster, selection);
-                Terminal.Size size = terminal.size();
-                if (!isLive) {
-                    return print(
-                            report,
-                            report.coverage(),
-                            () -> text().top(
-                                            report,
-                                            words(selection),
-                                            new Terminal.Size(Integer.MAX_VALUE, size.columns())));
-                }
-                terminal.clear();
-                text().top(report, words(selection), size);
-                Thread.sleep(REFRESH.toMillis() * Math.max(1, report.coverage().nodes() / 100));
-            }
+            return new TopCommand(collector(cluster), selection, order, limit, output).run(once);
         }
     }
 
@@ -251,12 +173,12 @@ final class PluginCommands {
             Instant start = CLOCK.instant().minus(since).truncatedTo(ChronoUnit.SECONDS);
             Snapshot snapshot = collector(cluster).collect(selection, start);
             Incidents report = Incidents.of(snapshot, start);
-            checkIfEmpty(report.incidents(), cluster, selection);
+            selection.checkIfEmpty(report.incidents(), cluster);
             int columns = terminal.size().columns();
-            return print(
+            return output.print(
                     report,
                     report.coverage(),
-                    () -> text().incidents(report, words(selection), columns, snapshot.time()));
+                    () -> output.text().incidents(report, selection.words(), columns, snapshot.time()));
         }
     }
 
@@ -286,8 +208,9 @@ final class PluginCommands {
                     Duration history,
             @Mixin Prometheus prometheus)
             throws IOException, InterruptedException {
+        requireAgents("advise");
         Target target = words == null ? null : target(words);
-        if (target == null && format == Format.PATCH) {
+        if (target == null && output.format == Format.PATCH) {
             throw new IllegalArgumentException(
                     "A patch is for one workload. Name it, as in: advise deploy/cart -o patch.");
         }
@@ -296,7 +219,7 @@ final class PluginCommands {
                     "A name cannot be combined with -A, -l or --node. Use -n for its namespace.");
         }
         Selection selection = selection(scope);
-        if (format == Format.KUSTOMIZE && selection.namespace().isEmpty()) {
+        if (output.format == Format.KUSTOMIZE && selection.namespace().isEmpty()) {
             throw new IllegalArgumentException("-o kustomize is for one namespace. Name it with -n, and leave out -A.");
         }
         try (Cluster cluster = kubectl.connect()) {
@@ -307,19 +230,19 @@ final class PluginCommands {
                             prometheus,
                             history,
                             kubectl::variable,
-                            format == Format.KUSTOMIZE);
-            checkIfEmpty(report.workloads(), cluster, selection);
-            if (format == Format.PATCH) {
+                            output.format == Format.KUSTOMIZE);
+            selection.checkIfEmpty(report.workloads(), cluster);
+            if (output.format == Format.PATCH) {
                 return patch(report);
             }
-            if (format == Format.KUSTOMIZE) {
-                new KustomizeText(terminal).print(report, text().gaps(report.coverage()));
-                return exitCode(report.coverage());
+            if (output.format == Format.KUSTOMIZE) {
+                new KustomizeText(terminal).print(report, output.text().gaps(report.coverage()));
+                return Output.exitCode(report.coverage());
             }
-            return print(report, report.coverage(), () -> {
-                new WorkloadText(terminal, target != null || format == Format.WIDE)
-                        .print(report, target == null ? words(selection) : "");
-                text().coverage(report.coverage());
+            return output.print(report, report.coverage(), () -> {
+                new WorkloadText(terminal, target != null || output.isWide())
+                        .print(report, target == null ? selection.words() : "");
+                output.text().coverage(report.coverage());
             });
         }
     }
@@ -338,8 +261,8 @@ final class PluginCommands {
         terminal.line(workload.patch().toString());
         WorkloadText.remarks(workload).forEach(terminal::error);
         report.coverage().notes().forEach(terminal::error);
-        text().gaps(report.coverage()).forEach(terminal::error);
-        return exitCode(report.coverage());
+        output.text().gaps(report.coverage()).forEach(terminal::error);
+        return Output.exitCode(report.coverage());
     }
 
     @Command(
@@ -357,6 +280,7 @@ final class PluginCommands {
             @Option(names = "--port", paramLabel = "PORT", description = "The local port. Default: a free one.")
                     int port)
             throws IOException, InterruptedException {
+        requireAgents("open");
         if (port < 0 || port > 65_535) {
             throw new IllegalArgumentException("--port must be from 0 to 65535, but is " + port + ".");
         }
@@ -370,8 +294,9 @@ final class PluginCommands {
                     .findFirst()
                     .orElse(null);
             if (pod == null) {
-                printText(found, terminal.size().columns(), "", snapshot.time());
-                throw new IOException("No agent has a page for " + String.join("/", words) + ".");
+                ExplainCommand.printText(output, found, terminal.size().columns(), "", snapshot.time());
+                throw new IOException(Objects.requireNonNullElse(
+                        found.error(), "No agent has a page for " + String.join("/", words) + "."));
             }
             try (PageProxy proxy = new PageProxy(collector.agents().connect(pod.node()), port)) {
                 terminal.line("Open " + proxy.url() + "/pod?name=" + pod.podPath() + " in a browser. Ctrl-C ends it.");
@@ -386,17 +311,15 @@ final class PluginCommands {
         return Target.parse(String.join("/", words), kubectl.namespace());
     }
 
-    /** A mistyped name must not look like "no trouble". */
-    private static void checkIfEmpty(List<?> result, Cluster cluster, Selection selection)
-            throws IOException, InterruptedException {
-        if (result.isEmpty()) {
-            cluster.require("namespace", selection.namespace());
-            cluster.require("node", selection.node());
+    private void requireAgents(String command) {
+        if (finder.isOff()) {
+            throw new IllegalArgumentException(
+                    command + " needs the agents. Only explain, top and incidents work with --no-agents.");
         }
     }
 
     private Cluster connect() throws IOException {
-        if (format == Format.PATCH || format == Format.KUSTOMIZE) {
+        if (output.format == Format.PATCH || output.format == Format.KUSTOMIZE) {
             throw new IllegalArgumentException("Only advise has -o patch and -o kustomize. Use wide, json or yaml.");
         }
         return kubectl.connect();
@@ -414,33 +337,5 @@ final class PluginCommands {
         boolean isAll = scope.isAll || (!scope.node.isEmpty() && !kubectl.hasNamespace());
         String node = scope.node.replaceFirst(":.*", ""); // the label instance of an alert may have a port
         return new Selection(isAll ? "" : kubectl.namespace(), scope.labels, node);
-    }
-
-    private static String words(Selection selection) {
-        return (selection.labels().isEmpty() ? "" : " with " + selection.labels())
-                + (selection.namespace().isEmpty() ? "" : " in the namespace " + selection.namespace());
-    }
-
-    private ClusterText text() {
-        return new ClusterText(terminal, format == Format.WIDE);
-    }
-
-    private int print(Record report, Coverage coverage, Runnable asText) {
-        return print(report, coverage, false, asText);
-    }
-
-    private int print(Record report, Coverage coverage, boolean withLogs, Runnable asText) {
-        if (format == Format.JSON || format == Format.YAML) {
-            terminal.out.println(
-                    format == Format.JSON ? ReportJson.indented(report, withLogs) : ReportJson.yaml(report, withLogs));
-            text().gaps(coverage).forEach(terminal::error);
-        } else {
-            asText.run();
-        }
-        return exitCode(coverage);
-    }
-
-    private static int exitCode(Coverage coverage) {
-        return coverage.unanswered().isEmpty() ? 0 : INCOMPLETE;
     }
 }

@@ -1,8 +1,19 @@
 package io.kubepods.plugin;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.kubepods.agent.kubernetes.kube.Wait;
+import io.kubepods.agent.server.http.HttpServer;
+import io.kubepods.agent.server.http.ListenAddress;
+import io.kubepods.agent.server.http.Response;
+import io.kubepods.agent.server.http.Route;
+import io.kubepods.agent.server.http.ServerSecurity;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -186,5 +197,34 @@ class PluginEvidenceTest {
         }
         cluster.run("explain job/batch").exits(0);
         assertEquals(2, cluster.asked.size());
+    }
+
+    @Test
+    void topShowsWhatHasArrivedWhileAnAgentHangs() throws Exception {
+        cluster.addAgent("oak", Map.of("/api/v1/node", NODE));
+        ByteArrayOutputStream screen = new ByteArrayOutputStream();
+        Thread top = new Thread(() -> cluster.run("top -A", true, screen));
+        try (ServerSocket hanging = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            cluster.addAgent("elm", hanging.getLocalPort(), "HTTP");
+            top.start();
+            Wait.until("the first row", () -> screen.toString(UTF_8).contains("shop/web-0/app"));
+            assertFalse(screen.toString(UTF_8).contains("INCOMPLETE"));
+        } finally {
+            top.interrupt();
+            top.join();
+        }
+    }
+
+    @Test
+    void theErrorOfAPrometheusBehindItsServiceIsShown() throws IOException {
+        addUnreadyPod();
+        Route refusal = request -> Response.text(422, "{\"status\": \"error\", \"error\": \"too many samples\"}");
+        try (HttpServer store =
+                HttpServer.start(new ListenAddress("127.0.0.1", 0), Map.of("/", refusal), ServerSecurity.NONE)) {
+            cluster.services.put(
+                    "shop/store:9090",
+                    List.of("http://127.0.0.1:" + store.address().getPort() + "/?"));
+            cluster.run("advise --prometheus shop/store:9090").exits(1).has("shop/store:9090: 422 too many samples");
+        }
     }
 }

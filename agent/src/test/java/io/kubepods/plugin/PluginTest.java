@@ -21,6 +21,7 @@ import io.kubepods.plugin.SimulatedCluster.Result;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
@@ -160,7 +162,7 @@ class PluginTest {
     @Test
     void aWindowsNodeIsNoFailure() {
         cluster.add("{kind: Node, metadata: {name: w, labels: {kubernetes.io/os: windows}}}");
-        cluster.run("top -A").exits(0).has("Windows .* not included: 1");
+        cluster.run("top -A").exits(0).has("No agent can run on 1 Windows or virtual node");
     }
 
     private void addEvent() {
@@ -221,6 +223,26 @@ class PluginTest {
                 .has("^1 container .* 1 in trouble.*\nNODE .*\noak +shop/cart-")
                 .has("No data about 1 pod: shop/cart-new \\(Pending");
         assertEquals(List.of("agent-oak"), List.copyOf(cluster.asked));
+    }
+
+    @Test
+    void topCountsTheRowsThatAnAgentLeavesOut() throws IOException {
+        JsonNode all = cluster.run("top -A --sort-by name --limit 0 -o json").json();
+        JsonNode first = cluster.run("top -A --sort-by name --limit 2 -o json").json();
+        for (String field : List.of("/total", "/inTrouble", "/containers/0/pod", "/containers/1/pod")) {
+            assertEquals(all.requiredAt(field), first.at(field), field);
+        }
+        assertEquals(2, rowsOfAgent("sort=name&limit=2"));
+        for (String unknown : List.of("sort=newer&limit=2", "sort=name&limit=-1", "sort=name&limit=99999999999")) {
+            assertEquals(all.path("total").asInt(), rowsOfAgent(unknown), unknown);
+        }
+    }
+
+    private static int rowsOfAgent(String query) throws IOException {
+        URI address = URI.create("http://127.0.0.1:" + demo.address().getPort() + "/api/v1/node?" + query);
+        try (InputStream body = address.toURL().openStream()) {
+            return JsonMapper.shared().readTree(body).path("containers").size();
+        }
     }
 
     @Test

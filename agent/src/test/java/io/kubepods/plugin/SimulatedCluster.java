@@ -43,8 +43,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -219,8 +221,11 @@ public final class SimulatedCluster implements AutoCloseable {
     }
 
     Result run(String commandLine, boolean isTerminal) {
+        return run(commandLine, isTerminal, new ByteArrayOutputStream());
+    }
+
+    Result run(String commandLine, boolean isTerminal, ByteArrayOutputStream out) {
         asked.clear();
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         Map<String, String> variables = new HashMap<>(environment);
         variables.put("KUBECTL_KUBEPODS_REQUEST_TIMEOUT", "10m");
@@ -248,11 +253,13 @@ public final class SimulatedCluster implements AutoCloseable {
     }
 
     /** A Service's URL ends with ? or &. */
-    private String proxied(String service, String query) throws IOException {
+    private void proxy(ChannelHandlerContext context, String service, String query) throws IOException {
         List<String> urls = Objects.requireNonNull(services.get(service), service);
         String url = urls.get(proxiedRequests.getAndIncrement() % urls.size());
-        try (InputStream answer = URI.create(url + query).toURL().openStream()) {
-            return new String(answer.readAllBytes(), UTF_8);
+        URLConnection store = URI.create(url + query).toURL().openConnection();
+        int status = store instanceof HttpURLConnection http ? http.getResponseCode() : 200;
+        try (InputStream body = status < 400 ? store.getInputStream() : ((HttpURLConnection) store).getErrorStream()) {
+            answer(context, status, new String(body.readAllBytes(), UTF_8));
         }
     }
 
@@ -291,7 +298,7 @@ public final class SimulatedCluster implements AutoCloseable {
             } else if (throttled.removeIf(uri.path()::endsWith)) {
                 answer(context, 429, "Too many requests");
             } else if (proxy.matches()) {
-                answer(context, 200, proxied(proxy.group(1) + "/" + proxy.group(2), uri.rawQuery()));
+                proxy(context, proxy.group(1) + "/" + proxy.group(2), uri.rawQuery());
             } else if (uri.path().matches("/apis/[^/]+/[^/]+")) {
                 List<String> resources = resourcesOf(uri.path().substring("/apis/".length()));
                 answer(context, resources.isEmpty() ? 404 : 200, "{\"resources\": " + resources + "}");

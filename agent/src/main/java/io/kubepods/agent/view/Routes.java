@@ -41,7 +41,9 @@ public final class Routes {
 
     public Map<String, Route> byPath() {
         return Map.ofEntries(
-                Map.entry("/api/v1/node", request -> json(200, sampler.nodeReport())),
+                Map.entry(
+                        "/api/v1/node",
+                        request -> FirstRows.answer(request, sampler.nodeReport(), node -> json(200, node))),
                 Map.entry("/api/v1/oom", request -> json(200, sampler.oomHistory(IncidentReporter::ooms))),
                 Map.entry("/api/v1/terminations", request -> json(200, terminations())),
                 Map.entry("/api/v1/explain", this::explain),

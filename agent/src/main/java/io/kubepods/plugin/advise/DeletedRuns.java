@@ -1,5 +1,6 @@
 package io.kubepods.plugin.advise;
 
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import static io.kubepods.diagnosis.HumanUnits.count;
 
 import io.kubepods.agent.client.AgentAnswer;
@@ -7,10 +8,10 @@ import io.kubepods.ends.oom.OomCause;
 import io.kubepods.plugin.fetch.Agents;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.workload.CronSchedule;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodName;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -22,42 +23,52 @@ import tools.jackson.databind.JsonNode;
 final class DeletedRuns {
     private DeletedRuns() {}
 
-    static boolean hasFailedRun(JsonNode workload) {
+    /** True if more runs were due since the last success than are still active. */
+    static boolean mayHaveFailed(JsonNode workload) {
+        JsonNode spec = workload.path("spec");
         JsonNode status = workload.path("status");
-        return Api.time(status, "lastScheduleTime", Instant.MIN)
-                .isAfter(Api.time(status, "lastSuccessfulTime", Instant.MIN));
+        Instant created = Api.time(workload.path("metadata"), "creationTimestamp", Instant.EPOCH);
+        Instant succeeded = Api.time(status, "lastSuccessfulTime", created);
+        Instant scheduled = Api.time(status, "lastScheduleTime", Instant.MIN);
+        int active = status.path("active").size();
+        if (!scheduled.isAfter(succeeded)) {
+            return false;
+        }
+        return active == 0
+                || CronSchedule.runs(text(spec, "schedule"), text(spec, "timeZone"), succeeded, scheduled)
+                                .orElse(Long.MAX_VALUE)
+                        > active;
     }
 
     static void add(Agents agents, Collection<WorkloadNeeds> all, List<String> notes) throws InterruptedException {
         List<WorkloadNeeds> failed = all.stream()
-                .filter(each -> each.hasFailedRun
+                .filter(each -> each.mayHaveFailed
                         && each.pods.size() == each.activePods().size())
                 .toList();
         if (failed.isEmpty()) {
             return;
         }
-        try {
-            Coverage coverage = agents.askAll((node, agent) -> {
-                AgentAnswer<AdviceReport> advice = agent.ask("/api/v1/advice", AdviceReport.class);
-                for (AdviceReport.Container run : advice.required().containers()) {
-                    ownerOf(run, failed).ifPresent(needs -> needs.add(run, advice.agent()));
-                }
-                // An agent has advice for an hour, but keeps the kills longer.
-                for (IncidentReport.Incident oom :
-                        agent.report("/api/v1/oom", IncidentReport.class).incidents()) {
-                    String container = oom.container();
-                    Long limit = oom.limitBytes();
-                    if (container != null && limit != null && oom.cause().is(OomCause.CONTAINER_LIMIT)) {
-                        ownerOf(oom, failed).ifPresent(needs -> needs.addKill(container, limit));
-                    }
-                }
-            });
-            if (!coverage.unanswered().isEmpty()) {
-                notes.add("Deleted runs of CronJobs may be missing, because "
-                        + count(coverage.unanswered().size(), "node") + " gave no answer.");
+
+        Coverage coverage = agents.askAll((node, agent) -> {
+            AgentAnswer<AdviceReport> advice = agent.ask("/api/v1/advice", AdviceReport.class);
+            for (AdviceReport.Container run : advice.required().containers()) {
+                ownerOf(run, failed).ifPresent(needs -> needs.add(run, advice.agent()));
             }
-        } catch (IOException e) {
-            notes.add("Deleted runs of CronJobs are missing. " + e.getMessage());
+            // An agent has advice for an hour, but keeps the kills longer.
+            for (IncidentReport.Incident oom :
+                    agent.report("/api/v1/oom", IncidentReport.class).incidents()) {
+                String container = oom.container();
+                Long limit = oom.limitBytes();
+                if (container != null && limit != null && oom.cause().is(OomCause.CONTAINER_LIMIT)) {
+                    ownerOf(oom, failed).ifPresent(needs -> needs.addKill(container, limit));
+                }
+            }
+        });
+        if (coverage.error() != null) {
+            notes.add("Deleted runs of CronJobs are missing. " + coverage.error());
+        } else if (!coverage.unanswered().isEmpty()) {
+            notes.add("Deleted runs of CronJobs may be missing, because "
+                    + count(coverage.unanswered().size(), "node") + " gave no answer.");
         }
     }
 

@@ -83,7 +83,7 @@ public final class WorkloadAdvisor {
                 }
                 find(key).ifPresent(needs -> {
                     needs.manifest = Manifest.of(kind.getKey(), object);
-                    needs.hasFailedRun = DeletedRuns.hasFailedRun(object);
+                    needs.mayHaveFailed = DeletedRuns.mayHaveFailed(object);
                 });
             });
         }
@@ -107,7 +107,11 @@ public final class WorkloadAdvisor {
         boolean hasHistory = source.isPresent()
                 && (workloads.isEmpty() || readHistory(source.get(), prometheus.clusterLabel, range, members));
 
-        return advise(agents, hasHistory, isForComponent, List.of());
+        WorkloadAdvice.Report report = advise(agents, hasHistory, isForComponent, List.of());
+        if (report.coverage().error() != null) {
+            throw new IOException(report.coverage().error());
+        }
+        return report;
     }
 
     /**
@@ -136,7 +140,7 @@ public final class WorkloadAdvisor {
         DeletedRuns.add(agents, workloads.values(), notes);
         workloads.values().forEach(needs -> estimates.forEach(needs::add));
         return new WorkloadAdvice.Report(
-                new Coverage(coverage.nodes(), coverage.unanswered(), notes),
+                new Coverage(coverage.nodes(), coverage.unanswered(), notes, coverage.noAgent()),
                 hasHistory,
                 workloads.values().stream()
                         .map(needs -> new WorkloadSizer(
@@ -204,7 +208,7 @@ public final class WorkloadAdvisor {
         return own.isEmpty() ? agents.stream().map(Agents.Member::uid).toList() : own;
     }
 
-    private Coverage askAgents(Agents agents) throws IOException, InterruptedException {
+    private Coverage askAgents(Agents agents) throws InterruptedException {
         Map<String, WorkloadNeeds> byPod = new HashMap<>();
         Set<String> nodes = new TreeSet<>();
         for (WorkloadNeeds needs : workloads.values()) {

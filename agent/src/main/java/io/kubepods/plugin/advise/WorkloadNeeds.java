@@ -117,7 +117,7 @@ final class WorkloadNeeds {
     boolean isStorePartial;
 
     /** True for a CronJob whose last run has not succeeded. */
-    boolean hasFailedRun;
+    boolean mayHaveFailed;
     /** How many pods the store knows now. */
     long podsInHistory;
 

@@ -10,6 +10,7 @@ import io.kubepods.plugin.answers.Explanation.Replica;
 import io.kubepods.plugin.answers.Incidents.Incident;
 import io.kubepods.plugin.check.PodDiagnosis;
 import io.kubepods.plugin.check.Related;
+import io.kubepods.plugin.check.WithoutAgent;
 import io.kubepods.plugin.check.WorkloadProblems;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.Snapshot;
@@ -85,7 +86,8 @@ final class Explainer {
             if (coverage.unanswered().isEmpty()) {
                 String unread =
                         api.notChecked().isEmpty() ? "" : " Not checked: " + String.join("; ", api.notChecked()) + ".";
-                throw new IllegalArgumentException(api.notFound() + unread);
+                throw new IllegalArgumentException(
+                        (api.notFound() + unread + " " + Objects.toString(coverage.error(), "")).strip());
             }
             coverage = coverage.with(api.notFound());
         }
@@ -101,8 +103,9 @@ final class Explainer {
                         .map(pod -> rollout.map(verdict -> pod.map(problem -> verdict.addTo(problem, pod.pod())))
                                 .orElse(pod))
                         .map(this::settled)
+                        .map(pod -> snapshot.coverage().lacksAgent(pod.node()) ? pod.map(WithoutAgent::reworded) : pod)
                         .toList(),
-                snapshot.agents().error(),
+                coverage.error(),
                 rollout.map(RolloutVerdict::summary).orElse(null),
                 null);
     }

@@ -65,6 +65,12 @@ public record Explanation(
             return new Diagnosis(problems, notes, notChecked);
         }
 
+        public Replica withoutNotChecked(String entry) {
+            List<String> rest =
+                    notChecked.stream().filter(each -> !each.equals(entry)).toList();
+            return new Replica(namespace, pod, node, status, message, restarts, problems, notes, rest, report, ooms);
+        }
+
         /** A problem may become a note. */
         public Replica map(UnaryOperator<Problem> change) {
             Map<Boolean, List<Problem>> byIsNote = Stream.concat(problems.stream(), notes.stream())

@@ -4,8 +4,10 @@ import io.kubepods.agent.view.ReportedProblems;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.model.Code;
+import io.kubepods.plugin.check.WithoutAgent;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.report.IncidentReport;
@@ -48,6 +50,22 @@ public record Incidents(Instant since, Coverage coverage, List<Incident> inciden
                     List.of(problem));
         }
 
+        static Incident of(String node, String podPath, WithoutAgent.Verdict verdict) {
+            Termination end = verdict.facts();
+            Problem problem = verdict.problem();
+            String[] name = podPath.split("/", 2);
+            return new Incident(
+                    end.time(),
+                    node,
+                    name[0],
+                    name[1],
+                    end.containers().stream().map(EndedContainer::container).toList(),
+                    Code.of(end.cause()),
+                    null,
+                    (problem.title() + ". " + String.join(" ", problem.evidence())).strip(),
+                    List.of(problem));
+        }
+
         static Incident of(String node, IncidentReport.Incident oom) {
             return new Incident(
                     oom.time(),
@@ -67,7 +85,8 @@ public record Incidents(Instant since, Coverage coverage, List<Incident> inciden
         Stream<Incident> terminations = snapshot.agents().terminations().stream()
                 .map(each -> Incident.of(each.node(), each.value(), join.problem(each.value())));
         Stream<Incident> ooms = snapshot.agents().ooms().stream().map(each -> Incident.of(each.node(), each.value()));
-        List<Incident> newestFirst = Stream.concat(terminations, ooms)
+        Stream<Incident> unrecorded = join.withoutAgent().stream().filter(each -> !each.time.isBefore(since));
+        List<Incident> newestFirst = Stream.concat(Stream.concat(terminations, ooms), unrecorded)
                 .sorted(Comparator.comparing(Incident::time).reversed())
                 .toList();
         return new Incidents(since, snapshot.coverage().withFailedChecks(join.failed), newestFirst);

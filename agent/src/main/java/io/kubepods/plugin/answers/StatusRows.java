@@ -1,5 +1,6 @@
 package io.kubepods.plugin.answers;
 
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.elements;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.diagnosis.Diagnosis;
@@ -10,7 +11,9 @@ import io.kubepods.diagnosis.checks.NotReady;
 import io.kubepods.model.kubelet.ContainerSpec;
 import io.kubepods.plugin.check.PodDiagnosis;
 import io.kubepods.plugin.check.Related;
+import io.kubepods.plugin.check.WithoutAgent;
 import io.kubepods.plugin.fetch.ClusterPod;
+import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.objects.Events;
 import io.kubepods.report.ContainerReport;
@@ -29,7 +32,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The problems that {@code top} takes from the pods' status. A pod may have no node yet, and an older agent does not report them. */
 final class StatusRows {
-    private record Troubled(ClusterPod pod, String qosClass, List<Problem> problems) {}
+    private record Troubled(ClusterPod pod, String qosClass, Set<String> running, List<Problem> problems) {}
 
     private final Map<String, Troubled> byPod = new LinkedHashMap<>();
     /** The pods for which a check has failed. */
@@ -42,9 +45,11 @@ final class StatusRows {
     private final Set<String> shown = new HashSet<>();
 
     private final Instant now;
+    private final Coverage coverage;
 
     StatusRows(Snapshot snapshot) {
         now = snapshot.time();
+        coverage = snapshot.coverage();
         idle = snapshot.agents().rows().kept().stream()
                 .map(Snapshot.OnNode::value)
                 .filter(row -> PodDiagnosis.isIdle(row.cpu().cores()))
@@ -69,12 +74,19 @@ final class StatusRows {
             failed.add(pod.podPath());
         }
         // An agent knows more about ends, but needs some seconds to record one.
+        boolean lacksAgent = coverage.lacksAgent(pod.node());
         List<Problem> problems = diagnosis.problems().stream()
-                .filter(each -> each.time() == null
+                .filter(each -> lacksAgent
+                        || each.time() == null
                         || each.time().plus(PodDiagnosis.UNRECORDED).isAfter(now))
+                .map(each -> lacksAgent ? WithoutAgent.reworded(each) : each)
                 .toList();
         if (!problems.isEmpty()) {
-            byPod.put(pod.podPath(), new Troubled(pod, text(json.path("status"), "qosClass"), problems));
+            Set<String> running = elements(json.path("status"), "initContainerStatuses", "containerStatuses").stream()
+                    .filter(each -> lacksAgent && each.path("state").has("running"))
+                    .map(each -> text(each, "name"))
+                    .collect(Collectors.toSet());
+            byPod.put(pod.podPath(), new Troubled(pod, text(json.path("status"), "qosClass"), running, problems));
         }
     }
 
@@ -131,8 +143,9 @@ final class StatusRows {
 
     private static ContainerReport unmeasured(Troubled troubled, String container) {
         ClusterPod pod = troubled.pod;
-        boolean isRunning =
-                about(troubled, container).stream().anyMatch(each -> each.id().equals(NotReady.ID));
+        boolean isRunning = troubled.running.contains(container)
+                || about(troubled, container).stream()
+                        .anyMatch(each -> each.id().equals(NotReady.ID));
         return ContainerReport.builder(pod.namespace(), pod.pod(), container)
                 .state(troubled.qosClass, isRunning)
                 .build();

@@ -2,11 +2,16 @@ package io.kubepods.plugin.answers;
 
 import io.kubepods.agent.view.ReportedProblems;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.plugin.answers.Incidents.Incident;
 import io.kubepods.plugin.check.PodDiagnosis;
+import io.kubepods.plugin.check.WithoutAgent;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
+import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
 import io.kubepods.report.TerminationReport;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -41,5 +46,26 @@ final class TerminationJoin {
             failed.add(end.podPath());
             return ReportedProblems.of(end);
         }
+    }
+
+    /** Returns the terminations that status and Events show on nodes without an agent. */
+    List<Incident> withoutAgent() {
+        List<Incident> found = new ArrayList<>();
+        snapshot.api().events().forEach((path, events) -> {
+            ListedPod pod = pods.get(path);
+            String node = pod == null
+                    ? events.newest().map(Event::node).orElse("")
+                    : pod.pod().node();
+            try {
+                if (snapshot.coverage().lacksAgent(node)) {
+                    WithoutAgent.terminations(
+                                    pod == null ? MissingNode.getInstance() : pod.json(), events, snapshot.time())
+                            .forEach(verdict -> found.add(Incident.of(node, path, verdict)));
+                }
+            } catch (RuntimeException bug) {
+                failed.add(path);
+            }
+        });
+        return found;
     }
 }

@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +48,8 @@ public record TopReport(
         Map<String, String> withoutData = new TreeMap<>();
         snapshot.api().pods().stream()
                 .map(Snapshot.ListedPod::pod)
-                .filter(pod -> !statuses.has(pod.podPath()))
+                .filter(pod ->
+                        !statuses.has(pod.podPath()) && !snapshot.coverage().lacksAgent(pod.node()))
                 .forEach(pod -> withoutData.put(pod.podPath(), pod.status()));
         rows.forEach(row -> withoutData.remove(row.container.podPath()));
 
@@ -55,7 +58,7 @@ public record TopReport(
         return new TopReport(
                 snapshot.time(),
                 order == ContainerOrder.EVICTION ? coverage.with(EVICTION_ORDER) : coverage,
-                rows.size() + fetched.omitted(),
+                rows.size() + fetched.omitted() + unmeasured(snapshot, rows),
                 (int) rows.stream().filter(row -> row.container.trouble() > 0).count() + fetched.omittedInTrouble(),
                 fetched.nodeMemory(),
                 withoutData,
@@ -63,5 +66,17 @@ public record TopReport(
                         .sorted(Comparator.comparing(Row::container, order.withNames()))
                         .limit(limit)
                         .toList());
+    }
+
+    /** Counts the containers that have neither an agent nor a problem. */
+    private static int unmeasured(Snapshot snapshot, List<Row> rows) {
+        Set<String> shown = rows.stream().map(row -> row.container.path()).collect(Collectors.toSet());
+        return (int) snapshot.api().pods().stream()
+                .map(Snapshot.ListedPod::pod)
+                .filter(pod -> snapshot.coverage().lacksAgent(pod.node())
+                        && !pod.status().equals("Succeeded"))
+                .flatMap(pod -> pod.spec().containers().stream().map(each -> pod.podPath() + "/" + each.name()))
+                .filter(path -> !shown.contains(path))
+                .count();
     }
 }

@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * @param isRecorded true if an agent has examined it
  */
 record End(Problem problem, Termination facts, boolean isRecorded) {
+    static final String NOT_EXAMINED =
+            "No agent has examined this end yet, so it may be an OOM kill. Ask again in a few seconds.";
+
     /** Returns the instance whose own end this is; null if the whole pod was stopped. */
     @Nullable
     EndedContainer instance() {
@@ -150,8 +153,7 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
                 && end.cause() == TerminationCause.KILLED
                 && !pod.isOlder(end.time(), UNRECORDED.multipliedBy(2))) {
             // An agent first waits for the kernel's counters, which may show an OOM kill.
-            problem.suspicion(
-                    "No agent has examined this end yet, so it may be an OOM kill. Ask again in a few seconds.");
+            problem.suspicion(NOT_EXAMINED);
         } else if (end.cause() == TerminationCause.OOM) {
             String limit = pod.specOf(instance.container())
                     .at("/resources/limits/memory")
@@ -220,7 +222,7 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
 
     /** For a pod that only Events remember. */
     static List<End> ofEvents(Events events, Instant now) {
-        return events.withReason("Preempted", "Preempting", "Evicted").newest().stream()
+        return events.where(Event::isDisruption).newest().stream()
                 .map(event -> {
                     String message = Api.bounded(event.message());
                     Lifecycle.Disruption disruption = event.node().isEmpty()

@@ -53,6 +53,9 @@ public record PodDiagnosis(
     /** An agent records an end within seconds. An older end that it lacks was planned, such as the restart for a new image. */
     public static final Duration UNRECORDED = Duration.ofMinutes(1);
 
+    public static final String NO_REPORT =
+            "CPU, memory and the kernel's OOM kills (no report from the agent of its node)";
+
     /** Returns what needs no report. {@code isIdle} tests the name of a container. */
     public static Diagnosis ofStatus(
             JsonNode pod, Events events, Related related, Predicate<String> isIdle, Instant now) {
@@ -192,7 +195,7 @@ public record PodDiagnosis(
     private List<String> gaps(ApiPod api, List<Problem> found) {
         List<String> gaps = new ArrayList<>();
         if (report == null && text(api.status(), "phase").equals("Running")) {
-            gaps.add("CPU, memory and the kernel's OOM kills (no report from the agent of its node)");
+            gaps.add(NO_REPORT);
         }
         boolean needsEvents = found.stream()
                 .anyMatch(each -> each.id().equals(NotReady.ID) || each.id().equals(Startup.NOT_STARTED.id()));

@@ -47,6 +47,13 @@ public final class AgentFinder {
             description = "Labels of the agents' pods, if they are not the chart's.")
     private String selector = "";
 
+    @Option(names = "--no-agents", description = "Ask only Kubernetes. Missing agents are then no error.")
+    private boolean isOff;
+
+    public boolean isOff() {
+        return isOff;
+    }
+
     /**
      * Returns the agents by their node.
      *
@@ -63,9 +70,10 @@ public final class AgentFinder {
             found = inUsualNamespace(cluster, e);
         }
         if (found.isEmpty() && node.isEmpty()) {
-            throw new IOException("Found no agent with the labels " + (selector.isEmpty() ? SELECTORS.get(0) : selector)
+            throw new IOException("Found no agent" + (selector.isEmpty() ? "" : " with the labels " + selector)
                     + (namespace.isEmpty() ? "" : " in the namespace " + namespace)
-                    + ". Install kubepods-exporter, or set --agent-namespace and --agent-selector.");
+                    + ". Install kubepods-exporter, or " + (namespace.isEmpty() ? "set" : "change --agent-namespace or")
+                    + " --agent-selector.");
         }
         return found.isEmpty() ? find(cluster, "") : found;
     }

@@ -21,12 +21,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the agents of many nodes, a limited number at a time. */
 public final class Agents {
     private static final int AT_ONCE = 32;
 
+    static final String NO_AGENT = "no agent runs there";
+
+    /** Is called on the asking thread after each answer, and each second. */
     public interface Progress {
         void show(int done, int all);
     }
@@ -76,7 +81,23 @@ public final class Agents {
         this.transport = transport;
     }
 
-    public Coverage askAll(Question question) throws IOException, InterruptedException {
+    Agents withProgress(Progress first) {
+        return new Agents(cluster, finder, transport, (done, all) -> {
+            first.show(done, all);
+            progress.show(done, all);
+        });
+    }
+
+    /** If no agent is found, the result has an {@link Coverage#error}. The same holds for {@link #ask}. */
+    public Coverage askAll(Question question) throws InterruptedException {
+        try {
+            return finder.isOff() ? Coverage.withoutAgents(Set.of(), null) : askEachNode(question);
+        } catch (IOException e) {
+            return Coverage.withoutAgents(Set.of(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Coverage askEachNode(Question question) throws IOException, InterruptedException {
         Map<String, AgentPod> agents = finder.find(cluster, "");
         Set<String> nodes = new TreeSet<>(agents.keySet());
         Set<String> unsupported = new TreeSet<>();
@@ -87,21 +108,19 @@ public final class Agents {
         } catch (Cluster.ForbiddenException e) {
             return ask(nodes, agents, question).with("Nodes without an agent are not counted. " + e.getMessage());
         }
-        Coverage coverage = ask(nodes, agents, question);
-        return unsupported.isEmpty()
-                ? coverage
-                : coverage.with(
-                        "Windows and virtual nodes have no agent, and are not included: " + unsupported.size() + ".");
+        return ask(nodes, agents, question).withVirtualNodes(List.copyOf(unsupported));
     }
 
-    public Coverage ask(Set<String> nodes, Question question) throws IOException, InterruptedException {
-        return ask(
-                nodes,
-                nodes.isEmpty()
-                        ? Map.of()
-                        : finder.find(
-                                cluster, nodes.size() == 1 ? nodes.iterator().next() : ""),
-                question);
+    public Coverage ask(Set<String> nodes, Question question) throws InterruptedException {
+        if (finder.isOff()) {
+            return Coverage.withoutAgents(nodes, null);
+        }
+        String onlyNode = nodes.size() == 1 ? nodes.iterator().next() : "";
+        try {
+            return ask(nodes, nodes.isEmpty() ? Map.of() : finder.find(cluster, onlyNode), question);
+        } catch (IOException e) {
+            return Coverage.withoutAgents(nodes, String.valueOf(e.getMessage()));
+        }
     }
 
     private Coverage ask(Set<String> nodes, Map<String, AgentPod> agents, Question question)
@@ -128,17 +147,26 @@ public final class Agents {
                     return node;
                 });
             }
-            for (int i = 0; i < nodes.size(); i++) {
-                progress.show(i, nodes.size());
-                done.take().get();
-            }
+            await(done, nodes.size());
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
         } finally {
             threads.shutdownNow();
             progress.show(nodes.size(), nodes.size());
         }
-        return new Coverage(nodes.size(), unanswered, List.of());
+        return new Coverage(nodes.size(), unanswered, List.of(), null);
+    }
+
+    private void await(CompletionService<String> answers, int all) throws InterruptedException, ExecutionException {
+        int done = 0;
+        while (done < all) {
+            progress.show(done, all);
+            Future<String> next = answers.poll(1, TimeUnit.SECONDS);
+            if (next != null) {
+                next.get();
+                done++;
+            }
+        }
     }
 
     /** An agent's pod. */
@@ -156,7 +184,7 @@ public final class Agents {
 
     private Connection connection(@Nullable AgentPod agent) throws IOException {
         if (agent == null) {
-            throw new IOException("no agent runs there");
+            throw new IOException(NO_AGENT);
         }
         return path -> transport.get(agent, path);
     }

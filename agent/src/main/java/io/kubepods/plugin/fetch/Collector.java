@@ -4,6 +4,8 @@ import io.kubepods.report.ContainerOrder;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Fetches what the commands need, from the API server and the agents. */
@@ -30,7 +32,13 @@ public record Collector(ObjectSource cluster, Agents agents, InstantSource clock
     /** For {@code top}. */
     public Snapshot collect(Selection selection, ContainerOrder order, int limit)
             throws IOException, InterruptedException {
-        return new RowCollector(this, selection, order, limit).collect();
+        return collect(selection, order, limit, soFar -> {});
+    }
+
+    /** @param preview can get what has arrived so far, while agents have yet to answer */
+    public Snapshot collect(Selection selection, ContainerOrder order, int limit, Consumer<Supplier<Snapshot>> preview)
+            throws IOException, InterruptedException {
+        return new RowCollector(this, selection, order, limit).collect(preview);
     }
 
     /** For {@code incidents}. */

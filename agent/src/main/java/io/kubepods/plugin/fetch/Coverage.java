@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Says how complete an answer is.
@@ -13,13 +14,51 @@ import java.util.stream.Stream;
  * @param nodes the number of nodes that matter
  * @param unanswered the reason for each of them that gave no answer, or an incomplete one
  * @param notes what else may be missing
+ * @param noAgent null unless a part of the answer is from Kubernetes alone
  */
-public record Coverage(int nodes, Map<String, String> unanswered, List<String> notes) {
+public record Coverage(
+        int nodes,
+        Map<String, String> unanswered,
+        List<String> notes,
+        @Nullable NoAgent noAgent) {
+    /**
+     * @param everywhere true if no agent was asked
+     * @param nodes otherwise the Windows and virtual nodes, which cannot run an agent
+     * @param error why no agent was found; null if the user has asked for none
+     */
+    public record NoAgent(
+            boolean everywhere,
+            List<String> nodes,
+            @Nullable String error) {}
+
+    static Coverage withoutAgents(Set<String> nodes, @Nullable String error) {
+        return new Coverage(nodes.size(), Map.of(), List.of(), new NoAgent(true, List.of(), error))
+                .withIncomplete(error == null ? Set.of() : nodes, "no agent was found");
+    }
+
+    Coverage withVirtualNodes(List<String> names) {
+        return names.isEmpty() ? this : new Coverage(nodes, unanswered, notes, new NoAgent(false, names, null));
+    }
+
+    public boolean lacksAllAgents() {
+        return noAgent != null && noAgent.everywhere;
+    }
+
+    /** False for a node whose agent has merely failed to answer. */
+    public boolean lacksAgent(String node) {
+        return noAgent != null && (noAgent.everywhere || noAgent.nodes.contains(node));
+    }
+
+    public @Nullable String error() {
+        return noAgent == null ? null : noAgent.error;
+    }
+
     public Coverage with(String note) {
         return new Coverage(
                 nodes,
                 unanswered,
-                Stream.concat(notes.stream(), Stream.of(note)).toList());
+                Stream.concat(notes.stream(), Stream.of(note)).toList(),
+                noAgent);
     }
 
     /** @param pods those for which a check has failed because of a bug */
@@ -34,10 +73,17 @@ public record Coverage(int nodes, Map<String, String> unanswered, List<String> n
     Coverage withIncomplete(Set<String> incomplete, String reason) {
         Map<String, String> all = new TreeMap<>(unanswered);
         incomplete.forEach(node -> all.putIfAbsent(node, reason));
-        return new Coverage(nodes, all, notes);
+        return new Coverage(nodes, all, notes, noAgent);
+    }
+
+    /** The part of {@link #unanswered} from which an answer was expected. */
+    public Map<String, String> failedAgents() {
+        Map<String, String> failed = new TreeMap<>(unanswered);
+        failed.keySet().removeIf(this::lacksAgent);
+        return failed;
     }
 
     public int answered() {
-        return nodes - unanswered.size();
+        return nodes - failedAgents().size();
     }
 }

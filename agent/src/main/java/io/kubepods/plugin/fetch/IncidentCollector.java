@@ -35,6 +35,9 @@ final class IncidentCollector {
             "Older incidents may be missing. An agent keeps 100 OOM kills and five ends of each container,"
                     + " forgets other ends three days after the pod, and needs its state file to survive a restart.";
 
+    private static final String RETENTION_OF_KUBERNETES =
+            "Kubernetes keeps only a container's last terminations, and forgets those of deleted pods.";
+
     private final Collector sources;
     private final Selection selection;
     private final Instant since;
@@ -63,7 +66,7 @@ final class IncidentCollector {
                         .ask(ClusterPod.nodes(pods), question)
                         .with("Labels match only pods that still exist.")
                 : selection.askNodes(sources.agents(), question);
-        coverage = objects.withNodes(coverage);
+        coverage = new StatusCollector(sources, selection, objects).collect(objects.withNodes(coverage), false);
         if (oldAgents.get() > 0) {
             coverage = coverage.with(
                     "Older agents know OOM kills, but no other ends: " + oldAgents + " of " + coverage.nodes() + ".");
@@ -77,10 +80,10 @@ final class IncidentCollector {
         }
         return new Snapshot(
                 sources.clock().instant(),
-                coverage.with(RETENTION).withIncomplete(incomplete, Routes.DROPPED),
+                coverage.with(coverage.lacksAllAgents() ? RETENTION_OF_KUBERNETES : RETENTION)
+                        .withIncomplete(incomplete, Routes.DROPPED),
                 objects.result(""),
-                new Snapshot.FromAgents(
-                        List.of(), List.copyOf(terminations), List.copyOf(ooms), Snapshot.Rows.NONE, null));
+                new Snapshot.FromAgents(List.of(), List.copyOf(terminations), List.copyOf(ooms), Snapshot.Rows.NONE));
     }
 
     private void ask(String node, Agents.Connection agent, List<ClusterPod> pods, Predicate<PodName> isSelected)

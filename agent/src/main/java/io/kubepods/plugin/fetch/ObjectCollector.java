@@ -109,7 +109,13 @@ final class ObjectCollector {
         addNodes(coverage.unanswered().keySet());
         Map<String, String> reasons = new TreeMap<>(coverage.unanswered());
         reasons.replaceAll((node, reason) -> isDown(node) ? "the node is not ready" : reason);
-        return new Coverage(coverage.nodes(), reasons, coverage.notes());
+        List<String> virtual = reasons.keySet().stream()
+                .filter(node -> Agents.NO_AGENT.equals(reasons.get(node)))
+                .filter(node -> !ObjectSource.Node.of(
+                                nodes.getOrDefault(node, Described.UNKNOWN).json())
+                        .canRunAgent())
+                .toList();
+        return new Coverage(coverage.nodes(), reasons, coverage.notes(), coverage.noAgent()).withVirtualNodes(virtual);
     }
 
     private boolean isDown(String node) {
@@ -176,6 +182,24 @@ final class ObjectCollector {
         for (String name : names) {
             podEvents.put(namespace + "/" + name, new Events(byPod.getOrDefault(name, List.of()), events.isReadable()));
         }
+    }
+
+    /** Adds the Events of these pods, and the wanted Events of others. The namespace may be "" for all. */
+    void addEventsByPath(String namespace, Set<String> paths, Predicate<Event> isWanted) throws InterruptedException {
+        Map<String, List<Event>> byPath = new TreeMap<>();
+        paths.forEach(path -> byPath.put(path, new ArrayList<>()));
+        boolean isRead = list(new Listing("Events", "events", namespace), "involvedObject.kind=Pod", json -> {
+            Event event = Event.of(json);
+            String path = text(json.path("metadata"), "namespace") + "/" + event.name();
+            if (paths.contains(path) || isWanted.test(event)) {
+                byPath.computeIfAbsent(path, unused -> new ArrayList<>()).add(event);
+            }
+        });
+        byPath.forEach((path, events) -> podEvents.put(path, isRead ? Events.of(events) : Events.UNREADABLE));
+    }
+
+    Coverage withNotChecked(Coverage coverage) {
+        return failures.isEmpty() ? coverage : coverage.with("Not checked: " + String.join("; ", notChecked()) + ".");
     }
 
     private Events events(String namespace, String fields, Predicate<Event> isWanted) throws InterruptedException {

@@ -36,19 +36,19 @@ public interface ObjectSource {
     }
 
     /** @param canRunAgent false for Windows, Fargate and virtual-kubelet, which the chart leaves out */
-    record Node(Quantities allocatable, boolean canRunAgent) {}
-
-    default Map<String, Node> nodes() throws IOException, InterruptedException {
-        Map<String, Node> nodes = new TreeMap<>();
-        list("nodes", "", "", "", node -> {
+    record Node(Quantities allocatable, boolean canRunAgent) {
+        static Node of(JsonNode node) {
             JsonNode labels = node.at("/metadata/labels");
             boolean isOther = text(labels, "kubernetes.io/os").equals("windows")
                     || text(labels, "eks.amazonaws.com/compute-type").equals("fargate")
                     || text(labels, "type").equals("virtual-kubelet");
-            nodes.put(
-                    text(node.path("metadata"), "name"),
-                    new Node(QuantityReader.quantities(node.at("/status/allocatable")), !isOther));
-        });
+            return new Node(QuantityReader.quantities(node.at("/status/allocatable")), !isOther);
+        }
+    }
+
+    default Map<String, Node> nodes() throws IOException, InterruptedException {
+        Map<String, Node> nodes = new TreeMap<>();
+        list("nodes", "", "", "", node -> nodes.put(text(node.path("metadata"), "name"), Node.of(node)));
         return nodes;
     }
 

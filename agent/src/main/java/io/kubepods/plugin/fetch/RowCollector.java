@@ -3,8 +3,10 @@ package io.kubepods.plugin.fetch;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.agent.client.AgentAnswer;
+import io.kubepods.agent.client.HttpExchange.Reply;
 import io.kubepods.agent.kubernetes.pods.PodReader;
 import io.kubepods.agent.view.AgentVersion.Ability;
+import io.kubepods.agent.view.FirstRows;
 import io.kubepods.diagnosis.checks.ends.OomKilled;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.plugin.check.PodDiagnosis;
@@ -20,10 +22,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +40,7 @@ final class RowCollector {
     private final Selection selection;
     private final Comparator<OnNode<ContainerReport>> order;
     private final int limit;
+    private final String firstRows;
     private final ObjectCollector objects;
     private final Queue<OnNode<TerminationReport.Entry>> terminations = new ConcurrentLinkedQueue<>();
 
@@ -51,18 +57,22 @@ final class RowCollector {
         this.selection = selection;
         this.order = Comparator.comparing(OnNode::value, order.withNames());
         this.limit = limit;
+        firstRows = FirstRows.query(order, limit);
         objects = new ObjectCollector(sources.cluster());
     }
 
-    Snapshot collect() throws IOException, InterruptedException {
+    Snapshot collect(Consumer<Supplier<Snapshot>> preview) throws IOException, InterruptedException {
         boolean isEveryPod =
                 selection.namespace().isEmpty() && selection.labels().isEmpty();
         listPods(isEveryPod);
         List<ClusterPod> pods = objects.pods().stream().map(ListedPod::pod).toList();
         Set<String> listed = pods.stream().map(ClusterPod::podPath).collect(Collectors.toSet());
         Predicate<PodName> isSelected = selection.filter(pods);
+        Set<String> nodesOfListed = ClusterPod.nodes(pods);
         Agents.Question question = (node, agent) -> {
-            AgentAnswer<NodeReport> answer = agent.ask("/api/v1/node", NodeReport.class);
+            boolean needsAllRows = nodesOfListed.contains(node) || limit == Integer.MAX_VALUE;
+            Reply reply = agent.get("/api/v1/node" + (needsAllRows ? "" : firstRows));
+            AgentAnswer<NodeReport> answer = AgentAnswer.read(reply, NodeReport.class);
             NodeReport report = answer.required();
             if (report.containers().isEmpty() && !answer.agent().has(Ability.GAPS)) {
                 throw new IOException("the agent sees no container, not even its own");
@@ -70,23 +80,34 @@ final class RowCollector {
             List<ContainerReport> rows =
                     report.containers().stream().filter(isSelected).toList();
             add(node, report.memory(), rows, listed);
+            addOmitted(reply);
             if (!selection.namespace().isEmpty()) {
                 addTerminations(node, agent, rows);
             }
         };
-        Coverage coverage = isEveryPod
-                ? selection.askNodes(sources.agents(), question)
-                : sources.agents().ask(ClusterPod.nodes(pods), question);
+        Agents agents = sources.agents().withProgress((done, all) -> {
+            if (done > 0 && done < all) {
+                preview.accept(() -> snapshot(new Coverage(done, Map.of(), List.of(), null), 0));
+            }
+        });
+        Coverage coverage = objects.withNodes(
+                isEveryPod ? selection.askNodes(agents, question) : agents.ask(ClusterPod.nodes(pods), question));
         if (!selection.namespace().isEmpty()) {
-            objects.addEvents(selection.namespace(), podsThatNeedEvents());
+            objects.addEvents(selection.namespace(), coverage.lacksAllAgents() ? Set.of() : podsThatNeedEvents());
             objects.addClaims(selection.namespace(), sources.clock().instant());
         }
-        coverage = objects.withNodes(coverage);
+        StatusCollector statuses = new StatusCollector(sources, selection, objects);
+        coverage = statuses.collect(coverage, !isEveryPod);
+        return snapshot(
+                coverage.noAgent() == null ? coverage : objects.withNotChecked(coverage), statuses.omittedContainers());
+    }
+
+    private Snapshot snapshot(Coverage coverage, int unmeasured) {
         return new Snapshot(
                 sources.clock().instant(),
                 coverage,
                 objects.result(""),
-                new Snapshot.FromAgents(List.of(), List.copyOf(terminations), List.of(), rows(), null));
+                new Snapshot.FromAgents(List.of(), List.copyOf(terminations), List.of(), rows(unmeasured)));
     }
 
     /** A list of all pods would take longer than asking the agents, which know the running ones. */
@@ -130,10 +151,15 @@ final class RowCollector {
         }
     }
 
-    private synchronized Snapshot.Rows rows() {
+    private synchronized void addOmitted(Reply reply) {
+        omitted += FirstRows.count(reply.headers().get(FirstRows.OMITTED, ""));
+        omittedInTrouble += FirstRows.count(reply.headers().get(FirstRows.OMITTED_IN_TROUBLE, ""));
+    }
+
+    private synchronized Snapshot.Rows rows(int unmeasured) {
         return new Snapshot.Rows(
                 Stream.concat(ofListedPods.stream(), worstOthers.stream()).toList(),
-                omitted,
+                omitted + unmeasured,
                 omittedInTrouble,
                 nodeMemory);
     }

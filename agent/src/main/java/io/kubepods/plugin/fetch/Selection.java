@@ -11,7 +11,15 @@ import java.util.stream.Collectors;
 /** The pods that a command is about. An empty text selects all. */
 public record Selection(String namespace, String labels, String node) {
     public List<ClusterPod> pods(ObjectSource cluster) throws IOException, InterruptedException {
-        return cluster.pods(namespace, labels, node.isEmpty() ? "" : "spec.nodeName=" + node);
+        return cluster.pods(namespace, labels, fields());
+    }
+
+    String fields() {
+        return node.isEmpty() ? "" : "spec.nodeName=" + node;
+    }
+
+    boolean isWholeCluster() {
+        return namespace.isEmpty() && labels.isEmpty() && node.isEmpty();
     }
 
     /** Agents do not know labels, so these match only pods that still exist. */
@@ -29,7 +37,21 @@ public record Selection(String namespace, String labels, String node) {
     }
 
     /** Asks without regard to where pods are now. */
-    Coverage askNodes(Agents agents, Agents.Question question) throws IOException, InterruptedException {
+    Coverage askNodes(Agents agents, Agents.Question question) throws InterruptedException {
         return node.isEmpty() ? agents.askAll(question) : agents.ask(Set.of(node), question);
+    }
+
+    /** A mistyped name must not look like "no trouble". */
+    public void checkIfEmpty(List<?> result, ObjectSource cluster) throws IOException, InterruptedException {
+        if (result.isEmpty()) {
+            cluster.require("namespace", namespace);
+            cluster.require("node", node);
+        }
+    }
+
+    /** Continues a text such as "3 containers". */
+    public String words() {
+        return (labels.isEmpty() ? "" : " with " + labels)
+                + (namespace.isEmpty() ? "" : " in the namespace " + namespace);
     }
 }

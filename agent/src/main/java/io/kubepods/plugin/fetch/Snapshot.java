@@ -76,14 +76,12 @@ public record Snapshot(Instant time, Coverage coverage, FromApi api, FromAgents 
     /**
      * @param reports about single pods
      * @param ooms those that no report and no termination includes
-     * @param error why no agent could be asked; null if they were found
      */
     public record FromAgents(
             List<OnNode<PodReport>> reports,
             List<OnNode<TerminationReport.Entry>> terminations,
             List<OnNode<IncidentReport.Incident>> ooms,
-            Rows rows,
-            @Nullable String error) {}
+            Rows rows) {}
 
     /**
      * The rows of the nodes' reports that can be among the worst. All rows of 500 nodes would take hundreds of MiB.

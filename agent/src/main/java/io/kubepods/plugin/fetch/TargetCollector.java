@@ -23,14 +23,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Fetches what the API server and the agents know about one pod or workload. */
 final class TargetCollector {
@@ -53,7 +51,6 @@ final class TargetCollector {
     private final Queue<OnNode<IncidentReport.Incident>> ooms = new ConcurrentLinkedQueue<>();
     private final AtomicInteger skipped = new AtomicInteger();
     private final Set<String> incomplete = ConcurrentHashMap.newKeySet();
-    private @Nullable String error;
 
     TargetCollector(Collector sources, Target target, Collector.Extras extras) {
         this.extras = extras;
@@ -81,7 +78,11 @@ final class TargetCollector {
         objects.addWorkloads(namespace, workloads);
         Coverage coverage = objects.withNodes(askAgents(podsByNode(pods, events), hasNoObject))
                 .withIncomplete(incomplete, Routes.DROPPED);
-        if (pods.isEmpty() && events.isEmpty() && extras.since() == null && objects.hasFailedJob()) {
+        if (pods.isEmpty()
+                && events.isEmpty()
+                && extras.since() == null
+                && objects.hasFailedJob()
+                && !coverage.lacksAllAgents()) {
             coverage = coverage.with(
                     "Its pods and their Events are gone. Add --since 3d to ask all agents how they ended.");
         }
@@ -106,7 +107,7 @@ final class TargetCollector {
                 sources.clock().instant(),
                 coverage,
                 api,
-                new Snapshot.FromAgents(List.copyOf(reports), List.of(), List.copyOf(ooms), Snapshot.Rows.NONE, error));
+                new Snapshot.FromAgents(List.copyOf(reports), List.of(), List.copyOf(ooms), Snapshot.Rows.NONE));
     }
 
     private void listPods(String fields) throws IOException, InterruptedException {
@@ -156,8 +157,7 @@ final class TargetCollector {
     }
 
     /** Asks all agents if the user wants that, or if nothing else is known about the name. */
-    private Coverage askAgents(Map<String, Set<String>> byNode, boolean hasNoObject)
-            throws IOException, InterruptedException {
+    private Coverage askAgents(Map<String, Set<String>> byNode, boolean hasNoObject) throws InterruptedException {
         Instant since = extras.since();
         Agents.Question question = (node, agent) -> {
             Set<String> pods =
@@ -167,20 +167,9 @@ final class TargetCollector {
             }
             ask(agent, node, pods);
         };
-        try {
-            return since != null || (byNode.isEmpty() && hasNoObject && target.mayBePod())
-                    ? sources.agents().askAll(question)
-                    : sources.agents().ask(byNode.keySet(), question);
-        } catch (IOException e) {
-            if (byNode.isEmpty()) {
-                throw e;
-            }
-            // Without any agent, Kubernetes' own evidence remains.
-            error = e.getMessage();
-            Map<String, String> unanswered = new TreeMap<>();
-            byNode.keySet().forEach(node -> unanswered.put(node, "no agent was found"));
-            return new Coverage(byNode.size(), unanswered, List.of());
-        }
+        return since != null || (byNode.isEmpty() && hasNoObject && target.mayBePod())
+                ? sources.agents().askAll(question)
+                : sources.agents().ask(byNode.keySet(), question);
     }
 
     private List<String> endedSince(String node, Agents.Connection agent, Instant since)

@@ -5,6 +5,7 @@ import static io.kubepods.diagnosis.HumanUnits.ago;
 
 import io.kubepods.agent.kubernetes.pods.PodEvents;
 import java.time.Instant;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -73,5 +74,9 @@ public record Event(
     public String sentence(Instant now) {
         return Api.quote(
                 "Event " + reason + " (" + (count == 1 ? "" : count + " times, last ") + ago(last, now) + ")", message);
+    }
+
+    public boolean isDisruption() {
+        return List.of("Preempted", "Preempting", "Evicted").contains(reason);
     }
 }

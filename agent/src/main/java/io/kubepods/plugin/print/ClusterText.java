@@ -25,15 +25,29 @@ import java.util.stream.Stream;
 /** The text of {@code top} and {@code incidents}, and what any answer lacks. */
 public record ClusterText(Terminal terminal, boolean isWide) {
     private static final int MAX_NODES = 20;
+    /** The summary and the heading of {@code top}, its last lines, and the cursor. */
+    private static final int OTHER_LINES = 6;
+
     private static final int MAX_PODS = 5;
+    private static final String WITHOUT_AGENTS =
+            "From Kubernetes alone. An agent would add CPU throttling, memory use and the causes of OOM kills.";
 
     /** The lines that name the nodes without an answer. */
     public List<String> gaps(Coverage coverage) {
         List<String> lines = new ArrayList<>();
-        if (!coverage.unanswered().isEmpty()) {
-            lines.add("INCOMPLETE: no full answer from " + coverage.unanswered().size() + " of "
-                    + count(coverage.nodes(), "node") + ".");
-            groups(coverage.unanswered().entrySet(), Map.Entry::getValue)
+        Coverage.NoAgent noAgent = coverage.noAgent();
+        if (noAgent != null) {
+            lines.add(
+                    noAgent.everywhere()
+                            ? WITHOUT_AGENTS
+                            : "No agent can run on " + count(noAgent.nodes().size(), "Windows or virtual node")
+                                    + ", so CPU and memory are not measured there.");
+        }
+        Map<String, String> failed = coverage.failedAgents();
+        if (!failed.isEmpty()) {
+            lines.add("INCOMPLETE: no full answer from " + failed.size() + " of " + count(coverage.nodes(), "node")
+                    + ".");
+            groups(failed.entrySet(), Map.Entry::getValue)
                     .forEach(same -> lines.add("  "
                             + names(
                                     same.stream().map(Map.Entry::getKey).toList(),
@@ -58,13 +72,17 @@ public record ClusterText(Terminal terminal, boolean isWide) {
             coverage = coverage.with("No data about " + count(pods.size(), "pod") + ": "
                     + names(pods, isWide ? pods.size() : MAX_PODS) + ".");
         }
-        if (top.total() > 0) {
+        if (top.total() > 0 && coverage.lacksAllAgents()) {
+            terminal.line(count(top.total(), "container") + scope + ", " + top.inTrouble() + " in trouble · "
+                    + top.time().truncatedTo(ChronoUnit.SECONDS));
+            unmeasured(top, size.rows() - coverage.notes().size() - OTHER_LINES, size.columns());
+        } else if (top.total() > 0) {
             int below = 1
                     + Stream.concat(coverage.notes().stream(), gaps(coverage).stream())
                             .mapToInt(line -> 1 + line.length() / size.columns())
                             .sum();
             String summary = count(top.total(), "container") + scope + on(coverage) + ", "
-                    + (coverage.unanswered().isEmpty() ? "" : "at least ") + top.inTrouble() + " in trouble · "
+                    + (coverage.failedAgents().isEmpty() ? "" : "at least ") + top.inTrouble() + " in trouble · "
                     + (top.nodeMemory() == null ? "" : TopText.memory(top.nodeMemory()) + " · ")
                     + top.time().truncatedTo(ChronoUnit.SECONDS);
             TopText.of(
@@ -82,10 +100,34 @@ public record ClusterText(Terminal terminal, boolean isWide) {
                             Math.max(MAX_PODS, size.rows() - below))
                     .lines()
                     .forEach(terminal::line);
-        } else if (coverage.unanswered().isEmpty()) {
+        } else if (coverage.failedAgents().isEmpty()) {
             terminal.line("No running containers" + scope + ".");
         }
         coverage(coverage);
+    }
+
+    /** A table without the columns that only an agent can fill. */
+    private void unmeasured(TopReport top, int height, int columns) {
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("NODE", "CONTAINER", "TROUBLE")));
+        top.containers()
+                .forEach(row -> rows.add(List.of(
+                        row.node(),
+                        row.container().path(),
+                        String.join("; ", row.container().reasons()))));
+        rows.replaceAll(row -> row.subList(isWide ? 0 : 1, row.size()));
+        List<String> lines = Terminal.table(rows);
+        int shown = 0;
+        int used = 0;
+        for (String line : lines.subList(1, lines.size())) {
+            used += 1 + line.length() / columns;
+            shown += used <= height ? 1 : 0;
+        }
+        if (shown > 0) {
+            lines.subList(0, shown + 1).forEach(terminal::line);
+        }
+        if (shown < top.inTrouble()) {
+            terminal.line("… and " + (top.inTrouble() - shown) + " more");
+        }
     }
 
     public void incidents(Incidents report, String scope, int columns, Instant now) {
@@ -99,7 +141,7 @@ public record ClusterText(Terminal terminal, boolean isWide) {
         for (List<Incident> ofPod :
                 groups(report.incidents(), each -> isWide ? each : List.of(each.podPath(), each.node()))) {
             Incident last = ofPod.get(0);
-            terminal.heading("Pod " + last.podPath() + " on node " + last.node()
+            terminal.heading("Pod " + last.podPath() + (last.node().isEmpty() ? "" : " on node " + last.node())
                     + (isWide ? ", at " + last.time().truncatedTo(ChronoUnit.SECONDS) : ""));
             for (List<Incident> same : groups(ofPod, ClusterText::kind)) {
                 terminal.problems(text.of(same.get(0).problems().get(0).toBuilder()
@@ -126,7 +168,10 @@ public record ClusterText(Terminal terminal, boolean isWide) {
     }
 
     private static String on(Coverage coverage) {
-        return " on " + (coverage.unanswered().isEmpty() ? "" : "only " + coverage.answered() + " of ")
+        if (coverage.lacksAllAgents()) {
+            return "";
+        }
+        return " on " + (coverage.failedAgents().isEmpty() ? "" : "only " + coverage.answered() + " of ")
                 + count(coverage.nodes(), "node");
     }
 

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Counts the runs that a CronJob's schedule has in a span of time. Kubernetes does not count those that it skips. */
-final class CronSchedule {
+public final class CronSchedule {
     private static final Map<String, String> MACROS = Map.of(
             "@hourly",
             "0 * * * *",
@@ -55,7 +55,7 @@ final class CronSchedule {
      *
      * @param zone "" for that of the controller, which is usually UTC
      */
-    static OptionalLong runs(String schedule, String zone, Instant after, Instant until) {
+    public static OptionalLong runs(String schedule, String zone, Instant after, Instant until) {
         String[] fields = MACROS.getOrDefault(schedule, schedule)
                 .strip()
                 .toLowerCase(Locale.ROOT)

@@ -32,6 +32,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -337,7 +338,9 @@ public final class ApiClient implements RequestSender, AutoCloseable {
     /** The message of the Status object in an error response; "" if the body is incomplete or something else. */
     private static String errorMessage(InputStream body) {
         try {
-            return KubernetesJson.text(JsonMapper.shared().readTree(body.readNBytes(MAX_ERROR_BODY)), "message");
+            JsonNode json = JsonMapper.shared().readTree(body.readNBytes(MAX_ERROR_BODY));
+            // Prometheus, behind the proxy of its Service, has the field error.
+            return KubernetesJson.text(json, json.has("message") ? "message" : "error");
         } catch (IOException | JacksonException e) {
             return ""; // the status is known, and matters more
         }

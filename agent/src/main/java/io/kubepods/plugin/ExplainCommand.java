@@ -1,0 +1,63 @@
+package io.kubepods.plugin;
+
+import io.kubepods.plugin.answers.Explanation;
+import io.kubepods.plugin.check.PodDiagnosis;
+import io.kubepods.plugin.fetch.Cluster;
+import io.kubepods.plugin.fetch.Collector;
+import io.kubepods.plugin.fetch.RolloutCollector;
+import io.kubepods.plugin.fetch.Snapshot;
+import io.kubepods.plugin.fetch.Target;
+import io.kubepods.plugin.fix.FixCollector;
+import io.kubepods.plugin.objects.Kubectl;
+import io.kubepods.plugin.print.ExplanationText;
+import io.kubepods.plugin.workload.Gate;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Runs {@code explain}. */
+record ExplainCommand(
+        Cluster cluster, Collector collector, KubectlOptions kubectl, ExplainOptions options, Output output) {
+    int run(Target target) throws IOException, InterruptedException {
+        if (!options.waits) {
+            return explain(target, null);
+        }
+        RolloutWatcher watcher = new RolloutWatcher(new RolloutCollector(cluster, collector.clock()), output.terminal);
+        Gate gate = watcher.await(target, options.timeout);
+        explain(target, gate);
+        return watcher.finish(gate);
+    }
+
+    private int explain(Target target, @Nullable Gate gate) throws IOException, InterruptedException {
+        Snapshot snapshot = collector.collect(
+                target,
+                options.extras(
+                        cluster.logs(kubectl.agentTimeout()), collector.clock().instant()));
+        String flags = Kubectl.arguments(kubectl.flagsForCommands());
+        Explanation report = FixCollector.addFixes(
+                        Explanation.of(snapshot, target, options.container), snapshot, collector)
+                .with(gate)
+                .map(problem -> problem.toBuilder()
+                        .log(options.allowsLogs() ? problem.log() : List.of()) // a termination message can be a log too
+                        .commands(problem.commands().stream()
+                                .map(command -> command + flags)
+                                .toList())
+                        .build());
+        int columns = output.terminal.size().columns();
+        return output.print(
+                report,
+                report.coverage(),
+                options.asksForLogs(),
+                () -> printText(output, report, columns, options.container, snapshot.time()));
+    }
+
+    static void printText(Output output, Explanation report, int columns, String container, Instant now) {
+        // Without agents, the last line says for all pods what is not checked.
+        Explanation shown = report.coverage().lacksAllAgents()
+                ? report.withPods(pod -> pod.withoutNotChecked(PodDiagnosis.NO_REPORT))
+                : report;
+        new ExplanationText(output.terminal, output.isWide(), columns, container, now).print(shown);
+        output.text().coverage(report.coverage());
+    }
+}

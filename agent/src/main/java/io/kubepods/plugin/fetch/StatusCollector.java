@@ -1,0 +1,107 @@
+package io.kubepods.plugin.fetch;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.plugin.check.PodDiagnosis;
+import io.kubepods.plugin.check.Related;
+import io.kubepods.plugin.fetch.Snapshot.ListedPod;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.Event;
+import io.kubepods.plugin.objects.Events;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/** Fetches the pods and Events that {@code top} and {@code incidents} use for nodes without an agent. */
+final class StatusCollector {
+    private static final String LEFT_OUT =
+            "-A leaves out the running pods of Windows and virtual nodes. Use -n or --no-agents.";
+
+    private final Collector sources;
+    private final Selection selection;
+    private final ObjectCollector objects;
+    private int omittedContainers;
+
+    StatusCollector(Collector sources, Selection selection, ObjectCollector objects) {
+        this.sources = sources;
+        this.selection = selection;
+        this.objects = objects;
+    }
+
+    /** @param hasPods true if the selected pods are already listed */
+    Coverage collect(Coverage coverage, boolean hasPods) throws IOException, InterruptedException {
+        if (coverage.noAgent() == null) {
+            return coverage;
+        }
+        if (selection.isWholeCluster() && !coverage.lacksAllAgents()) {
+            return coverage.with(LEFT_OUT); // a list of all pods would take longer than asking the agents
+        }
+        try {
+            if (!hasPods) {
+                listPods(coverage);
+            }
+        } catch (Cluster.ForbiddenException e) {
+            if (coverage.lacksAllAgents()) {
+                throw e;
+            }
+            return coverage.with("The pods of Windows and virtual nodes are left out. " + e.getMessage());
+        }
+        List<ClusterPod> pods = objects.pods().stream()
+                .filter(each -> coverage.lacksAgent(each.pod().node()) && mayHaveProblem(each.json()))
+                .map(ListedPod::pod)
+                .toList();
+        objects.addNodes(ClusterPod.nodes(pods));
+        objects.addEventsByPath(
+                selection.namespace(),
+                pods.stream().map(ClusterPod::podPath).collect(Collectors.toSet()),
+                event -> event.isDisruption() && coverage.lacksAgent(event.node()) && isSelected(event));
+        return coverage;
+    }
+
+    /** The containers of healthy pods are only counted, because a cluster's pods can take gigabytes. */
+    int omittedContainers() {
+        return omittedContainers;
+    }
+
+    private void listPods(Coverage coverage) throws IOException, InterruptedException {
+        sources.cluster()
+                .list(
+                        "pods",
+                        selection.namespace(),
+                        selection.labels(),
+                        selection.fields(),
+                        json -> ClusterPod.of(json)
+                                .filter(pod -> coverage.lacksAgent(pod.node()))
+                                .ifPresent(pod -> add(pod, json)));
+    }
+
+    private void add(ClusterPod pod, JsonNode json) {
+        if (mayHaveProblem(json)) {
+            objects.add(ListedPod.of(pod, json));
+        } else if (!pod.status().equals("Succeeded")) {
+            omittedContainers += pod.spec().containers().size();
+        }
+    }
+
+    private boolean mayHaveProblem(JsonNode pod) {
+        Diagnosis diagnosis = PodDiagnosis.ofStatus(
+                pod,
+                Events.UNREADABLE,
+                Related.NONE,
+                name -> false,
+                sources.clock().instant());
+        return text(pod.path("status"), "phase").equals("Pending")
+                || !Api.condition(pod, "Ready", "False").isMissingNode()
+                || diagnosis.hasFailure()
+                || !diagnosis.problems().isEmpty()
+                || diagnosis.notes().stream().anyMatch(note -> note.time() != null);
+    }
+
+    /** An Event does not have the labels of its pod. */
+    private boolean isSelected(Event event) {
+        return selection.labels().isEmpty()
+                && (selection.node().isEmpty() || selection.node().equals(event.node()));
+    }
+}
