@@ -482,7 +482,7 @@
       <id>node-lab</id>
       <properties>
         <unit.tests.skip>true</unit.tests.skip>
-        <packaged.tests>%regex[.*/(NodeLab|NodeLabKind|Cluster|Exam|Terminations|Plugin)LiveTest.*]</packaged.tests>
+        <packaged.tests>%regex[.*/(NodeLab|NodeLabKind|Cluster|Exam|Terminations|Plugin|PluginAlone)LiveTest.*]</packaged.tests>
         <packaged.tests.required>true</packaged.tests.required>
       </properties>
     </profile>

@@ -15,8 +15,29 @@ jobs:
     uses: ./.github/workflows/ci.yml
     with: {script: .ci/full}
 
+  # The plugin's Java. Temurin 25 can link a runtime only for its own platform.
+  runtime:
+    permissions: {contents: read}
+    strategy:
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm, macos-15, macos-15-intel, windows-2025]
+    runs-on: ${{ matrix.runner }}
+    steps:
+      - uses: actions/checkout@v7
+        with: {persist-credentials: false}
+      - uses: actions/setup-java@v5
+        with: {distribution: temurin, java-version: 25}
+      - name: Link the runtime, and keep its permissions in an archive
+        shell: bash
+        run: |
+          deploy/link-runtime runtimes
+          "$(echo runtimes/*)/bin/java" -version
+          COPYFILE_DISABLE=1 tar -cf runtime.tar runtimes
+      - uses: actions/upload-artifact@v6
+        with: {name: "runtime-${{ matrix.runner }}", path: runtime.tar, retention-days: 7}
+
   release:
-    needs: full
+    needs: [full, runtime]
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v7
@@ -40,6 +61,13 @@ jobs:
       - name: Look for known vulnerabilities in the bill of materials
         uses: anchore/scan-action@v7
         with: {sbom: agent/target/bom.json, severity-cutoff: high, only-fixed: true, output-format: table}
+
+      - uses: actions/download-artifact@v7
+        with: {pattern: runtime-*, path: "${{ runner.temp }}"}
+      - name: Package the plugin
+        run: |
+          for archive in "$RUNNER_TEMP"/runtime-*/runtime.tar; do tar -xf "$archive" -C "$RUNNER_TEMP"; done
+          RUNTIMES=$RUNNER_TEMP/runtimes deploy/package-plugin "$RUNNER_TEMP/plugin" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
 
       - uses: docker/setup-qemu-action@v4
       - uses: docker/setup-buildx-action@v4
@@ -89,7 +117,6 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
-          cp agent/target/kubepods-exporter.jar agent/target/bom.json dist/
-          deploy/package-plugin dist "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+          cp agent/target/kubepods-exporter.jar agent/target/bom.json "$RUNNER_TEMP"/plugin/* dist/
           (cd dist && sha256sum -- * >SHA256SUMS && cosign sign-blob --yes --bundle SHA256SUMS.sigstore.json SHA256SUMS)
           gh release create "$GITHUB_REF_NAME" dist/* --verify-tag --generate-notes

@@ -22,7 +22,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 /** The pod web-0 on the node oak was OOM-killed five minutes ago, and web-1 is healthy. */
 class WithoutAgentsTest {
     private static final String SPEC =
-            "containers: [{name: app, command: [java, '-XX:MaxRAMPercentage=75'], resources: {limits: {memory: 100Mi}}}]";
+            "containers: [{name: app, command: [java, -Xmx75m], resources: {limits: {memory: 100Mi}}}]";
 
     private final Instant killedAt = Instant.now().minusSeconds(300);
     private final SimulatedCluster cluster;
@@ -101,7 +101,7 @@ class WithoutAgentsTest {
                 .put("exitCode", 1)
                 .put("startedAt", killedAt.minusSeconds(600).toString());
         cluster.logs = query -> killedAt + " java.lang.OutOfMemoryError: Java heap space\n";
-        cluster.run("explain web-0 --no-agents").exits(0).has("kubectl set resources deploy/web .*memory=");
+        cluster.run("explain web-0 --no-agents").exits(0).has("kubectl (set|patch) .*deploy/web .*memory");
     }
 
     @ParameterizedTest

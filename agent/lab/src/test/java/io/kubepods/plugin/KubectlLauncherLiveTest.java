@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Repository;
+import io.kubepods.agent.kubernetes.kube.Wait;
 import io.kubepods.plugin.SimulatedCluster.Result;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -21,6 +22,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher and its class archive, outside the checkout. -Dlauncher.jdk names another JDK. */
 class KubectlLauncherLiveTest {
@@ -59,7 +62,11 @@ class KubectlLauncherLiveTest {
     }
 
     private Process start(String arguments) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder("sh", "-c", "./link " + arguments).directory(directory.toFile());
+        return shell("./link " + arguments);
+    }
+
+    private Process shell(String script) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", script).directory(directory.toFile());
         builder.environment().clear();
         builder.environment().putAll(environment);
         return builder.start();
@@ -135,6 +142,37 @@ class KubectlLauncherLiveTest {
                 .start();
         assertEquals(0, copy.waitFor());
         assertAnswers(start(ANSWER + " --kubeconfig " + name + "; code=$?; rm " + name + "; exit $code"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", "KUBECTL_KUBEPODS_JAVA_OPTIONS"})
+    void theUserMayChooseTheCollector(String variable) throws Exception {
+        environment.put(variable, "-Xmx200m -XX:+UseG1GC");
+        result(start("--version")).exits(0).has("^kubectl-kubepods ");
+    }
+
+    @Test
+    void sigtermEndsTheFirstCallAndItsLoginProgram() throws Exception {
+        Path config = directory.resolve("kubeconfig");
+        String login =
+                "exec: {apiVersion: client.authentication.k8s.io/v1beta1, command: sh, args: [-c, 'touch asked; exec tail -f /dev/null']}";
+        Files.writeString(config, Files.readString(config).replace("token: " + SimulatedCluster.USER_TOKEN, login));
+        Process launcher = shell("exec ./link " + ANSWER);
+        Wait.until("the login", () -> Files.exists(directory.resolve("asked")));
+        List<ProcessHandle> started = launcher.descendants().toList();
+        try {
+            assertEquals(1, cached().size(), "the list of classes");
+            launcher.toHandle().destroy();
+            assertEquals(new Result(143, "", ""), result(launcher));
+            // A process that has ended has no command, even if its parent has not waited for it.
+            Wait.until(
+                    "their end",
+                    () -> started.stream()
+                            .allMatch(each -> each.info().command().isEmpty()));
+            assertEquals(List.of(), cached());
+        } finally {
+            started.forEach(ProcessHandle::destroyForcibly);
+        }
     }
 
     /** Here because the JVM needs its own file of host names. */
