@@ -43,7 +43,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** This version with the jars of the released commits. {@code agent/lab/build-releases} builds them. */
 class ReleasesLiveTest {
     private static final String PLUGIN = "io.kubepods.agent.plugin.Plugin";
-    private static final String WITH_PLUGIN = "493012cb";
     private static final List<String> FORMATS = List.of("text", "wide", "json", "yaml");
 
     @TempDir
@@ -87,12 +86,13 @@ class ReleasesLiveTest {
         return pods;
     }
 
-    @Test
-    void theReleasedPluginReadsThisAgent() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"493012cb", "91f658b8"})
+    void aReleasedPluginReadsThisAgent(String commit) throws Exception {
 
         try (RunningJar agent = RunningJar.startWith("-XX:TieredStopAtLevel=1", "--demo");
                 SimulatedCluster cluster = new SimulatedCluster(directory);
-                URLClassLoader released = releasedPlugin()) {
+                URLClassLoader released = releasedPlugin(commit)) {
             List<String> commands = new ArrayList<>(List.of("top -A", "incidents -A", "advise -A"));
             add(agent, cluster).forEach(pod -> commands.add("explain " + pod));
 
@@ -103,16 +103,17 @@ class ReleasesLiveTest {
             }
 
             run(released, cluster, "top -A").has("shop/cart-.*throttled");
-            run(released, cluster, "incidents -A").has("oom:container_limit .*shop/checkout-");
+            run(released, cluster, "incidents -A")
+                    .has("oom:container_limit .*shop/checkout-|Pod shop/checkout-.*\n.*OOM-killed");
             run(released, cluster, "explain deploy/cart").has("throttled.*200m");
             run(released, cluster, "explain deploy/checkout").has("OOM");
-            assertTrue(pageOfReleasedPlugin(cluster, "deploy/cart").contains("shop/cart-"));
+            assertTrue(pageOfReleasedPlugin(commit, cluster, "deploy/cart").contains("shop/cart-"));
         }
     }
 
     /** In this JVM, because a process for each command would take minutes. */
-    private static URLClassLoader releasedPlugin() throws IOException {
-        return new URLClassLoader(new URL[] {jar(WITH_PLUGIN).toUri().toURL()}, ClassLoader.getPlatformClassLoader());
+    private static URLClassLoader releasedPlugin(String commit) throws IOException {
+        return new URLClassLoader(new URL[] {jar(commit).toUri().toURL()}, ClassLoader.getPlatformClassLoader());
     }
 
     private static Result run(ClassLoader plugin, SimulatedCluster cluster, String commandLine)
@@ -132,10 +133,10 @@ class ReleasesLiveTest {
         }
     }
 
-    private static String pageOfReleasedPlugin(SimulatedCluster cluster, String pod) throws IOException {
+    private static String pageOfReleasedPlugin(String commit, SimulatedCluster cluster, String pod) throws IOException {
         String java = RunningJar.command().get(0);
-        ProcessBuilder builder = new ProcessBuilder(
-                java, "-cp", jar(WITH_PLUGIN).toString(), PLUGIN, "open", pod, "--request-timeout=10m");
+        ProcessBuilder builder =
+                new ProcessBuilder(java, "-cp", jar(commit).toString(), PLUGIN, "open", pod, "--request-timeout=10m");
         builder.environment().putAll(cluster.environment);
         Process open = builder.redirectErrorStream(true).start();
         try (BufferedReader said = open.inputReader(UTF_8);
@@ -148,7 +149,7 @@ class ReleasesLiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"7c3463d", "64de99bd", "493012cb"})
+    @ValueSource(strings = {"7c3463d", "64de99bd", "493012cb", "91f658b8"})
     void thisPluginReadsAReleasedAgent(String commit) throws Exception {
         try (RunningJar agent = RunningJar.of(command(commit, "--demo"));
                 SimulatedCluster cluster = new SimulatedCluster(directory)) {
@@ -191,7 +192,7 @@ class ReleasesLiveTest {
     /** The store says that 100M were enough for a week. */
     @ParameterizedTest
     @CsvSource({"100, 1Gi → 100M", "1020, 1Gi +no advice.*problem"})
-    void neitherPluginLowersWhatHasAProblem(long usedMib, String expected) throws Exception {
+    void noPluginLowersWhatHasAProblem(long usedMib, String expected) throws Exception {
         PlainNode node = nodeWithOnePod();
         String container = PlainNode.containerPath(PlainNode.uid(1), PlainNode.id(1));
         node.write(container, "memory.max", (1L << 30) + "\n");
@@ -209,7 +210,8 @@ class ReleasesLiveTest {
         store.start();
         try (RunningJar agent = RunningJar.startWith("-XX:TieredStopAtLevel=1", node.flags());
                 SimulatedCluster cluster = new SimulatedCluster(directory);
-                URLClassLoader released = releasedPlugin()) {
+                URLClassLoader released = releasedPlugin("493012cb");
+                URLClassLoader later = releasedPlugin("91f658b8")) {
             Wait.until("the pod's name", () -> agent.get("/metrics").contains("pod=\"web-0\""));
             cluster.addAgent("oak", agent.port(), "HTTP");
             cluster.addPod("web", "web-0", "oak", "containers: [{name: c, resources: {requests: {memory: 1Gi}}}]");
@@ -217,6 +219,7 @@ class ReleasesLiveTest {
                     + store.getAddress().getPort();
 
             run(released, cluster, advise).has("requests.memory +" + expected);
+            run(later, cluster, advise).has("requests.memory +" + expected);
             cluster.run(advise).has("requests.memory +" + expected);
         } finally {
             store.stop(0);
@@ -253,7 +256,7 @@ class ReleasesLiveTest {
             try (RunningJar agent = RunningJar.of(command(commit, flags))) {
                 assertEquals(oomCounts, counts(agent, "container_oom_kills"), commit);
                 assertEquals(ooms, records(get(agent, "oom").path("incidents")), commit);
-                if (Set.of(WITH_PLUGIN, "91f658b8").contains(commit)) {
+                if (Set.of("493012cb", "91f658b8").contains(commit)) {
                     assertEquals(ends, records(get(agent, "terminations").path("terminations")));
                     assertEquals(endCounts, counts(agent, "(container_terminations|pod_evictions)"));
                 }

@@ -55,6 +55,18 @@ class PluginContractTest {
         flags.check();
     }
 
+    /** The help does not list all of kubectl's flags, so they are added by hand. The wrong format ends each call before any request. */
+    @Test
+    void hiddenFlags() throws IOException {
+        Contract flags = new Contract("plugin-hidden-flags.txt", "The plugin no longer has: %s.", SCRIPTS);
+        cluster.run("top -o patch --no-such-flag=true").has("Unknown option");
+        flags.promised().stream()
+                .filter(flag ->
+                        !cluster.run("top -o patch " + flag + "=true").errors().contains("Unknown option"))
+                .forEach(flags::offer);
+        flags.check();
+    }
+
     /** Each line of the file is an exit code and a command line that ends with it. New ones are added by hand. */
     @Test
     void exitCodes() throws IOException {

@@ -14,10 +14,14 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The jar of 493012cb wrote this state file, with two OOMs and a termination of each cause. It must not be regenerated. */
+/** The code of each commit wrote its state file, with OOMs and terminations of many causes. The files must not be regenerated. */
+@ParameterizedClass
+@ValueSource(strings = {"493012cb", "91f658b8"})
 class ReleasedStateTest {
     private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -25,10 +29,10 @@ class ReleasedStateTest {
     private final Path file;
     private final JsonNode written;
 
-    ReleasedStateTest(@TempDir Path directory) throws IOException {
+    ReleasedStateTest(String commit, @TempDir Path directory) throws IOException {
         node = PlainNode.withKubepods(directory);
         node.bootId("the-boot");
-        file = Files.copy(Path.of("src/test/resources/state/493012cb.json"), directory.resolve("state.json"));
+        file = Files.copy(Path.of("src/test/resources/state", commit + ".json"), directory.resolve("state.json"));
         written = JSON.readTree(Files.readString(file));
     }
 
@@ -68,13 +72,18 @@ class ReleasedStateTest {
             assertEquals(
                     pods(written.at("/terminations/records")),
                     pods(get(agent, "terminations").path("terminations")));
-            long counts = Exposition.parse(
+            double counts = Exposition.parse(
                             AgentContractTest.get(agent, "/metrics").body())
                     .stream()
                     .filter(sample -> sample.name().matches("kubepods_(container_terminations|pod_evictions)_total"))
-                    .filter(sample -> sample.value() == 1)
-                    .count();
-            assertEquals(written.at("/terminations/counts").size(), counts);
+                    .mapToDouble(sample -> sample.value())
+                    .sum();
+            assertEquals(
+                    written.at("/terminations/counts")
+                            .valueStream()
+                            .mapToDouble(each -> each.path("count").asDouble())
+                            .sum(),
+                    counts);
         }
     }
 

@@ -15,6 +15,7 @@ import io.kubepods.measure.growth.Trend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,20 @@ class GrowthFileTest {
         Trend trend = runAgent(30);
         assertNotNull(trend);
         assertEquals(3_750, (double) trend.seconds(), 20);
+    }
+
+    /** The code of 91f658b8 wrote the file after the same hour. It must not be regenerated. */
+    @Test
+    void theHistoryOfAReleasedAgentIsContinued() throws IOException {
+        runAgent(3_600);
+        Trend expected = runAgent(30);
+        assertNotNull(expected);
+        String continued = Files.readString(file);
+
+        Files.copy(Path.of("src/test/resources/state/91f658b8.json.growth"), file, StandardCopyOption.REPLACE_EXISTING);
+        second = 3_600;
+        assertEquals(expected, runAgent(30));
+        assertEquals(continued, Files.readString(file));
     }
 
     @Test
