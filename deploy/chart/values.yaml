@@ -139,7 +139,7 @@ service:
   # For scraping without the Operator, if Prometheus looks for annotations: {prometheus.io/scrape: "true"}
   annotations: {}
 
-# More flags, for example [--log.format=json]. agent/README.md lists them.
+# More flags, for example [--log.format=json]. `kubepods-exporter serve --help` lists them.
 extraArgs: []
 # Environment variables: a list as in a container, or a map of names and values.
 env: null

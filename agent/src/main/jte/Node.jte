@@ -1,12 +1,13 @@
+@import io.kubepods.report.ContainerOrder
 @param NodePage page
 !{var query = page.query();}
 !{var selected = query.select(page.node().containers());}
-!{var shown = page.shown(selected);}
+!{var table = page.table(selected);}
 @template.Layout(subject = page.nodeName(), body = @`
   <header>
     <h1>${page.nodeName().isEmpty() ? "kubepods-exporter" : page.nodeName()}</h1>
     <p>
-      kubepods-exporter ${page.version()} · Linux ${page.node().kernel()} ·
+      <span class="versions">kubepods-exporter ${page.version()} · Linux ${page.node().kernel()} ·</span>
       <a href="${page.metricsPath()}">metrics</a> · <a href="/api/v1/node">JSON</a> ·
       <a href="/?view=advice">recommended resources</a>
     </p>
@@ -28,17 +29,20 @@
         <div><dt>${fact.getKey()}</dt><dd>${fact.getValue().isBlank() ? "unknown" : fact.getValue()}</dd></div>
       @endfor
     </dl>
+    @template.Table(table)
+    @if(table.rows().size() < selected.size())
+      <p><a href="${query.link(query.order(), true)}">All ${selected.size()} containers</a></p>
+    @endif
+    @if(!table.hasRanks())
+      <p><a href="${query.link(ContainerOrder.EVICTION, query.isAll())}">Show the order of evictions and OOM kills</a></p>
+    @endif
     @if(!page.lastEnds().isEmpty())
-      <h2>Some recent terminations</h2>
+      <h2>Other recent terminations</h2>
       <ul>
         @for(var end : page.lastEnds())
           <li><a href="${Html.link(end)}">${end.podPath()}</a> ${ProblemText.heading(ReportedProblems.of(end), page.node().time())}</li>
         @endfor
       </ul>
-    @endif
-    @template.Table(shown, query)
-    @if(shown.size() < selected.size())
-      <p><a href="${query.link(query.order(), true)}">All ${selected.size()} containers</a></p>
     @endif
   </main>
 `)

@@ -23,8 +23,8 @@
       </div>
     @endfor
   @endif
-  @if(!page.rows().isEmpty())
-    @template.Table(page.rows(), null)
+  @if(!page.table().rows().isEmpty())
+    @template.Table(page.table())
   @endif
   !{var notes = diagnosis.laterNotes();}
   @if(!notes.isEmpty())
@@ -49,7 +49,7 @@
     @endif
     <h2>Spec and kernel</h2>
     <details id="files">
-      <summary>QoS class, ranks and all files</summary>
+      <summary>QoS class, order of evictions and OOM kills, and all files</summary>
       <pre>${String.join("\n", SpecText.of(page.pod()))}</pre>
     </details>
   @endif

@@ -1,7 +1,7 @@
 @param io.kubepods.diagnosis.Problem problem
 @param java.time.Instant now
-<section class="verdict">
-  <h2>${ProblemText.capitalized(ProblemText.heading(problem, now))}</h2>
+<section class="verdict ${Html.level(problem)}">
+  <h2><small>${Html.level(problem)}</small> ${ProblemText.capitalized(ProblemText.heading(problem, now))}</h2>
   <dl>
     @for(var part : ProblemText.parts(problem).entrySet())
       <dt>${part.getKey()}</dt>

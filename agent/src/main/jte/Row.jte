@@ -1,18 +1,26 @@
 @import io.kubepods.diagnosis.HumanUnits
+@import io.kubepods.diagnosis.ProblemLine
 @import java.util.Objects
 @param io.kubepods.report.ContainerReport row
-@param boolean showsPod
+@param ContainerTable table
 !{var spark = Sparkline.of(row.cpu().throttledSpans());}
 !{var bar = MemoryBar.of(row.memory());}
 !{var cpuLimit = row.cpu().limitCores() == null ? "" : " / " + HumanUnits.cores(row.cpu().limitCores());}
 !{var memoryLimit = row.memory().limitBytes() == null ? "" : " / " + HumanUnits.bytes(row.memory().limitBytes());}
 <tr>
-  @if(showsPod)
+  @if(table.isOfNode())
     <th scope="row"><a href="${Html.link(row)}">${row.podPath()}</a> <b>${row.container()}</b></th>
+    <td class="problems">
+      @if(!row.running())
+        <div class="note">not running</div>
+      @endif
+      @for(var problem : row.problems())
+        <div class="${Html.level(problem)}"><small>${Html.level(problem)}</small> ${ProblemLine.title(problem, table.now())}</div>
+      @endfor
+    </td>
   @else
-    <th scope="row"><b>${row.container()}</b></th>
+    <th scope="row"><b>${row.container()}</b>${row.running() ? "" : " (not running)"}</th>
   @endif
-  <td>@for(var reason : row.reasons())<span>${reason}</span>@endfor</td>
   @template.Cell("Throttled, last min", HumanUnits.percent(row.throttled()))
   @template.Cell("Worst second", HumanUnits.percent(row.throttledWorst()))
   <td>
@@ -24,7 +32,7 @@
     @endif
   </td>
   @template.Cell("CPU", HumanUnits.cores(row.cpu().cores()) + cpuLimit)
-  <td data-is="Memory">${HumanUnits.bytes(row.memory().workingSetBytes()) + memoryLimit}
+  <td data-is="${row.running() ? "Memory" : null}">${HumanUnits.bytes(row.memory().workingSetBytes()) + memoryLimit}
     @if(bar != null)
       <svg class="bar" viewBox="0 0 100 6" preserveAspectRatio="none" role="img" aria-label="${bar.label()}">
         <title>${bar.label()}</title>
@@ -35,6 +43,8 @@
     @endif
   </td>
   @template.Cell(title = "OOMs", value = row.ooms() == null || row.ooms() == 0 ? "" : row.ooms().toString())
-  @template.Cell("OOM kill order", Objects.toString(row.oomRank(), ""))
-  @template.Cell("Eviction order", Objects.toString(row.evictionRank(), ""))
+  @if(table.hasRanks())
+    @template.Cell("OOM kill order", Objects.toString(row.oomRank(), ""))
+    @template.Cell("Eviction order", Objects.toString(row.evictionRank(), ""))
+  @endif
 </tr>

@@ -46,6 +46,9 @@ final class Simulation {
     void replayHistory(NodeSampler sampler, PodsFile pods) {
         sampler.useWallClock(() -> startedAt.plusNanos(simulatedNanos.get()).toEpochMilli());
         sampler.tick();
+        var unused =
+                sampler.nodeReport(); // like a first scrape, it finds the processes whose open files the ticks then
+        // count
 
         for (int steps = 0; steps < MAX_STEPS && behind().toSeconds() > 0; steps++) {
             Duration step = Duration.ofSeconds(behind().toSeconds() > 20 ? 10 : Math.max(1, behind().toSeconds() / 4));

@@ -4,6 +4,7 @@ import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.podPath;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
@@ -109,18 +110,20 @@ class ExplainTest {
                   oom_score_adj     requests.memory 128Mi  985 to 1000               985           as asked
                   oom_score_adj 985: 1000 - 1000 * 134217728 / 8589934592 = 985, from the memory request and the node's memory.
                   When the node is out of memory: killed as number 1 of 6.
-                """, byTheFiles("shop/order-api", NODE.resolve("pods.json")));
+                """, byTheFiles("shop/order-api", NODE.resolve("pods.json"), "-o", "wide"));
     }
 
     @Test
     void theCollectorIsGuaranteedUntilItsSidecarSaysNothingOfCpu() {
-        String whole = byTheFiles("observability/collector", NODE.resolve("pods.json"));
+        String whole = byTheFiles("observability/collector", NODE.resolve("pods.json"), "-o", "wide");
         assertTrue(
                 whole.contains(
                         "\nGuaranteed, because every container has CPU and memory limits, and requests that equal them.\n"),
                 whole);
         assertTrue(whole.contains("oom_score_adj -997: the pod is Guaranteed."), whole);
-        String dropped = byTheFiles("collector-without-cpu", NODE.resolve("pods.json"));
+        assertFalse(
+                byTheFiles("collector-without-cpu", NODE.resolve("pods.json")).contains("Note:"), "a hint about style");
+        String dropped = byTheFiles("collector-without-cpu", NODE.resolve("pods.json"), "-o", "wide");
         assertTrue(dropped.contains("\nBurstable, because container proxy has no CPU limit.\n"), dropped);
         assertTrue(dropped.contains("Note: Container proxy: without this container"), dropped);
         assertTrue(dropped.contains("oom_score_adj 875: 1000 - 1000 * 1073741824 / 8589934592 = 875"), dropped);
@@ -135,6 +138,7 @@ class ExplainTest {
                                 line.matches("  memory.max +limits.memory 1536Mi +1610612736 +183500800 +DRIFT")),
                 text);
         assertEquals(1, text.lines().filter(line -> line.endsWith("DRIFT")).count(), text);
+        assertFalse(text.contains("as asked"), text);
     }
 
     /** A container that was removed has left 64 MiB in a memory volume. The pod's limit is 128 MiB. */
@@ -189,6 +193,7 @@ class ExplainTest {
                 text.contains("Container api's limits.cpu is -200m, which the API server would reject. Write it"
                         + " like 250m or 2.\n"),
                 text);
+        text = byTheFiles("shop/order-api", pods, "-o", "wide");
         assertTrue(text.lines().anyMatch(line -> line.matches("  memory.max +- +- +178257920 +not compared")), text);
     }
 
@@ -236,7 +241,7 @@ class ExplainTest {
             String address = "--web.listen-address=127.0.0.1:" + agent.address().getPort();
             assertEquals(0, run("explain", "shop/order-api", address), () -> errors.toString(UTF_8));
             String asked = out.toString(UTF_8);
-            String notChecked = "(?s)Not checked: .*?\n\n"; // the agent may have watched long enough
+            String notChecked = "(?s)Not checked: .*"; // the agent may have watched long enough
             assertEquals(
                     byTheFiles("shop/order-api", NODE.resolve("pods.json")).replaceFirst(notChecked, ""),
                     asked.replaceFirst(notChecked, ""));

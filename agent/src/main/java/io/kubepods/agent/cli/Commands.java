@@ -2,7 +2,6 @@ package io.kubepods.agent.cli;
 
 import static io.kubepods.agent.cli.Options.refuse;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_DESCRIPTION;
 
 import io.kubepods.agent.client.AgentClient;
 import io.kubepods.agent.client.AgentLogin;
@@ -31,11 +30,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Help;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
@@ -50,25 +47,18 @@ import picocli.CommandLine.UnmatchedArgumentException;
         sortOptions = false,
         mixinStandardHelpOptions = true,
         synopsisHeading = "Usage: ",
-        customSynopsis = "kubepods-exporter [serve|snapshot|explain POD|top|advise] [FLAGS]",
+        customSynopsis = "kubepods-exporter [COMMAND] [FLAGS]",
         header = "Exports how the kernel enforces the requests and limits of Kubernetes pods.",
-        description = "%nReads the cgroup v2 files of this node's pods and serves Prometheus metrics.%n",
-        optionListHeading = "Flags:%n",
+        optionListHeading = "%nFlags:%n",
         commandListHeading = "%nCommands:%n",
         footer = {
             "",
-            "Each flag can also be set by an environment variable:",
-            "--web.listen-address is KUBEPODS_WEB_LISTEN_ADDRESS.",
-            "",
             "Examples:",
-            "  kubepods-exporter --demo                    a simulated node, runs anywhere",
+            "  kubepods-exporter --demo",
+            "  kubepods-exporter explain shop/checkout --demo",
             "  kubepods-exporter --kube.config=$HOME/.kube/config --kube.node-name=worker-1",
-            "                                              this node, names from the API server",
-            "  kubepods-exporter --pods.file=pods.json     this node, names from a file",
-            "  kubepods-exporter snapshot | grep oom_kill  read once, print, exit",
-            "  kubepods-exporter explain shop/order-api    why a pod ended or is slow",
-            "  kubepods-exporter top                       the containers with the worst problems",
-            "  kubepods-exporter advise                    requests and limits that should change"
+            "",
+            "Each command has --help. `serve --help` lists the agent's flags."
         })
 public final class Commands implements Callable<Integer> {
     /**
@@ -76,6 +66,9 @@ public final class Commands implements Callable<Integer> {
      * {@code "--state.dir", "is called --state.file now"}. None yet.
      */
     private static final Map<String, String> FORMER_FLAGS = Map.of();
+
+    private static final String SOURCES =
+            "Asks the running agent. With --demo or --pods.file, it reads the files itself and takes the flags of `serve --help`.";
 
     private static final List<String> NAMESPACE_FLAGS = List.of("-n", "--namespace", "-A", "--all-namespaces");
 
@@ -112,6 +105,17 @@ public final class Commands implements Callable<Integer> {
             Map<String, String> formerFlags,
             PrintStream out,
             PrintStream errors) {
+        CommandLine command = parser(launcher, variables, formerFlags, out, errors);
+        ShortHelp.install(command);
+        return command.execute(Stream.of(arguments).map(Commands::clean).toArray(String[]::new));
+    }
+
+    static CommandLine parser(
+            Launcher launcher,
+            Map<String, String> variables,
+            Map<String, String> formerFlags,
+            PrintStream out,
+            PrintStream errors) {
         Environment environment = new Environment(variables, formerFlags);
         CommandLine command = new CommandLine(new Commands(launcher, environment, out, errors));
         command.getCommandSpec().version("kubepods-exporter " + Version.NUMBER);
@@ -127,12 +131,7 @@ public final class Commands implements Callable<Integer> {
             }
             throw e;
         });
-        command.setUsageHelpAutoWidth(true);
-        for (CommandLine each : command.getSubcommands().values()) {
-            each.getCommandSpec().usageMessage().sortOptions(false);
-            each.getHelpSectionMap().put(SECTION_KEY_DESCRIPTION, Commands::description);
-        }
-        return command.execute(Stream.of(arguments).map(Commands::clean).toArray(String[]::new));
+        return command;
     }
 
     /** Lets flags follow the name of a command, as in {@code top --demo}. */
@@ -142,12 +141,6 @@ public final class Commands implements Callable<Integer> {
             main.remove(flag);
             main.addOption(flag.toBuilder().scopeType(scope).build());
         }
-    }
-
-    /** Breaks lines only at spaces. Picocli also breaks the names of flags, after a dot. */
-    private static String description(Help help) {
-        UsageMessageSpec usage = help.commandSpec().usageMessage();
-        return usage.description()[0].replaceAll("(.{1," + usage.width() + "})( |$)", "$1\n");
     }
 
     /** {@code --flag="value "} is {@code --flag=value}. */
@@ -206,7 +199,9 @@ public final class Commands implements Callable<Integer> {
             name = "serve",
             mixinStandardHelpOptions = true,
             customSynopsis = "kubepods-exporter serve [FLAGS]",
-            description = "Read the node's files and serve metrics. The default command.")
+            header = "Serve metrics, pages and JSON. The default command.",
+            description =
+                    "Each flag is also an environment variable: --web.listen-address is KUBEPODS_WEB_LISTEN_ADDRESS.")
     int serve() throws Exception {
         Config config = config(options.logLevel);
         Logging.neverBlock();
@@ -222,7 +217,8 @@ public final class Commands implements Callable<Integer> {
             name = "snapshot",
             mixinStandardHelpOptions = true,
             customSynopsis = "kubepods-exporter snapshot [FLAGS]",
-            description = "Read the node's files once, print the metrics, and exit.")
+            header = "Read the node's files once, and print the metrics.",
+            description = "Also takes the flags of `serve --help`.")
     int snapshot() throws Exception {
         Snapshot.print(launcher, config(options.logLevel), out);
         if (out.checkError() && !(out == System.out && isPipe())) {
@@ -239,10 +235,9 @@ public final class Commands implements Callable<Integer> {
     @Command(
             name = "explain",
             mixinStandardHelpOptions = true,
-            customSynopsis = "kubepods-exporter explain POD [-o text|json] [FLAGS]",
-            description =
-                    "Say why a pod ended or is slow, and what to do. Also compares its spec with what the kernel enforces."
-                            + " Asks the agent on --web.listen-address. Reads the files itself with --pods.file.")
+            customSynopsis = "kubepods-exporter explain POD [-o text|wide|json] [FLAGS]",
+            header = "Say why a pod was terminated or is slow, and what to do.",
+            description = SOURCES)
     int explain(
             @Parameters(paramLabel = "POD", description = "NAMESPACE/NAME, NAMESPACE/NAME/CONTAINER, or NAME.")
                     String pod,
@@ -250,7 +245,8 @@ public final class Commands implements Callable<Integer> {
                             names = {"-o", "--output"},
                             paramLabel = "FORMAT",
                             defaultValue = "text",
-                            description = "Print text or json. Default: ${DEFAULT-VALUE}")
+                            description =
+                                    "text, json, or wide for all kernel files and recommended resources. Default: ${DEFAULT-VALUE}")
                     Explain.Output output,
             @Mixin AgentLogin login)
             throws Exception {
@@ -273,8 +269,8 @@ public final class Commands implements Callable<Integer> {
             name = "top",
             mixinStandardHelpOptions = true,
             customSynopsis = "kubepods-exporter top [--once] [FLAGS]",
-            description = "Show the containers with the worst problems, updated every second. Asks the agent on"
-                    + " --web.listen-address. Reads the files itself with --pods.file or --demo.")
+            header = "Show the containers with the worst problems, every second.",
+            description = SOURCES)
     int top(@Option(names = "--once", description = "Print once, and exit.") boolean once, @Mixin AgentLogin login)
             throws Exception {
         AgentClient agent = agent(login);
@@ -300,8 +296,8 @@ public final class Commands implements Callable<Integer> {
             name = "advise",
             mixinStandardHelpOptions = true,
             customSynopsis = "kubepods-exporter advise [FLAGS]",
-            description = "Show containers that need more than their requests and limits, and those that request too"
-                    + " much. Asks the agent on --web.listen-address, because it has observed them.")
+            header = "Show requests and limits that are too low, or may be too high.",
+            description = "Asks the running agent, because it has observed the containers.")
     int advise(@Mixin AgentLogin login) throws Exception {
         Logging.configure(Level.WARN, options.logFormat);
         refuse(

@@ -82,7 +82,7 @@ final class Environment implements IDefaultValueProvider {
                 }
             });
             throw new IllegalArgumentException("Unknown environment variable " + name + ". Variables that begin with "
-                    + PREFIX + " must match a flag, see --help.");
+                    + PREFIX + " must match a flag, see serve --help.");
         });
     }
 

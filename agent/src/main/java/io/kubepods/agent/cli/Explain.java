@@ -21,6 +21,7 @@ final class Explain {
 
     enum Output {
         TEXT,
+        WIDE,
         JSON
     }
 
@@ -50,7 +51,12 @@ final class Explain {
 
         TerminalSize size = TerminalSize.ofStandardOutput();
         int columns = size == null ? ProblemText.MAX_COLUMNS : size.columns();
-        out.print(output == Output.TEXT ? ExplainText.of(pod, columns) : ReportJson.indented(pod) + "\n");
+        out.print(
+                switch (output) {
+                    case TEXT -> ExplainText.of(pod, columns);
+                    case WIDE -> ExplainText.wide(pod, columns);
+                    case JSON -> ReportJson.indented(pod) + "\n";
+                });
         if (out.checkError()) {
             throw new IOException("Cannot write to standard output; the explanation is incomplete.");
         }

@@ -114,7 +114,7 @@ public final class Options {
     @Option(
             names = "--kube.events",
             description =
-                    "Create an Event with the verdict for OOM kills, leaks, and other ends whose cause the agent knows, at most one per minute"
+                    "Create an Event with the verdict for OOM kills, leaks, and other terminations whose cause the agent knows, at most one per minute"
                             + " for the same container and cause. Needs permission to create events.")
     private boolean events;
 
@@ -141,7 +141,7 @@ public final class Options {
             names = "--web.listen-address",
             paramLabel = "ADDRESS",
             defaultValue = LISTEN_ADDRESS,
-            description = "Address to listen on, [HOST]:PORT. With --demo on localhost only. Default: ${DEFAULT-VALUE}")
+            description = "The agent's [HOST]:PORT. The demo listens only on localhost. Default: ${DEFAULT-VALUE}")
     String listenAddress = "";
 
     @Option(
@@ -213,9 +213,7 @@ public final class Options {
             description = "File that keeps OOM counts and terminations across restarts of the agent.")
     private @Nullable Path stateFile;
 
-    @Option(
-            names = "--demo",
-            description = "Serve a small simulated node with typical problems instead of this machine.")
+    @Option(names = "--demo", description = "Use a simulated node with typical problems.")
     private boolean demo;
 
     @Option(

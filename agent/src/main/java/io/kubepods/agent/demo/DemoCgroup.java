@@ -72,6 +72,10 @@ final class DemoCgroup {
     final @Nullable DemoCgroup parent;
     final List<DemoCgroup> children = new ArrayList<>();
     final List<DemoProcess> processes = new ArrayList<>();
+
+    /** The open files of each of its processes. */
+    int openFiles = 24;
+
     private final Map<String, Cell> numbers = new HashMap<>();
     private final Map<String, InterfaceFile> files = new HashMap<>();
 

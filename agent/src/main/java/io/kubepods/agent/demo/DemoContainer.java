@@ -148,8 +148,11 @@ final class DemoContainer {
                 scope.readFiles((4.5 + 2 * host.random.nextDouble()) * MEBI);
                 scope.addDisk(0, 96 * 1_024);
             }
-            case CALM, LIGHT -> {
-                want(spec.workload() == Workload.CALM ? 0.03 : 0.002);
+            case CALM, LIGHT, FILE_LEAK -> {
+                want(spec.workload() == Workload.LIGHT ? 0.002 : 0.03);
+                if (spec.workload() == Workload.FILE_LEAK) {
+                    scope.openFiles = Math.min(DemoProcess.MAX_OPEN_FILES, 80 + periods / 5);
+                }
                 if (periods % PERIODS_PER_SECOND == 0) {
                     double swing = 0.03 * Math.sin(periods / 400.0) + 0.01 * host.random.nextDouble();
                     scope.holdAnon(spec.anonMi() * MEBI * (1 + swing));

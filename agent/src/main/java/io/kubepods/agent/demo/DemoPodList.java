@@ -56,6 +56,10 @@ final class DemoPodList {
          "finishedAt": "%s"}\
         """;
 
+    private static final String OVERSIZED_HEAP = """
+        , "env": [{"name": "NODE_OPTIONS", "value": "--max-old-space-size=128"}]\
+        """;
+
     private DemoPodList() {}
 
     static String json(List<DemoPod> pods, Instant createdAt) {
@@ -72,7 +76,7 @@ final class DemoPodList {
                 pod.meta.name(),
                 pod.uid,
                 createdAt,
-                pod.configHash == null ? "" : MIRROR.formatted(pod.configHash),
+                pod.configHash == null ? accepted(pod) : MIRROR.formatted(pod.configHash),
                 pod.configHash == null ? owner(pod.meta.name()) + deletion(pod) : "",
                 DemoHost.NAME,
                 priority.value(),
@@ -84,6 +88,12 @@ final class DemoPodList {
                 QosClass.of(pod.spec).apiName(),
                 each(pod, false, DemoPodList::status),
                 each(pod, true, DemoPodList::status));
+    }
+
+    /** Batch work is meant to take the CPUs that are left. */
+    private static String accepted(DemoPod pod) {
+        boolean isHog = pod.containers.get(0).spec.workload() == DemoPodSpec.Workload.HOG;
+        return isHog ? "\"kubepods-exporter/accept\": \"cpu_hog\"" : "";
     }
 
     /** The kubelet leaves an evicted pod in the API. */
@@ -126,12 +136,13 @@ final class DemoPodList {
     }
 
     private static String container(DemoContainer container) {
-        return "{\"name\": \"%1$s\", \"image\": \"registry.example/%1$s:1.4.2\", %2$s%3$s%4$s}"
+        return "{\"name\": \"%1$s\", \"image\": \"registry.example/%1$s:1.4.2\", %2$s%3$s%4$s%5$s}"
                 .formatted(
                         container.spec.spec().name(),
                         resources(container.spec.spec().resources()),
                         container.spec.spec().sidecar() ? ", \"restartPolicy\": \"Always\"" : "",
-                        container.spec.workload() == DemoPodSpec.Workload.SPIN ? ", \"livenessProbe\": {}" : "");
+                        container.spec.workload() == DemoPodSpec.Workload.SPIN ? ", \"livenessProbe\": {}" : "",
+                        container.spec.spec().name().equals("webhook") ? OVERSIZED_HEAP : "");
     }
 
     private static String resources(Resources resources) {

@@ -39,6 +39,8 @@ record DemoPodSpec(String namespace, String name, List<Container> containers) {
         CACHE,
         /** A steady load far below the limits. */
         CALM,
+        /** Like {@link #CALM}, but never closes its connections, and has no descriptors left after eight minutes. */
+        FILE_LEAK,
         /** Almost idle. */
         LIGHT,
         /** The sandbox container, which only sleeps. */
@@ -75,8 +77,8 @@ record DemoPodSpec(String namespace, String name, List<Container> containers) {
         batch       invoices-69d8f7c5b4-j2mxs     sign           sign            100  400  32  64 SPIN    1  4  21
         shop        checkout-59d7c8f6b4-r6wpl     checkout       node            100  300 128 256 SLOW_LEAK 1 11 84
         shop        pricing-6c7d8b9f54-k3vfn      pricing        ruby             50   50  64 128 SPIN    1  4  48
-        shop        mailer-7b6c9d8f45-b8tqz       mailer         mailer            0    0  32  64 CALM    1  4  22
-        shop        webhook-8d5b7c6f49-c4hjs      webhook        webhook           0    0  32  64 CALM    1  4  16
+        shop        mailer-7b6c9d8f45-b8tqz       mailer         mailer            0    0  32  64 FILE_LEAK 1 4 22
+        shop        webhook-8d5b7c6f49-c4hjs      webhook        node              0    0  32  64 CALM    1  4  16
         shop        feed-5c8d6b7f94-m9xdw         feed           feed             20    0  32  64 STARVED 1  4  24
         shop        sessions-7f6b8c5d49-p2ngv     sessions       redis-server      0    0  50   0 CALM    1  5 301
         ml          indexer-0                     indexer        python3         500    0 512   0 HOG     1  9 300

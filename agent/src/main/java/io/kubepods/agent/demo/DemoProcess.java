@@ -13,6 +13,8 @@ record DemoProcess(
     /** In /proc/PID/stat; USER_HZ is 100. */
     private static final long USEC_PER_TICK = 10_000;
 
+    static final int MAX_OPEN_FILES = 1_024;
+
     /** Returns the content of the files in /proc/PID that the agent reads. See Documentation/filesystems/proc.rst. */
     Map<String, String> files(DemoCgroup cgroup) {
         long rss = cgroup.get("memory.stat anon") / cgroup.processes.size() + cgroup.get("memory.stat file_mapped");
@@ -27,7 +29,18 @@ record DemoProcess(
         // Only the start time, field 22, is not 0.
         String stat = pid + " (" + name + ") S" + " 0".repeat(18) + " " + startedUsec / USEC_PER_TICK + " 0\n";
         return Map.of(
-                "oom_score", oomScore(rss) + "\n", "oom_score_adj", oomScoreAdj + "\n", "stat", stat, "status", status);
+                "oom_score",
+                oomScore(rss) + "\n",
+                "oom_score_adj",
+                oomScoreAdj + "\n",
+                "stat",
+                stat,
+                "status",
+                status,
+                "limits",
+                "Max open files  " + MAX_OPEN_FILES + "  524288  files\n",
+                "fd",
+                " ".repeat(cgroup.openFiles)); // a directory in Linux, whose size is the number of open files
     }
 
     /** From 0 to about 2000, as computed in fs/proc/base.c. */

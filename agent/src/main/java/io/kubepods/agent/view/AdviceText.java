@@ -43,7 +43,7 @@ public final class AdviceText {
         String shares = requestedShares(node);
         return text.append(shares.isEmpty() ? "" : shares + "\n")
                 .append(unobserved(node))
-                .append("`kubepods-exporter explain POD` prints a resources block to copy.\n")
+                .append("`kubepods-exporter explain POD -o wide` prints a resources block to copy.\n")
                 .toString();
     }
 

@@ -1,6 +1,7 @@
 package io.kubepods.agent.view;
 
 import io.kubepods.agent.text.SafeText;
+import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.report.PodReport;
 import java.time.Instant;
@@ -10,23 +11,59 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The explanation of one pod as text: its problems, its spec against the kernel's files, and recommended resources. */
+/** The explanation of one pod as text. */
 public final class ExplainText {
+    private static final int SCREEN_LINES = 30;
+
     private ExplainText() {}
 
+    /** The problems, and the files that differ from the spec. Recommended resources follow unless they would push those off the screen. */
     public static String of(PodReport pod, int columns) {
-        Instant now = Objects.requireNonNullElseGet(pod.time(), Instant::now);
-        List<String> lines = new ArrayList<>(List.of("Pod " + pod.podPath() + ": " + status(pod), ""));
-        ProblemText text = new ProblemText(columns, now, pod.history());
-        lines.addAll(text.of(ReportedProblems.withoutEvents(pod)));
+        ProblemText text = problemText(pod, columns);
+        List<String> lines =
+                verdict(pod, text, ReportedProblems.withoutEvents(pod).withoutStyle());
         if (!pod.hasEnded()) {
+            lines.addAll(text.reflowed(SpecText.differences(pod)));
+        }
+        List<String> advice = text.reflowed(recommended(pod, ""));
+        boolean fits = pod.recommended().isEmpty()
+                || height(lines, text.columns()) + height(advice, text.columns()) <= SCREEN_LINES;
+        lines.addAll(fits ? advice : List.of("", "Add -o wide for the recommended resources."));
+        return joined(lines);
+    }
+
+    /** Also has hints about style, all of the kernel's files, and all recommended resources. */
+    public static String wide(PodReport pod, int columns) {
+        ProblemText text = problemText(pod, columns);
+        List<String> lines = verdict(pod, text, ReportedProblems.withoutEvents(pod));
+        if (!pod.hasEnded()) {
+            lines.add("");
             lines.addAll(text.reflowed(SpecText.of(pod)));
         }
         lines.addAll(text.reflowed(recommended(pod, "")));
+        return joined(lines);
+    }
+
+    private static ProblemText problemText(PodReport pod, int columns) {
+        return new ProblemText(columns, Objects.requireNonNullElseGet(pod.time(), Instant::now), pod.history());
+    }
+
+    private static List<String> verdict(PodReport pod, ProblemText text, Diagnosis diagnosis) {
+        List<String> lines = new ArrayList<>(List.of("Pod " + pod.podPath() + ": " + status(pod), ""));
+        lines.addAll(text.of(diagnosis));
+        lines.remove(lines.size() - 1); // the next part begins with its own empty line
+        return lines;
+    }
+
+    /** The terminal wraps long lines of tables and of YAML. */
+    private static int height(List<String> lines, int columns) {
         return lines.stream()
-                        .map(SafeText::of)
-                        .collect(Collectors.joining("\n"))
-                        .stripTrailing() + "\n";
+                .mapToInt(line -> 1 + (line.length() - 1) / columns)
+                .sum();
+    }
+
+    private static String joined(List<String> lines) {
+        return lines.stream().map(SafeText::of).collect(Collectors.joining("\n", "", "\n"));
     }
 
     /** "running, 2 restarts" */

@@ -6,12 +6,15 @@ import gg.jte.html.OwaspHtmlTemplateOutput;
 import gg.jte.output.WriterOutput;
 import io.kubepods.agent.server.http.Response;
 import io.kubepods.agent.text.SafeText;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.report.OngoingProblem;
 import io.kubepods.report.PodName;
 import java.io.BufferedWriter;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -59,5 +62,12 @@ final class Html {
 
     static String link(PodName pod) {
         return "/pod?name=" + urlEncoded(pod.podPath());
+    }
+
+    /** The word for the problem's severity, which is also its CSS class. */
+    static String level(Problem problem) {
+        return problem.isNote()
+                ? "note"
+                : OngoingProblem.Level.of(problem.severity()).name().toLowerCase(Locale.ROOT);
     }
 }

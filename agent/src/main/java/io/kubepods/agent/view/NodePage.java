@@ -3,6 +3,7 @@ package io.kubepods.agent.view;
 import io.kubepods.agent.server.http.Response;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.model.FairShare;
+import io.kubepods.report.ContainerOrder;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.TerminationReport;
@@ -24,6 +25,9 @@ record NodePage(
     private static final int MAX_ROWS = 200;
     private static final int MAX_ENDS = 3;
 
+    /** The node is short of memory if less than this share of it is left before an eviction. */
+    private static final double SHORT_OF_MEMORY = 0.1;
+
     Response render() {
         return Html.render(200, JteNodeGenerated::render, this);
     }
@@ -37,9 +41,12 @@ record NodePage(
                 .toList();
     }
 
-    /** One for each pod, so that neither a crash loop nor one namespace hides the others. */
+    /** Those that the table lacks. One for each pod, so that neither a crash loop nor one namespace hides the others. */
     List<TerminationReport.Entry> lastEnds() {
         Set<String> pods = new HashSet<>();
+        node.containers().stream()
+                .filter(row -> row.problems().stream().anyMatch(each -> each.time() != null))
+                .forEach(row -> pods.add(row.podPath()));
         List<TerminationReport.Entry> last = new ArrayList<>(ends.terminations());
         last.removeIf(end -> !pods.add(end.podPath()));
         FairShare.<TerminationReport.Entry>byNamespace(end -> Objects.requireNonNullElse(end.namespace(), ""))
@@ -47,16 +54,25 @@ record NodePage(
         return last;
     }
 
-    List<ContainerReport> shown(List<ContainerReport> selected) {
-        return query.isAll() ? selected : selected.stream().limit(MAX_ROWS).toList();
+    ContainerTable table(List<ContainerReport> selected) {
+        List<ContainerReport> shown =
+                query.isAll() ? selected : selected.stream().limit(MAX_ROWS).toList();
+        boolean isByRank = query.order() == ContainerOrder.OOM_RANK || query.order() == ContainerOrder.EVICTION;
+        return new ContainerTable(shown, query, isByRank || isShortOfMemory(), node.time());
+    }
+
+    private boolean isShortOfMemory() {
+        NodeReport.Memory memory = node.memory();
+        Long left = memory.untilEvictionBytes() == null ? memory.availableBytes() : memory.untilEvictionBytes();
+        return left != null && memory.totalBytes() != null && left < SHORT_OF_MEMORY * memory.totalBytes();
     }
 
     /** The values above the table, by title. */
     Map<String, String> summary(List<ContainerReport> selected) {
-        long inTrouble = selected.stream().filter(row -> row.trouble() > 0).count();
+        long withProblems = selected.stream().filter(row -> row.trouble() > 0).count();
         NodeReport.Memory memory = node.memory();
         Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("Containers", selected.size() + ", " + inTrouble + " in trouble");
+        facts.put("With problems", withProblems + " of " + HumanUnits.count(selected.size(), "container"));
         facts.put(
                 "Memory available",
                 HumanUnits.bytes(memory.availableBytes()) + " of " + HumanUnits.bytes(memory.totalBytes()));
@@ -66,7 +82,7 @@ record NodePage(
         facts.put("Until eviction", Objects.equals(memory.evictionThresholdBytes(), 0L) ? "never" : left);
         facts.put("Requested memory", HumanUnits.bytes(memory.requestedBytes()));
         facts.put("Memory limits", HumanUnits.bytes(memory.limitsBytes()));
-        facts.put("Read at", node.time().toString().substring(0, 19).replace('T', ' ') + " UTC");
+        facts.put("Read at", node.time().toString().substring(11, 19) + " UTC");
         return facts;
     }
 }

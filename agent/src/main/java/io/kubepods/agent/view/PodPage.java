@@ -36,6 +36,10 @@ record PodPage(NodeReport node, String name, @Nullable PodReport pod, String err
                 .toList();
     }
 
+    ContainerTable table() {
+        return new ContainerTable(rows(), null, false, node.time());
+    }
+
     /** Without a report, the rows have the problems. */
     Diagnosis diagnosis() {
         if (pod != null) {

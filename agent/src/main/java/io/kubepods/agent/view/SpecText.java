@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,30 @@ public final class SpecText {
         SpecText text = new SpecText();
         text.spec(pod);
         return text.lines;
+    }
+
+    /** Only the files that differ from the spec, and why the spec cannot be compared. Each part begins with an empty line. */
+    static List<String> differences(PodReport pod) {
+        SpecText text = new SpecText();
+        List<String> reasons = Stream.concat(Stream.ofNullable(pod.specUnknown()), pod.refused().stream())
+                .toList();
+        if (!reasons.isEmpty()) {
+            text.line("");
+            reasons.forEach(text::line);
+        }
+        text.differentFiles("the pod", pod.files());
+        pod.containers().forEach(each -> text.differentFiles("container " + each.container(), each.files()));
+        return text.lines;
+    }
+
+    private void differentFiles(String owner, List<PodReport.FileCheck> files) {
+        List<PodReport.FileCheck> different =
+                files.stream().filter(SpecText::isDifferent).toList();
+        if (!different.isEmpty()) {
+            line("");
+            line("Files of " + owner + " that differ from the spec");
+            files(different);
+        }
     }
 
     private void spec(PodReport pod) {

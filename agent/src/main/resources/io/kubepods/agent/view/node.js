@@ -1,5 +1,4 @@
-// Fetches the page again every two seconds, and puts what is in it in the place of what was. Links that sort and the form that
-// filters do the same without leaving the page. Without this script all of it works by loading the page anew.
+// Refreshes the page every two seconds, and sorts and filters without a page load. Without this script, links and the form still work.
 "use strict";
 
 const EVERY_MILLIS = 2000;
@@ -40,7 +39,7 @@ function say(trouble) {
   if (!state) return;
   const button = document.createElement("button");
   button.type = "button";
-  button.textContent = paused ? "Go on" : "Pause";
+  button.textContent = paused ? "Resume" : "Pause";
   button.addEventListener("click", () => {
     paused = !paused;
     say("");

@@ -63,7 +63,7 @@ class CommandsTest {
 
     @Test
     void helpAndVersionAreNoMistakes() {
-        assertEquals(0, run(Map.of(), "--help"));
+        assertEquals(0, run(Map.of(), "serve", "--help"));
         assertTrue(out.toString(UTF_8).contains("--path.cgroupfs=DIR"), out::toString);
         assertTrue(
                 out.toString(UTF_8).lines().allMatch(line -> line.length() <= 120),
@@ -437,11 +437,11 @@ class CommandsTest {
     void anUnknownVariableWithOurPrefix() {
         complains(
                 "Unknown environment variable KUBEPODS_WEB_LISTEN_PORT. Variables that begin with KUBEPODS_ must"
-                        + " match a flag, see --help.",
+                        + " match a flag, see serve --help.",
                 Map.of("KUBEPODS_WEB_LISTEN_PORT", "1"));
         complains(
                 "Unknown environment variable KUBEPODS_WEB_LISTEN. Variables that begin with KUBEPODS_ must match a"
-                        + " flag, see --help.",
+                        + " flag, see serve --help.",
                 Map.of("KUBEPODS_WEB_LISTEN", ":1"));
     }
 

@@ -73,7 +73,7 @@ class NewerAgentTest {
         PodReport pod = read(POD, PodReport.class).required();
 
         assertKeeps(POD, ReportJson.indented(pod));
-        assertKeeps("new_cause new_limit new_resize new_file new_verdict new_finding", ExplainText.of(pod, 100));
+        assertKeeps("new_cause new_limit new_resize new_file new_verdict new_finding", ExplainText.wide(pod, 100));
         assertKeeps(NODE, ReportJson.indented(read(NODE, NodeReport.class).required()));
         assertKeeps("new_change", AdviceText.of(read(ADVICE, AdviceReport.class).required()));
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kubepods.agent.Main;
 import io.kubepods.agent.cli.Commands;
+import io.kubepods.agent.cli.FullHelp;
 import io.kubepods.agent.support.Fixtures;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -62,8 +63,7 @@ class CommandLineContractTest {
                 "The command line no longer has: %s.",
                 "Manifests and scripts of released versions use it.");
         for (String command : List.of("", "serve", "snapshot", "explain", "top", "advise")) {
-            run(Map.of(), command.isEmpty() ? List.of("--help") : List.of(command, "--help"));
-            offerFlags(flags, command, out.toString(UTF_8));
+            offerFlags(flags, command, FullHelp.of(command));
         }
         flags.check();
     }

@@ -6,7 +6,9 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.plugin.check.PluginCatalogue;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,11 +22,16 @@ class ProblemsPageTest {
 
             <!-- Generated from the checks by ProblemsPageTest. -->
 
-            `explain`, `top`, `incidents`, the pages and the log all show these problems. The ids are stable; the sentences may change.
+            `kubectl kubepods explain` reports all of these problems. The agent's pages, local commands and metrics have only the first two groups.
+            The ids are stable; the sentences may change.
+
+            | group | problems |
+            | --- | --- |
+            %s
 
             - The worst problem comes first. Its `severity` is from 1 to 100, and is the `trouble` of its container in `top`.
-            - A problem that another one explains is named only in that one's evidence.
-            - `top` leaves out deleted pods. `incidents` and `explain` still have their ends.
+            - If one problem causes another, the consequence is named only in the evidence of its cause.
+            - `top` leaves out deleted pods. `incidents` and `explain` still have their terminations.
             - "No problem found" covers only what was checked. A check that lacks its input is listed under "Not checked".
 
             ## Severity
@@ -33,12 +40,12 @@ class ProblemsPageTest {
             | --- | --- | --- |
             | critical | from 70 | The pod is down, or was just killed again. |
             | warning | from 20 | It was killed once, is not ready, or is held back. Or a limit is near, and no known bound comes first. |
-            | info | from 1 | It is held back a little, an end was planned, or a setting is risky. |
-            | note | 0 | No trouble: the cause is gone, the owner accepts it, or a risk is far away or may be a warm-up. |
+            | info | from 1 | It is held back a little, a termination was planned, or a setting is risky. |
+            | note | 0 | The cause is gone, the owner accepts it, or a risk is far away or may be a warm-up. |
 
             A note has no Event, and no series in `kubepods_container_problem`.
 
-            An end has its full severity for ten minutes, and then half of it. It becomes a note:
+            A termination has its full severity for ten minutes, and then half of it. It becomes a note:
 
             - an hour later, if the container runs again
             - when its Job has succeeded. The agent sees only a later attempt on its own node, so its metric drops the error of a Job's pod after ten minutes
@@ -59,18 +66,35 @@ class ProblemsPageTest {
             ```
 
             `throttled` also accepts `throttled_in_bursts` and `pod_throttled`. Other problems stay, even if an accepted one causes them. So a pod in
-            CrashLoopBackOff still gets `not_running`. Counters and the agent's log have every end. An accepted problem does not alert.
+            CrashLoopBackOff still gets `not_running`. Counters and the agent's log have every termination. An accepted problem does not alert.
             """;
 
     @Test
     void thePageHasEveryKind() throws IOException {
         List<Check.Kind> kinds = Catalogue.CHECKS.stream().map(Check::kind).toList();
+        Map<String, List<Check.Kind>> groups = new LinkedHashMap<>();
+        groups.put(
+                "Why it ended",
+                kinds.stream().filter(kind -> kind.scope() == Check.Scope.END).toList());
+        groups.put(
+                "What is wrong now",
+                kinds.stream().filter(kind -> kind.scope() != Check.Scope.END).toList());
+        groups.put("What only the plugin finds", PluginCatalogue.KINDS);
+        StringBuilder index = new StringBuilder();
+        StringBuilder sections = new StringBuilder();
+        groups.forEach((title, group) -> {
+            index.append("| " + title + " | " + links(group) + " |\n");
+            sections.append(section(title, group.stream()));
+        });
         GoldenFile.check(
-                Path.of("../core/PROBLEMS.md"),
-                HEAD
-                        + section("Why it ended", kinds.stream().filter(kind -> kind.scope() == Check.Scope.END))
-                        + section("What is wrong now", kinds.stream().filter(kind -> kind.scope() != Check.Scope.END))
-                        + section("What only the plugin finds", PluginCatalogue.KINDS.stream()));
+                Path.of("../core/PROBLEMS.md"), HEAD.formatted(index.toString().strip()) + sections);
+    }
+
+    private static String links(List<Check.Kind> kinds) {
+        return kinds.stream()
+                .map(kind -> "[`%1$s`](#%1$s)".formatted(kind.id()))
+                .sorted()
+                .collect(Collectors.joining(", "));
     }
 
     private static String section(String title, Stream<Check.Kind> kinds) {

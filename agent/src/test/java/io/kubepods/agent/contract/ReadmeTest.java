@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.GoldenFile;
 import io.kubepods.agent.Node;
-import io.kubepods.agent.cli.Options;
 import io.kubepods.agent.metrics.AllFamilies;
 import io.kubepods.agent.metrics.exposition.Family;
 import io.kubepods.agent.support.Fixtures;
@@ -20,8 +19,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.OptionSpec;
 
 /** Checks that the README's answer and the tables in the documentation match the code. {@code -Dgolden.update} rewrites them. */
 class ReadmeTest {
@@ -30,8 +27,8 @@ class ReadmeTest {
     @Test
     void theAnswerInTheReadmeIsThatOfTheDemo() throws IOException {
         try (Node demo = new Node(Fixtures.demoConfig(), () -> 0)) {
-            String answer = ExplainText.of(PodSearch.explain(demo.sampler(), "shop/checkout"), 130);
-            String problems = answer.substring(0, answer.indexOf("\nNot checked"));
+            String answer = ExplainText.of(PodSearch.explain(demo.sampler(), "shop/checkout"), 120);
+            String problems = answer.split("\n\n", -1)[1] + "\n";
             check(Path.of("../README.md"), "answer", "```\n" + problems + "```\n");
         }
     }
@@ -56,17 +53,14 @@ class ReadmeTest {
                 + family.help() + " |\n";
     }
 
+    /** The replay keeps answers.txt equal to what the plugin prints for the recordings of a real cluster. */
     @Test
-    void theTableOfFlagsIsTheCodes() throws IOException {
-        String rows = new CommandLine(new Options())
-                .getCommandSpec().options().stream().map(ReadmeTest::row).collect(Collectors.joining());
-        check(Path.of("README.md"), "flags", "| flag | default | what |\n| --- | --- | --- |\n" + rows);
-    }
-
-    private static String row(OptionSpec option) {
-        String value = option.defaultValue();
-        String what = option.description()[0].replaceFirst(" Default: .*", "");
-        return "| `" + option.longestName() + "` | " + (value == null ? "" : "`" + value + "`") + " | " + what + " |\n";
+    void thePluginsAnswerIsThatOfTheExam() throws IOException {
+        String answers = Files.readString(Path.of("lab/exam/answers.txt"));
+        String answer = Page.find("(?s)=== hardened-by-rollout\n(.*?kubectl rollout undo .*?\n)", answers)
+                .findFirst()
+                .orElseThrow();
+        check(Path.of("../README.md"), "rollout", "```\n" + answer + "```\n");
     }
 
     @Test

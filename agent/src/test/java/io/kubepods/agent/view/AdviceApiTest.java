@@ -120,7 +120,7 @@ class AdviceApiTest extends PodsFileScenario {
     void saysNothingInTheFirstMinutes() throws IOException {
         run(60);
         assertEquals("""
-            2 containers have no recommendation yet. It takes ten minutes without a restart. `kubepods-exporter explain POD` prints a\
+            2 containers have no recommendation yet. It takes ten minutes without a restart. `kubepods-exporter explain POD -o wide` prints a\
              resources block to copy.
             """, advice());
     }
@@ -149,7 +149,7 @@ class AdviceApiTest extends PodsFileScenario {
                 requests.cpu 50m: may be too high
             Lower values need days of all replicas: see kubectl kubepods advise, or the dashboard "kubepods / Recommended resources".
             With all of these values, the pods request 51 % of the node's CPU (now 51 %) and 53 % of its memory (now 52 %).
-            `kubepods-exporter explain POD` prints a resources block to copy.
+            `kubepods-exporter explain POD -o wide` prints a resources block to copy.
             """, advice());
         assertHas("""
               Recommended, observed for 11 minutes:

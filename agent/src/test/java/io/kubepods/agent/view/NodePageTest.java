@@ -59,7 +59,10 @@ class NodePageTest {
                 true,
                 (int) (70 * throttled) + (workingSet >= 900 ? 55 : 0),
                 reasons,
-                List.of(),
+                reasons.stream()
+                        .map(title ->
+                                Problem.titled(title).severity(70 * throttled).build())
+                        .toList(),
                 new ContainerReport.Cpu(0.1, 0.2, throttled, throttled, spans, null),
                 new ContainerReport.Memory(workingSet + 20, workingSet, 1_000L, workingSet, 0L, 10L, 10L),
                 new ContainerReport.PodLimits(null, null, null, null),
@@ -153,6 +156,25 @@ class NodePageTest {
     }
 
     @Test
+    void showsRanksOnRequestOrIfMemoryIsShort() throws IOException {
+        assertFalse(page(THREE).contains("Eviction order"));
+        assertTrue(page(THREE, "sort", "eviction").contains("Eviction order"));
+        assertTrue(page(node(50 << 20, THREE.containers())).contains("Eviction order"));
+    }
+
+    @Test
+    void showsATerminationOnceWithItsLevel() throws IOException {
+        Problem kill = Problem.titled(HOSTILE).severity(90).time(NOW).build();
+        ContainerReport killed = ContainerReport.builder("shop", "cart", "cart")
+                .verdict(90, List.of(), List.of(kill))
+                .build();
+        String page = page(node(List.of(killed)));
+        assertTrue(page.contains("<small>critical</small> &lt;script"), page);
+        assertFalse(page.contains("recent terminations"), page);
+        assertTrue(page(THREE).contains("recent terminations"));
+    }
+
+    @Test
     void namesNeverBecomeMarkup() throws IOException {
         NodeReport node = node(List.of(row(HOSTILE, HOSTILE, HOSTILE, 0.5, 100, Finding.FRACTIONAL_CPU_LIMIT)));
         for (String page : List.of(
@@ -208,7 +230,7 @@ class NodePageTest {
 
     @Test
     void countsFollowTheFilter() throws IOException {
-        assertTrue(page(THREE, "namespace", "shop").contains("<dd>2, 1 in trouble</dd>"));
+        assertTrue(page(THREE, "namespace", "shop").contains("<dd>1 of 2 containers</dd>"));
     }
 
     @Test
@@ -229,10 +251,11 @@ class NodePageTest {
                 Map.of("namespace", "shop", "pod", "cart", "problems", List.of(throttled), "notes", List.of(note)));
         assertTrue(
                 page.contains(
-                        "running.</p><section class=\"verdict\"><h2>Container cart: throttled</h2><dl><dt>Fix</dt><dd>Raise it.</dd>"),
+                        "running.</p><section class=\"verdict info\"><h2><small>info</small> Container cart: throttled</h2><dl><dt>Fix</dt><dd>Raise it.</dd>"),
                 page);
         assertTrue(page.contains("<h2>Notes</h2><ul><li>An odd limit.</li>"), page);
 
+        assertFalse(page.contains("throttled in 90 %"), "the table repeats no problem");
         assertFalse(page.contains("full"), "containers of other pods");
         assertTrue(page.indexOf("</table>") < page.indexOf("<pre>"), page);
     }
@@ -260,7 +283,7 @@ class NodePageTest {
     @Test
     void saysHowMuchIsLeft() throws IOException {
         String page = page(THREE);
-        assertTrue(page.contains("<dd>3, 2 in trouble</dd>"), page);
+        assertTrue(page.contains("<dd>2 of 3 containers</dd>"), page);
         assertTrue(page.contains("<dt>Until eviction</dt><dd>412Mi</dd>"), page);
         assertTrue(page.contains("shop/cart</a> container &lt;script"), page);
         assertTrue(

@@ -48,6 +48,6 @@ class PodDriftTest {
         assertTrue(top.lines().anyMatch(line -> line.startsWith("shop/resized/") && line.contains(words)), top);
         NodeQuery query = NodeQuery.of(new Request("/", Map.of(), ""));
         NodePage page = new NodePage(node, new TerminationReport(List.of(), List.of()), query, "", "1.0", "/metrics");
-        assertTrue(Rendered.html(page.render()).contains("<span>" + words + "</span>"));
+        assertTrue(Rendered.html(page.render()).contains("</small> " + words));
     }
 }

@@ -83,9 +83,10 @@ class StoppedContainerTest extends PodsFileScenario {
     void isOnThePageOfItsPodWithTheRestarts() throws Exception {
         String page = page();
         assertTrue(
-                page.contains("<p>Running, 4 restarts.</p><section class=\"verdict\"><h2>Container cache: OOM-killed"),
+                page.contains(
+                        "<p>Running, 4 restarts.</p><section class=\"verdict critical\"><h2><small>critical</small> Container cache: OOM-killed"),
                 page);
-        assertTrue(page.contains("<b>cache</b></th><td><span>not running</span>"), page);
+        assertTrue(page.contains("<b>cache</b> (not running)"), page);
     }
 
     /** A Job's pod has no cgroup after its only container has failed. */
@@ -96,7 +97,7 @@ class StoppedContainerTest extends PodsFileScenario {
         String page = page();
         assertTrue(page.startsWith("200"), page);
         assertTrue(page.contains("<p>This pod is not running.</p>"), page);
-        assertTrue(page.contains("<b>cache</b></th><td><span>not running</span>"), page);
+        assertTrue(page.contains("<b>cache</b> (not running)"), page);
     }
 
     @Test

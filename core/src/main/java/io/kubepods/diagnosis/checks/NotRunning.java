@@ -27,8 +27,8 @@ public final class NotRunning implements Check {
         return new Kind(
                         ID,
                         Scope.CONTAINER,
-                        "A container waits because of an error, or for more than two minutes. The plugin reports this as `not_started`. A note if"
-                                + " a main container only has no cgroup, has not succeeded, and the agent knows of no abnormal end.",
+                        "A container waits because of an error, or for more than two minutes. The plugin reports this as `not_started`. If a main"
+                                + " container has not succeeded and has no cgroup, but the agent saw no abnormal termination, this is only a note.",
                         FIX)
                 .with(Trait.OF_STATUS, Trait.FOLLOWS_TERMINATION);
     }

@@ -33,7 +33,7 @@ class BrowserLiveTest {
             String first = browser.evaluate(readAt);
             browser.until(readAt + " != '" + first + "'");
             browser.evaluate("document.querySelector('#state button').click()");
-            assertEquals("Go on", browser.evaluate("document.querySelector('#state button').textContent"));
+            assertEquals("Resume", browser.evaluate("document.querySelector('#state button').textContent"));
             browser.evaluate("document.querySelector('#state button').click()");
 
             // The container that is always throttled moves to the top after enough periods.
@@ -61,6 +61,12 @@ class BrowserLiveTest {
             String now = browser.evaluate(readAt);
             browser.until(readAt + " != '" + now + "'");
             assertEquals("A", browser.evaluate("document.activeElement.tagName"));
+
+            String colours = "[...document.querySelectorAll('td small')].map(s => getComputedStyle(s).borderColor)";
+            browser.until("new Set(" + colours + ").size == 3");
+
+            browser.evaluate("document.querySelector('p a[href*=eviction]').click()");
+            browser.until("document.querySelector('[aria-sort]').textContent == 'Eviction order'");
 
             browser.open("http://127.0.0.1:" + demo.port() + "/");
             browser.evaluate("document.querySelector('tbody a[href*=cart]').click()");
@@ -100,9 +106,11 @@ class BrowserLiveTest {
             browser.screenshot(picture(page + "-phone-dark.png"));
             browser.show(390, 800, false);
             browser.screenshot(picture(page + "-phone.png"));
+            String top = browser.evaluate("document.querySelector('.verdict, table').offsetTop");
+            assertTrue(Integer.parseInt(top) < 270, page + ": the first problem is " + top + " pixels down");
             assertEquals(
                     "true",
-                    browser.evaluate("document.documentElement.scrollWidth <= innerWidth"),
+                    browser.evaluate("document.documentElement.scrollWidth <= 390"),
                     page + ": no scrolling aside");
         }
     }

@@ -26,8 +26,8 @@ public final class CpuHog implements Check {
         return new Kind(
                 "cpu_hog",
                 Scope.POD,
-                "Other pods wait for CPUs, and this pod uses at least twice its request. What it uses above its request is at least 250m, and a"
-                        + " quarter of what the node uses. Pods that are half as far above their own requests do not count as victims."
+                "Other pods wait for CPUs, and this pod uses at least twice its request. The excess over its request must be at least 250m, and at least a"
+                        + " quarter of the node's CPU use. Pods that are half as far above their own requests do not count as victims."
                         + " It is not reported in the pod's first minute.",
                 FIX);
     }
