@@ -33,7 +33,7 @@ class ManualTest {
     private static final List<Path> FILES = Page.filesBelow(ROOT);
     private static final String REPOSITORY = "https://github.com/kubepods/kubepods-exporter";
 
-    private static final Pattern PLUGIN = Pattern.compile("kubectl kubepods ([a-z]+)(.*)");
+    private static final Pattern PLUGIN = Pattern.compile("(?:kubectl |deploy/kubectl-)kubepods ([a-z]+)(.*)");
     private static final Pattern AGENT =
             Pattern.compile("(?:kubepods-exporter|java -jar \\S*kubepods-exporter.jar) ?([a-z]*)( .*|-.*|)");
     private static final String FLAG = "(?<![\\w-])(--?[a-zA-Z][\\w.-]*)";

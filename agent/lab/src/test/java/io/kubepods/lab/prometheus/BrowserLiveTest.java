@@ -81,9 +81,11 @@ class BrowserLiveTest {
 
             pictures(demo, browser);
             for (String pod : List.of("checkout", "pricing", "sessions")) {
-                browser.show(1_200, pod.equals("pricing") ? 515 : pod.equals("sessions") ? 460 : 590, false);
+                browser.show(1_200, 760, false);
                 browser.open("http://127.0.0.1:" + demo.port() + "/pod?name=" + pod);
                 browser.until("document.querySelector('.verdict ~ .charts .line')?.getBBox().width > 200");
+                String bottom = browser.evaluate("document.querySelector('table').offsetTop");
+                browser.show(1_200, Integer.parseInt(bottom), false);
                 browser.screenshot(picture(pod + ".png"));
             }
             assertEquals(List.of(), browser.complaints());
