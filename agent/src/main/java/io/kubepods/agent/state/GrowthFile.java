@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
 /**
- * Keeps the containers' histories of memory across restarts. They take 500 bytes each, so they are not in the state file, which is rewritten
- * whenever a pod comes or goes. It needs no boot id, because no container outlives a boot.
+ * Keeps the containers' histories of memory across restarts. They take 500 bytes each, so they are not in the state file, which is written
+ * after each termination. It needs no boot id, because no container outlives a boot.
  */
 final class GrowthFile {
     private static final Logger log = LoggerFactory.getLogger(GrowthFile.class);

@@ -18,7 +18,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Keeps the OOM counts and the terminations across restarts in one JSON file, which is read once and replaced as a whole. It is not synced
+ * Keeps the OOM counts and the terminations across restarts in one JSON file, which is read once. It is not synced
  * to disk: after a crash of the machine all cgroups are new, so the counts are useless anyway.
  *
  * <p>Written by one thread at a time.
@@ -28,6 +28,8 @@ public final class StateFile {
     private static final int VERSION = 1;
 
     private final Path file;
+    private final ChangeLog changes;
+    private final StateWriter writer;
     private final GrowthFile growth;
     private final String bootId;
     private final AtomicLong errors = new AtomicLong();
@@ -40,6 +42,8 @@ public final class StateFile {
     private StateFile(Path file, String bootId) {
         this.file = file;
         this.bootId = bootId;
+        changes = new ChangeLog(file);
+        writer = new StateWriter(file, changes);
         growth = new GrowthFile(file);
     }
 
@@ -92,7 +96,7 @@ public final class StateFile {
         String problem;
         try {
             // Checks the version first, because other versions may have different fields.
-            JsonNode written = StateJson.MAPPER.readTree(StateJson.read(file));
+            JsonNode written = StateJson.MAPPER.readTree(changes.applyTo(StateJson.read(file)));
             int version = written.path("version").asInt(VERSION);
             if (version == VERSION) {
 
@@ -172,12 +176,15 @@ public final class StateFile {
         }
     }
 
+    /** Call before the last write, because older agents do not read the {@link ChangeLog}. */
+    void writeWholeNextTime() {
+        writer.writeWholeNextTime();
+    }
+
     /** @return false if the file could not be written; the caller tries again in the next tick */
     public boolean write(State state, long now) {
-        Path written = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.write(written, later.addTo(json(state)));
-            Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            writer.write(later.addTo(json(state)), now);
             return true;
         } catch (IOException e) {
             countError();

@@ -41,13 +41,17 @@ final class StateJson extends JacksonAnnotationIntrospector {
 
     private StateJson() {}
 
-    /** Refuses a file whose tree would not fit into the heap. Real files take a few megabytes at most. */
     static byte[] read(Path file) throws IOException {
+        checkSize(Files.size(file));
+        return Files.readAllBytes(file);
+    }
+
+    /** Refuses a file whose tree would not fit into the heap. Real files take a few megabytes at most. */
+    static void checkSize(long bytes) throws IOException {
         long most = Math.min(MAX_BYTES, Runtime.getRuntime().maxMemory() / 8);
-        if (Files.size(file) > most) {
+        if (bytes > most) {
             throw new IOException("it has more than " + (most >> 20) + " MiB");
         }
-        return Files.readAllBytes(file);
     }
 
     /** The only code in the file is the shape of a growth, which is stored as the name of its constant. */

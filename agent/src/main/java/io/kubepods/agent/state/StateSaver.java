@@ -48,7 +48,10 @@ public final class StateSaver {
     /** Does nothing for a command without ticks, which must not replace the file of a running agent. */
     public void saveLast(long now) {
         if (hasSaved) {
-            thread.executeLast(() -> save(now, true));
+            thread.executeLast(() -> {
+                file.writeWholeNextTime();
+                save(now, true);
+            });
         }
     }
 

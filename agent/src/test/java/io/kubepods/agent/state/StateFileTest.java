@@ -143,6 +143,16 @@ class StateFileTest {
     }
 
     @Test
+    void aChangeAfterManyWritesIsReadFromTheLog() {
+        for (int i = 0; i < 2_000; i++) {
+            file.write(new StateFile.State(OOMS, TerminationLog.State.EMPTY), 0);
+        }
+        file.write(STATE, 0);
+        assertTrue(Files.exists(Path.of(path + ".changes")));
+        assertEquals(Optional.of(STATE), file.read());
+    }
+
+    @Test
     void anotherBootsCountsAreNotUsed() throws IOException {
         file.write(STATE, 0);
         bootId("another");
