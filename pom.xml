@@ -257,6 +257,8 @@
               <!-- processing complains of annotations no processor claims, options of the release being older than the JDK. -->
               <arg>-Xlint:all,-processing,-options</arg>
               <arg>-Werror</arg>
+              <!-- Otherwise the JVM generates classes for concatenations, and keeps them in memory. -->
+              <arg>-XDstringConcat=inline</arg>
               <!-- The next two are what Error Prone needs of javac: whole classes at a time, and flow analysis even after an error. -->
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>

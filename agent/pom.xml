@@ -193,6 +193,13 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <!-- Builders of API groups that we never write. The JVM keeps the name of each file of the jar in its heap. -->
+                  <artifact>io.fabric8:kubernetes-model-*</artifact>
+                  <excludes>
+                    <exclude>%regex[io/fabric8/kubernetes/api/model/(?!authentication/|authorization/|runtime/).+/.*(Fluent.*|Builder).class]</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <!-- Keeps linux-x86-64 and linux-aarch64, the two the image is built for. -->
                   <artifact>net.java.dev.jna:jna</artifact>
                   <excludes>

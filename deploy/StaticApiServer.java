@@ -2,6 +2,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 
 /**
  * An API server with TLS whose list of pods never changes, for the training of the class cache and for benchmarks.
@@ -68,7 +70,15 @@ final class StaticApiServer {
         tls.init(managers.getKeyManagers(), null, null);
 
         HttpsServer server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        server.setHttpsConfigurator(new HttpsConfigurator(tls) {
+            /** Like Go's servers, it lets the client choose between AES and ChaCha20. */
+            @Override
+            public void configure(HttpsParameters connection) {
+                SSLParameters parameters = tls.getDefaultSSLParameters();
+                parameters.setUseCipherSuitesOrder(false);
+                connection.setSSLParameters(parameters);
+            }
+        });
         server.setExecutor(Executors.newCachedThreadPool());
         server.createContext("/api/v1/nodes/", exchange -> answer(exchange, NODE));
         server.createContext("/api/v1/pods", exchange -> answer(exchange, pods));

@@ -32,7 +32,7 @@ public final class Acceptance {
     public static boolean includesEnd(Collection<String> accepted) {
         return accepted.stream()
                 .map(Catalogue::find)
-                .anyMatch(check -> check != null && Catalogue.scope(check) == Check.Scope.END);
+                .anyMatch(check -> check != null && Catalogue.kind(check).scope() == Check.Scope.END);
     }
 
     private static boolean isAccepted(String id, Collection<String> accepted) {

@@ -124,14 +124,14 @@ public final class Catalogue {
     private static final Map<String, Check> BY_ID =
             CHECKS.stream().collect(Collectors.toMap(check -> check.kind().id(), check -> check));
 
-    private static final Map<Check, Check.Scope> SCOPES = CHECKS.stream()
-            .collect(Collectors.toMap(check -> check, check -> check.kind().scope()));
+    private static final Map<Check, Check.Kind> KINDS_BY_CHECK =
+            CHECKS.stream().collect(Collectors.toMap(check -> check, Check::kind));
 
     private Catalogue() {}
 
     /** Unlike {@link Check#kind}, this allocates nothing. */
-    static Check.Scope scope(Check check) {
-        return Objects.requireNonNull(SCOPES.get(check));
+    static Check.Kind kind(Check check) {
+        return Objects.requireNonNull(KINDS_BY_CHECK.get(check));
     }
 
     /** False for the id of a newer agent. */

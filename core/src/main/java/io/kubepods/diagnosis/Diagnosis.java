@@ -44,12 +44,12 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
         Set<String> notChecked = new LinkedHashSet<>();
         for (Facts facts : current) {
             for (Check check : Catalogue.CHECKS) {
-                Check.Result result =
-                        applies(Catalogue.scope(check), facts) ? run(check, facts, onFailure) : Check.Result.FINE;
+                Check.Kind kind = Catalogue.kind(check);
+                Check.Result result = applies(kind.scope(), facts) ? run(check, facts, onFailure) : Check.Result.FINE;
                 Problem problem = result.problem();
                 if (problem != null) {
                     Problem named = problem.toBuilder()
-                            .id(check.kind().id())
+                            .id(kind.id())
                             .container(facts.container(), null)
                             .build();
                     found.add(

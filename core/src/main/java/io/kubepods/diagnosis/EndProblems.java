@@ -105,7 +105,7 @@ public final class EndProblems {
                 .severity(UNEXPLAINED);
         String failure = "";
         for (Check check : Catalogue.CHECKS) {
-            Check.Result result = Catalogue.scope(check) == Check.Scope.END
+            Check.Result result = Catalogue.kind(check).scope() == Check.Scope.END
                     ? Diagnosis.run(check, facts, onFailure)
                     : Check.Result.FINE;
             Problem found = result.problem();

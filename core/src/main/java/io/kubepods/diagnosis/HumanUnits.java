@@ -4,7 +4,6 @@ import io.kubepods.model.kubelet.QuantityText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Formats values for people, in the units of a pod's spec. Unknown values become "". */
@@ -31,7 +30,7 @@ public final class HumanUnits {
     }
 
     public static String percent(@Nullable Double share) {
-        return share == null ? "" : String.format(Locale.ROOT, "%.0f %%", 100 * share);
+        return share == null || share.isNaN() ? "" : Math.round(100 * share) + " %";
     }
 
     /** Formats a time in its largest unit. It is negative if the clock was set back. */

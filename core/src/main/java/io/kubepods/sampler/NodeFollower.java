@@ -137,10 +137,10 @@ final class NodeFollower implements CgroupTree.Listener {
         namespaces.logProblems();
     }
 
-    void readAll(long now) {
+    void readAll(boolean withSettledPods, long now) {
         walk(now);
         hasNewCgroup = false;
-        if (!reader.readAll(now)) {
+        if (!reader.readAll(withSettledPods, now)) {
             tree.refresh(true, now); // a cgroup was removed during the read
         }
         rename();
@@ -180,9 +180,10 @@ final class NodeFollower implements CgroupTree.Listener {
 
     @Override
     public void vanished(Cgroup cgroup) {
+        reader.readEnd(cgroup, clock.getAsLong());
         advisor.removed(cgroup, clock.getAsLong());
         oomLedger.removed(cgroup);
-        reader.readEnd(cgroup, clock.getAsLong());
+
         terminations.removed(cgroup);
         runtimeWatcher.remove(cgroup);
         reader.remove(cgroup);

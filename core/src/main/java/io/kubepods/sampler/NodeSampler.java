@@ -264,9 +264,13 @@ public final class NodeSampler implements AutoCloseable {
         if (!node.oomLedger.hasStarted()) {
             tick();
         }
+        node.reader.catchUp();
         long now = clock.getAsLong();
-        if (node.hasNewCgroup() || now - sampledAt >= SAMPLE_AGAIN_NANOS) {
-            node.readAll(now);
+        boolean withSettledPods = extras.contains(Extra.SETTLED_PODS);
+        if (node.hasNewCgroup()
+                || now - sampledAt >= SAMPLE_AGAIN_NANOS
+                || (withSettledPods && node.reader.hasSkippedPods())) {
+            node.readAll(withSettledPods, now);
             sampledAt = now;
             sampled.clear();
         } else if (node.reader.readFormerSandboxes(sampledAt)) {

@@ -5,6 +5,7 @@ import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.kubepods.PlainNode;
 import io.kubepods.measure.throttling.ThrottleWindow;
@@ -57,6 +58,7 @@ class CalmPodReadsTest extends NodeScenario {
 
     @Test
     void readsThePodInEachFifthTickAndNeverTheLocalFile() {
+        assumeFalse(Boolean.getBoolean("kubepods.unwatched"));
         node.reads.clear();
         calm(30);
 

@@ -7,6 +7,7 @@ import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.support.ProtobufExposition;
 import io.kubepods.agent.support.RunningJar;
 import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -60,6 +61,7 @@ final class MeasuredAgent implements AutoCloseable {
     private final List<Double> scrapeMillis = new ArrayList<>();
     private byte[] lastScrape = {};
     private long writtenBytes;
+    private long logBytes;
 
     MeasuredAgent(String name, String command, Format format, ApiServerProcess api, Path directory)
             throws IOException, InterruptedException {
@@ -85,8 +87,14 @@ final class MeasuredAgent implements AutoCloseable {
             probe("/healthz");
         }
         for (WatchEvent<?> event : stateWrites.pollEvents()) {
-            writtenBytes += stateFile.getFileName().equals(event.context()) ? event.count() * Files.size(stateFile) : 0;
+            String created = event.context().toString();
+            if (created.equals("state.json") || created.endsWith(".growth")) {
+                writtenBytes += event.count() * Files.size(stateFile.resolveSibling(created));
+            }
         }
+        long logBytesNow = new File(stateFile + ".changes").length();
+        writtenBytes += logBytesNow < logBytes ? logBytesNow : logBytesNow - logBytes;
+        logBytes = logBytesNow;
     }
 
     private void scrape() throws IOException, InterruptedException {
@@ -181,7 +189,7 @@ final class MeasuredAgent implements AutoCloseable {
         return perMinute(from, seconds) * 1_000 / 60;
     }
 
-    /** A row below {@link #HEADER}. The first third of the time is the warm-up. */
+    /** A row below {@link #HEADER}. The first third of the time is the warm-up. Writes are those of the last ten minutes. */
     String row() throws IOException {
         int from = (minutes.size() - 1) / 3;
         Minute last = minutes.get(minutes.size() - 1);
@@ -201,7 +209,7 @@ final class MeasuredAgent implements AutoCloseable {
                         last.resident,
                         last.anonymous,
                         mib(Files.readAllLines(Path.of("/proc/" + jar.pid() + "/status")), "VmHWM:"),
-                        perMinute(from, Minute::written),
+                        perMinute(Math.max(from, minutes.size() - 11), Minute::written),
                         millis.get(millis.size() / 2),
                         millis.get(millis.size() * 99 / 100),
                         series(),

@@ -41,9 +41,10 @@ public final class BenchmarkNode implements AutoCloseable {
     private final int pods;
     private final int cgroupsInPod;
     private final boolean hasRandomIds;
-    /** Cgroups above the pods, and in each pod. */
+    /** Cgroups above the pods. */
     private final List<CountingFile> shared = new ArrayList<>();
 
+    private final List<List<CountingFile>> podFiles = new ArrayList<>();
     private final List<List<CountingFile>> containers = new ArrayList<>();
     /** The files of running jobs, by the number of their pod. */
     private final Map<Integer, List<CountingFile>> jobs = new HashMap<>();
@@ -55,6 +56,8 @@ public final class BenchmarkNode implements AutoCloseable {
     private final ScheduledFuture<?> passing;
     /** High enough that no number gets another digit during a test. */
     private long seconds = 1_000_000;
+
+    private boolean areAllLimited;
 
     /** @param directory is created; use a file system in memory, which is as fast as the kernel's files */
     public BenchmarkNode(Path directory, int pods) throws IOException {
@@ -167,7 +170,7 @@ public final class BenchmarkNode implements AutoCloseable {
     }
 
     private void addPod(int pod) throws IOException {
-        shared.addAll(counting(copyCgroup(PlainNode.podPath(POD), PlainNode.podPath(uid(pod))), 0));
+        podFiles.add(counting(copyCgroup(PlainNode.podPath(POD), PlainNode.podPath(uid(pod))), 0));
         for (int number = 0; number < cgroupsInPod; number++) {
             containers.add(addContainer(pod, number, TEMPLATES.get(number)));
         }
@@ -186,14 +189,15 @@ public final class BenchmarkNode implements AutoCloseable {
 
     /** Files with CPU usage and throttled periods. */
     private List<CountingFile> counting(Path cgroup, int throttledOfTen) throws IOException {
+        return counting(cgroup, throttledOfTen == 0 ? 0 : 10, throttledOfTen);
+    }
+
+    private List<CountingFile> counting(Path cgroup, int periodsPerSecond, int throttledOfTen) throws IOException {
         CountingFile stat = new CountingFile(
                 cgroup.resolve("cpu.stat"),
                 seconds,
                 now -> PlainNode.cpuStat(
-                        now * 100_000,
-                        throttledOfTen == 0 ? 0 : now * 10,
-                        now * throttledOfTen,
-                        now * throttledOfTen * 50_000));
+                        now * 100_000, now * periodsPerSecond, now * throttledOfTen, now * throttledOfTen * 50_000));
         CountingFile pressure = new CountingFile(
                 cgroup.resolve("cpu.pressure"), seconds, now -> """
                     some avg10=3.10 avg60=3.04 avg300=2.91 total=%d
@@ -221,6 +225,25 @@ public final class BenchmarkNode implements AutoCloseable {
             Files.createSymbolicLink(directory.resolve("proc/" + pid + "/net"), Path.of("/proc/self/net"));
         }
         return number == 0 ? List.of() : counting(cgroup, number == 1 ? 1 + pod % 7 : 0);
+    }
+
+    /** Gives all containers and pods a CPU limit, as a LimitRange does. Only one pod in 25 is still throttled, and the others are healthy. */
+    public synchronized void limitAllQuietly() throws IOException {
+        removeMemoryTroubleAndDrift();
+        areAllLimited = true;
+        for (int pod = 0; pod < pods; pod++) {
+            String path = PlainNode.podPath(uid(pod));
+            node.write(path, "cpu.max", 40_000 * (cgroupsInPod - 1) + " 100000\n");
+            for (int number = 1; number < cgroupsInPod; number++) {
+                node.write(scope(pod, number), "cpu.max", "40000 100000\n");
+                if (number > 1 || pod % 25 != 0) {
+                    containers.set(
+                            pod * cgroupsInPod + number, counting(cgroupfs().resolve(scope(pod, number)), 10, 0));
+                }
+            }
+            podFiles.set(pod, counting(cgroupfs().resolve(path), 10, 0));
+        }
+        writePods();
     }
 
     /** Makes the throttled container of each pod a JVM with 200 threads, of which eight collect garbage. */
@@ -311,6 +334,7 @@ public final class BenchmarkNode implements AutoCloseable {
     public synchronized void pass(int moreSeconds) {
         seconds += moreSeconds;
         shared.forEach(file -> file.second(seconds));
+        podFiles.forEach(files -> files.forEach(file -> file.second(seconds)));
         containers.forEach(files -> files.forEach(file -> file.second(seconds)));
         jobs.values().forEach(files -> files.forEach(file -> file.second(seconds)));
     }
@@ -350,7 +374,8 @@ public final class BenchmarkNode implements AutoCloseable {
     }
 
     private String spec(int pod, int number) {
-        String limits = number == 1 ? ", \"limits\": {\"cpu\": \"400m\", \"memory\": \"512Mi\"}" : "";
+        String ofOthers = areAllLimited ? ", \"limits\": {\"cpu\": \"400m\"}" : "";
+        String limits = number == 1 ? ", \"limits\": {\"cpu\": \"400m\", \"memory\": \"512Mi\"}" : ofOthers;
         return """
             {"name": "c%d", "image": "registry.example/c:1",
              "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}%s}}\

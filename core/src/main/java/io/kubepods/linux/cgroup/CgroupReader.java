@@ -161,6 +161,17 @@ public final class CgroupReader {
         return complete;
     }
 
+    /** Returns false after any error, and does not count it. The caller must then read the file as usual. */
+    public boolean readInto(CpuStatLog log, int slot) {
+        FlatKeyed<?> stat = (FlatKeyed<?>) shared.value(CgroupFile.CPU_STAT);
+        int length = readText(log.file, CgroupFile.CPU_STAT);
+        if (length <= 0 || !stat.parse(text, length)) {
+            return false;
+        }
+        log.add(slot, stat);
+        return true;
+    }
+
     /** The highest number of unknown keys that the file had in any cgroup. */
     public int unknownKeys(CgroupFile file) {
         return unknownKeys[file.ordinal()];

@@ -28,7 +28,7 @@ public final class InitProcessReader {
     private static final int MAX_SEARCHED = 1_024;
 
     /** The badness of at most this many processes of a container is computed. */
-    private static final int MAX_COMPARED = 64;
+    public static final int MAX_COMPARED = 64;
 
     /** The highest number of cgroups that are searched below a container without a process of its own. */
     private static final int MAX_CGROUPS = 128;

@@ -167,6 +167,10 @@ public final class Audit {
         return period;
     }
 
+    public Set<Finding> findings() {
+        return EnumSet.copyOf(findings);
+    }
+
     public boolean has(Finding finding) {
         return findings.contains(finding);
     }

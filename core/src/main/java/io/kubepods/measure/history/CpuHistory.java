@@ -2,7 +2,6 @@ package io.kubepods.measure.history;
 
 import io.kubepods.linux.cgroup.Value;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
 
 /**
  * The CPU usage of a container and its share of throttled periods in the last ten minutes, one value for each ten seconds. Periods count
@@ -102,11 +101,16 @@ public final class CpuHistory {
 
     /** The average of the last minute's completed spans; NaN if there is none. */
     public double coresLastMinute() {
-        return LongStream.range(span - 6, span)
-                .mapToDouble(cores::get)
-                .filter(Double::isFinite)
-                .average()
-                .orElse(Double.NaN);
+        double sum = 0;
+        int count = 0;
+        for (long each = span - 6; each < span; each++) {
+            float used = cores.get(each);
+            if (Float.isFinite(used)) {
+                sum += used;
+                count++;
+            }
+        }
+        return sum / count;
     }
 
     public Series millicoresBefore(long endNanos) {

@@ -47,6 +47,15 @@ final class ContainerProcesses {
         return true;
     }
 
+    /** False if each sample must count the container as hidden or capped, or it may be a sandbox that runs the whole pod. */
+    static boolean maySkip(ContainerState container) {
+        if (container.isReadAsSandbox) {
+            return container.isOnlyPause();
+        }
+        boolean isCapped = container.processCount < 0 || container.processCount > InitProcessReader.MAX_COMPARED;
+        return container.init != null && container.isNamed() && (container.hasUnreadProcesses || !isCapped);
+    }
+
     /** Reads the processes that {@link #read} has left, and computes the order of OOM kills. */
     void rank(List<ContainerState> containers, long totalPages, long now) {
         for (ContainerState container : containers) {

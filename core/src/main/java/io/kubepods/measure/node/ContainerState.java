@@ -5,6 +5,7 @@ import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupName;
 import io.kubepods.linux.cgroup.ContainerCgroups;
 import io.kubepods.linux.cgroup.CpuStat;
+import io.kubepods.linux.cgroup.CpuStatLog;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.procfs.InitProcess;
 import io.kubepods.measure.Known;
@@ -80,12 +81,12 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
 
     boolean isShown;
 
-    /** The next four belong to {@link ThrottlingReader}. They are from the last tick in which it read cpu.stat. */
+    /** The last tick in which {@link ThrottlingReader} has read it on its own. */
     long polledInTick;
 
-    long polledUsage = Value.ABSENT;
-    long polledPeriods;
-    boolean wasThrottled;
+    /** Null unless a {@link DeferredPod} reads it. */
+    @Nullable
+    CpuStatLog statLog;
 
     /** The highest OOM badness of its processes. */
     long badness = Value.ABSENT;
@@ -258,6 +259,11 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
 
     public @Nullable SharedMemory sharedMemory() {
         return limits == null ? null : limits.sharedMemory();
+    }
+
+    /** The CPU time that was read last. Between samples, {@link #history} and {@link #throttle} may be four ticks older. */
+    public long usageMicros() {
+        return Math.max(cgroup.sample().cpuStat(CpuStat.USAGE_USEC), statLog == null ? Value.ABSENT : statLog.usage());
     }
 
     public CpuHistory history() {

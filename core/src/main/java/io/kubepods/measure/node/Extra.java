@@ -4,6 +4,8 @@ import java.util.Set;
 
 /** Files that are read only for the scrapes and reports that show them. No count, history or recommendation may depend on them. */
 public enum Extra {
+    /** The processes and threads of {@linkplain Settling settled} pods, which otherwise are up to a minute old. */
+    SETTLED_PODS,
     /** The memory of the containers' processes, for the order of OOM kills. */
     PROCESSES,
     /** cpu.pressure and io.pressure of containers. Contention has its own reads. */
@@ -25,5 +27,5 @@ public enum Extra {
     LIMITS;
 
     /** What the node's page and the commands show. */
-    public static final Set<Extra> OF_REPORTS = Set.of(PROCESSES, PRESSURE, SANDBOX_MEMORY);
+    public static final Set<Extra> OF_REPORTS = Set.of(SETTLED_PODS, PROCESSES, PRESSURE, SANDBOX_MEMORY);
 }

@@ -41,6 +41,10 @@ public final class NodeReader {
 
     private static final CgroupFile[] CONTAINER_FILES = allExcept(
             CgroupFile.IO_STAT, CgroupFile.MEMORY_SWAP_EVENTS, CgroupFile.CPU_PRESSURE, CgroupFile.IO_PRESSURE);
+    private static final CgroupFile[] SETTLED_FILES = Stream.of(CONTAINER_FILES)
+            .filter(file -> file != CgroupFile.PIDS_CURRENT)
+            .toArray(CgroupFile[]::new);
+
     private static final CgroupFile[] SLICE_FILES = {
         CgroupFile.CPU_MAX,
         CgroupFile.CPU_WEIGHT,
@@ -92,6 +96,7 @@ public final class NodeReader {
     private final EventsReader events;
     private final Consumer<Cgroup> written = this::written;
     private long tickTime;
+    private boolean hasSkippedPods;
 
     /**
      * @param posix closes the descriptors that are kept open
@@ -171,6 +176,7 @@ public final class NodeReader {
 
     /** Adds a new cgroup. Returns the container if the cgroup is one. */
     public @Nullable ContainerState add(Cgroup cgroup, long now) {
+        throttling.beforeChange(model.podOf(cgroup));
         system.add(cgroup);
         host.add(cgroup, cgroup.role() == CgroupName.Role.OUTSIDE && MemoryReader.mayBeService(cgroup.path()));
         ContainerState container = model.add(cgroup);
@@ -190,8 +196,9 @@ public final class NodeReader {
         return container;
     }
 
-    /** Reads what the pod's files still show of a deleted container. Call before {@link #remove}. */
+    /** Reads what the pod's files still show of a deleted container. Call before its measurements are kept. */
     public void readEnd(Cgroup cgroup, long now) {
+        throttling.beforeChange(model.podOf(cgroup));
         ContainerState container = model.containerOf(cgroup);
         if (container != null && container.limits != null) {
             limits.ended(container.limits, now);
@@ -233,6 +240,7 @@ public final class NodeReader {
     private void written(Cgroup cgroup) {
         PodState pod = model.podOf(cgroup);
         if (pod != null) {
+            throttling.beforeChange(pod);
             pod.read(reader, CgroupFile.oomLimits(), tickTime);
             pod.read(
                     reader, ThrottlingReader.LIMIT, tickTime); // both of crun's levels, or the quota would seem to move
@@ -246,8 +254,13 @@ public final class NodeReader {
         return periods.sample(model.containers(), clock);
     }
 
+    /** Call before a sample, and before anything else that shows throttling or CPU usage. */
+    public void catchUp() {
+        throttling.catchUp();
+    }
+
     /** Reads all files that may have changed. Returns false if a cgroup was deleted meanwhile. */
-    public boolean readAll(long now) {
+    public boolean readAll(boolean withSettledPods, long now) {
         events.checkAll();
         if (mountCheck.isDue(Recheck.FIVE_MINUTES, now)) {
             readMountOptions();
@@ -265,8 +278,12 @@ public final class NodeReader {
             }
         }
         List<PodState> all = model.pods();
+        hasSkippedPods = false;
         for (int i = 0; i < all.size(); i++) {
-            gone |= !readEach(all.get(i).cgroups, POD_FILES, now);
+            PodState pod = all.get(i);
+            gone |= !readEach(pod.cgroups, POD_FILES, now);
+            pod.isSettled = pod.settling.isSettled(pod, now) && !withSettledPods;
+            hasSkippedPods |= pod.isSettled;
         }
         List<ContainerState> containers = model.containers();
         for (int i = containers.size() - 1; i >= 0; i--) { // backwards, because reading one may remove it
@@ -275,6 +292,10 @@ public final class NodeReader {
         memories.addScrape(now);
         limits.readForScrape(now);
         return !gone;
+    }
+
+    public boolean hasSkippedPods() {
+        return hasSkippedPods;
     }
 
     /** A container that was taken for a sandbox was read only in part. Reads the rest once the API has named it, and returns true then. */
@@ -310,6 +331,9 @@ public final class NodeReader {
     }
 
     private boolean readContainer(ContainerState container, long now) {
+        if (container.pod().isSettled && ContainerProcesses.maySkip(container)) {
+            return container.isReadAsSandbox || readSettled(container, now);
+        }
         container.isReadAsSandbox = container.isSandbox();
         CgroupFile[] ofSandbox = container.isOnlyPause() ? PAUSE_FILES : SANDBOX_FILES;
         boolean there = reader.read(container.cgroup(), container.isSandbox() ? ofSandbox : CONTAINER_FILES, now);
@@ -331,9 +355,18 @@ public final class NodeReader {
         return there;
     }
 
+    private boolean readSettled(ContainerState container, long now) {
+        Cgroup inner = container.inner();
+        boolean there = reader.read(container.cgroup(), SETTLED_FILES, now)
+                && (inner == null || reader.read(inner, SETTLED_FILES, now));
+        container.readThrottling();
+        return there;
+    }
+
     /** Call after {@link #readAll}. */
     public void read(Extra extra, long now) {
         switch (extra) {
+            case SETTLED_PODS -> {} // a part of readAll
             case PROCESSES -> containerProcesses.rank(model.containers(), memory.totalPages(), now);
             case PRESSURE -> extras.pressure(now);
             case SWAP_EVENTS -> extras.swapEvents(now);

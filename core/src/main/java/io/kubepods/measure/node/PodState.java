@@ -43,6 +43,14 @@ public final class PodState implements AuditedPod {
 
     int ticksSeen;
 
+    @Nullable
+    DeferredPod deferred;
+
+    final Settling settling;
+
+    /** True if the last scrape has left out its processes and threads. */
+    boolean isSettled;
+
     private boolean hasNewCpuLimit;
     private long newCpuLimitAt;
 
@@ -71,6 +79,7 @@ public final class PodState implements AuditedPod {
 
     PodState(String uid) {
         this.uid = uid;
+        settling = new Settling(uid);
     }
 
     /** The uid in the cgroup's name, with dashes. For a static pod this is a hash. */

@@ -5,14 +5,17 @@ import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupReader;
 import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.CpuStat;
+import io.kubepods.linux.cgroup.CpuStatLog;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.history.CpuHistory;
 import io.kubepods.measure.throttling.ThrottleWindow;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Updates the throttling windows in each tick. Reads cpu.stat, cpu.stat.local after throttling, and the limits of new cgroups. Reads
- * cpu.pressure every ten seconds.
+ * cpu.pressure every ten seconds. Pods that need nothing but cpu.stat are {@linkplain DeferredPod deferred}.
  */
 final class ThrottlingReader {
     /** Limits of a new cgroup are read in its first ticks, because the runtime sets them shortly after it creates the cgroup. */
@@ -38,10 +41,17 @@ final class ThrottlingReader {
     private final CgroupSample own = new CgroupSample();
     private final CgroupReader reader;
     /** Without a quota nothing is throttled, and only the CPU time is needed. */
-    private final PollSchedule<PodState> pods = new PollSchedule<>(TICKS_PER_TURN, this::mayBeThrottled, this::tick);
+    private final PollSchedule<PodState> pods =
+            new PollSchedule<>(TICKS_PER_TURN, pod -> pod.deferred == null && mayBeThrottled(pod), this::tick);
 
     private final PollSchedule<ContainerState> containers =
-            new PollSchedule<>(TICKS_PER_TURN, this::mayBeThrottled, this::tick);
+            new PollSchedule<>(TICKS_PER_TURN, each -> each.statLog == null && mayBeThrottled(each), this::tick);
+    private final List<DeferredPod> deferred = new ArrayList<>();
+
+    /** The times of the last ticks. */
+    private final long[] times = new long[CpuStatLog.TICKS + 1];
+
+    private long deferrals;
     private long tickBefore;
     private long now;
     private double waitingByStealTime;
@@ -57,6 +67,20 @@ final class ThrottlingReader {
 
     void remove(ContainerState container) {
         containers.remove(container);
+    }
+
+    /** Accounts all deferred ticks. Call before the accounts are used, or cpu.stat is read for a scrape. */
+    void catchUp() {
+        for (int i = 0; i < deferred.size(); i++) {
+            catchUp(deferred.get(i), ticks);
+        }
+    }
+
+    /** Call before the model gets or loses a cgroup of the pod, and before its new limits are read. */
+    void beforeChange(@Nullable PodState pod) {
+        if (pod != null && pod.deferred != null) {
+            stopDeferring(pod.deferred, ticks);
+        }
     }
 
     /** Call if one of the pod's cgroups was created or deleted, or a limit was written. */
@@ -75,118 +99,169 @@ final class ThrottlingReader {
         tickBefore = now;
         now = time;
         ticks++;
+        times[(int) (ticks % times.length)] = time;
         if (isSlow() && !wasSlow) {
             pods.wakeAll();
             containers.wakeAll();
         }
+        readDeferred();
         pods.tick();
         containers.tick();
     }
 
-    /** Reads a pod that may have a quota, with all its containers. */
-    private void tick(PodState pod) {
-        Cgroup cgroup = pod.cgroup();
-        if (cgroup == null || !mayBeThrottled(pod)) {
-            return;
-        }
-        long estimatedPeriods = readContainers(pod, cgroup);
-        if (estimatedPeriods != Value.ABSENT && mayEstimate(pod, cgroup)) {
-            pod.throttle()
-                    .estimate(now, estimatedPeriods, cgroup.sample().cpuMax().periodMicros());
-        } else {
-            reader.read(cgroup, STAT, now);
-            if (mustReadLimits(cgroup, pod.ticksSeen, pod.hasPeriods(), pod.throttle())) {
-                reader.readAnew(cgroup, LIMIT, now);
-            }
-            pod.throttle().skipIdleTime(tickBefore); // if it was not read in every tick
-            pod.tick(cgroup, now, tickBefore);
-        }
-        for (int i = 0; i < pod.containers.size(); i++) {
-            ContainerState container = pod.containers.get(i);
-            if (container.polledInTick == ticks) {
-                account(container, pod.hasQuota() || !pod.throttle().isEmpty());
+    private void readDeferred() {
+        int slot = CpuStatLog.slot(ticks);
+        for (int i = deferred.size() - 1; i >= 0; i--) {
+            DeferredPod each = deferred.get(i);
+            if (each.isOutdated || isSlow() || !each.read(reader, slot)) {
+                stopDeferring(each, ticks - 1);
+            } else if (each.turn == slot) {
+                catchUp(each, ticks);
+                readRareFiles(each);
             }
         }
     }
 
-    /**
-     * Reads cpu.stat of a pod's containers. If none was throttled, and in the whole tick they used less than the pod's quota of one period,
-     * the pod can hardly have been throttled. If only one container ran, it has the pod's periods. Returns these; otherwise {@link
-     * Value#ABSENT}.
-     */
-    private long readContainers(PodState pod, Cgroup cgroup) {
-        long periods = Value.ABSENT;
-        long used = 0;
-        boolean isCalm = true;
+    private void catchUp(DeferredPod pod, long lastTick) {
+        for (long tick = pod.accountedTick; tick < lastTick; tick++) {
+            pod.accountNext(
+                    times[(int) ((tick + 1) % times.length)], times[(int) (tick % times.length)], waitingByStealTime);
+        }
+    }
+
+    private void readRareFiles(DeferredPod each) {
+        PodState pod = each.pod;
+        if (!pod.throttle().isEmpty() && areLimitsDue(each.cgroup, pod.ticksSeen, CpuStatLog.TICKS)) {
+            reader.readAnew(each.cgroup, LIMIT, now);
+        }
+        each.isOutdated = pod.hasQuota() != each.hasQuota();
+        for (int i = 0; i < pod.containers.size(); i++) {
+            ContainerState container = pod.containers.get(i);
+            if (container.statLog != null) {
+                if (!container.throttle().isEmpty()
+                        && areLimitsDue(container.cgroup(), container.ticksSeen, CpuStatLog.TICKS)) {
+                    readLimits(container);
+                }
+                readContention(container);
+            } else if (each.hasQuota() && !container.isSandbox()) { // it was taken for a sandbox
+                each.isOutdated = true;
+            }
+        }
+    }
+
+    private void stopDeferring(DeferredPod each, long lastTick) {
+        catchUp(each, lastTick);
+        deferred.remove(each);
+        each.pod.deferred = null;
+        each.pod.containers.forEach(container -> container.statLog = null);
+        update(each.pod);
+    }
+
+    private void tick(PodState pod) {
+        Cgroup cgroup = pod.deferred == null ? pod.cgroup() : null;
+        if (cgroup == null) {
+            return;
+        }
+        if (mayBeThrottled(pod)) {
+            readWithContainers(pod, cgroup);
+        }
+        if (mayDefer(pod, cgroup)) {
+            List<ContainerState> members =
+                    pod.containers.stream().filter(this::needsEveryTick).toList();
+            members.forEach(this::tick);
+
+            pod.deferred = new DeferredPod(pod, cgroup, members, ticks, CpuStatLog.slot(deferrals++));
+            deferred.add(pod.deferred);
+        }
+    }
+
+    private boolean needsEveryTick(ContainerState container) {
+        return container.pod().hasQuota() ? !isKnownSandbox(container) : mayBeThrottled(container);
+    }
+
+    /** A container that has more than one quota must not have been throttled in the last minute. */
+    private boolean mayDefer(PodState pod, Cgroup cgroup) {
+        boolean isPodQuiet =
+                pod.hasQuota() ? isReadable(cgroup) && !pod.throttle().hasThrottling() : !mayBeThrottled(pod);
+        if (!isPodQuiet || pod.ticksSeen < TICKS_WITH_LIMITS || isSlow() || pod.cgroups.size() > 1) {
+            return false;
+        }
+        boolean hasMembers = false;
+        for (int i = 0; i < pod.containers.size(); i++) {
+            ContainerState each = pod.containers.get(i);
+            if (needsEveryTick(each)) {
+                boolean needsLocal = each.throttle().hasThrottling() && (pod.hasQuota() || each.inner() != null);
+                if (needsLocal
+                        || each.ticksSeen < TICKS_WITH_LIMITS
+                        || !isReadable(each.cgroup())
+                        || !isReadable(each.processes())) {
+                    return false;
+                }
+                hasMembers = true;
+            }
+        }
+        return hasMembers;
+    }
+
+    private static boolean isReadable(Cgroup cgroup) {
+        return cgroup.isWatched()
+                && cgroup.sample().isKnown(CgroupFile.CPU_STAT)
+                && cgroup.sample().cpuStat(CpuStat.NR_PERIODS) != Value.ABSENT;
+    }
+
+    /** Reads a pod that may have a quota. */
+    private void readWithContainers(PodState pod, Cgroup cgroup) {
+        reader.read(cgroup, STAT, now);
+        if (mustReadLimits(cgroup, pod.ticksSeen, pod.hasPeriods(), pod.throttle())) {
+            reader.readAnew(cgroup, LIMIT, now);
+        }
+        pod.throttle().skipIdleTime(tickBefore); // if it was not read in every tick
+        pod.tick(cgroup, now, tickBefore);
         for (int i = 0; i < pod.containers.size(); i++) {
             ContainerState container = pod.containers.get(i);
             if (!isKnownSandbox(container)) {
-                long usageBefore = container.polledInTick == ticks - 1 ? container.polledUsage : Value.ABSENT;
-                long periodsBefore = container.polledPeriods;
-                readStat(container);
-                // gVisor runs the pod in its sandbox, so that the containers' usage stays 0.
-                isCalm &= usageBefore > 0 && container.polledUsage >= usageBefore && !container.wasThrottled;
-                used += container.polledUsage - usageBefore;
-                long more = container.polledPeriods - periodsBefore;
-                isCalm &= more == 0 || periods <= 0;
-                periods = Math.max(periods, more);
+                read(container, pod.hasQuota() || !pod.throttle().isEmpty());
             }
         }
-        return isCalm && periods >= 0 && used < cgroup.sample().cpuMax().quotaMicros() ? periods : Value.ABSENT;
-    }
-
-    /** A limit that the containers share is always read, because only the pod's counters show its throttling. */
-    private boolean mayEstimate(PodState pod, Cgroup cgroup) {
-        return pod.ticksSeen >= TICKS_WITH_LIMITS
-                && !isSlow()
-                && pod.throttle().estimatedTicks() < TICKS_PER_TURN - 1
-                && !pod.throttle().hasThrottling()
-                && cgroup.sample().cpuStat(CpuStat.NR_PERIODS) != Value.ABSENT
-                && pod.hasQuota()
-                && !pod.isCpuLimitShared();
     }
 
     private void tick(ContainerState container) {
-        if (container.polledInTick != ticks && !isKnownSandbox(container)) {
-            readStat(container);
-            account(container, false); // a pod with a quota has read its containers
+        if (container.statLog == null && container.polledInTick != ticks && !isKnownSandbox(container)) {
+            read(container, false); // a pod with a quota has read its containers
         }
     }
 
-    private void readStat(ContainerState container) {
+    private void read(ContainerState container, boolean hasPodQuota) {
         long countBefore = throttleCount(container);
         container.read(reader, STAT, now);
-        container.wasThrottled = throttleCount(container) != countBefore;
         container.polledInTick = ticks;
-        container.polledUsage = container.cgroup().sample().cpuStat(CpuStat.USAGE_USEC);
-        container.polledPeriods = Math.max(0, container.processes().sample().cpuStat(CpuStat.NR_PERIODS));
-    }
-
-    /** Call after cpu.stat of the container and of its pod. */
-    private void account(ContainerState container, boolean hasPodQuota) {
         boolean isNew = container.ticksSeen < TICKS_WITH_LIMITS;
-        Cgroup inner = container.inner();
-        boolean hasOneQuota = !isNew && inner == null && !hasPodQuota;
+        boolean hasOneQuota = !isNew && container.inner() == null && !hasPodQuota;
         if (mustReadLimits(container.cgroup(), container.ticksSeen, container.hasPeriods(), container.throttle())) {
-            reader.readAnew(container.cgroup(), LIMIT, now);
-            if (inner != null) {
-                reader.readAnew(inner, LIMIT, now);
-            }
+            readLimits(container);
         }
         if (!hasOneQuota
                 && (isNew
-                        || container.wasThrottled
+                        || throttleCount(container) != countBefore
                         || container.pod().throttle().wasJustThrottled())) {
             container.read(reader, LOCAL, now);
         }
         container.throttle().skipIdleTime(tickBefore);
         container.tick(now, tickBefore, hasOneQuota, waitingByStealTime);
-        if (container.contention.isDue(now)) {
-            readContention(container);
+        readContention(container);
+    }
+
+    private void readLimits(ContainerState container) {
+        reader.readAnew(container.cgroup(), LIMIT, now);
+        if (container.inner() != null) {
+            reader.readAnew(container.processes(), LIMIT, now);
         }
     }
 
     private void readContention(ContainerState container) {
+        if (!container.contention.isDue(now)) {
+            return;
+        }
         reader.readInto(own, container.cgroup(), PRESSURE, now);
         container.contention.add(
                 now,
@@ -242,8 +317,12 @@ final class ThrottlingReader {
 
     /** True also if periods are counted again after a minute without any, because the quota may be new. */
     private static boolean mustReadLimits(Cgroup cgroup, int ticksSeen, boolean hasPeriods, ThrottleWindow window) {
+        return ticksSeen < TICKS_WITH_LIMITS
+                || (hasPeriods && (window.isEmpty() || areLimitsDue(cgroup, ticksSeen, 1)));
+    }
+
+    private static boolean areLimitsDue(Cgroup cgroup, int ticksSeen, int ticksSinceLastCall) {
         int between = cgroup.isWatched() ? TICKS_BETWEEN_LIMITS : TICKS_BETWEEN_UNWATCHED_LIMITS;
-        boolean isDue = (ticksSeen + cgroup.id()) % between == 0; // not all in one tick
-        return ticksSeen < TICKS_WITH_LIMITS || (hasPeriods && (window.isEmpty() || isDue));
+        return (ticksSeen + cgroup.id()) % between < ticksSinceLastCall; // not all in one tick
     }
 }

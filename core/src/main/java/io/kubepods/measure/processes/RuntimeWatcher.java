@@ -1,7 +1,6 @@
 package io.kubepods.measure.processes;
 
 import io.kubepods.linux.cgroup.Cgroup;
-import io.kubepods.linux.cgroup.CpuStat;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.kernel.ValueReader;
 import io.kubepods.linux.procfs.AdaptiveRuntime;
@@ -46,6 +45,7 @@ public final class RuntimeWatcher {
     private static final class Watched {
         final ContainerState container;
         final long seenAt;
+        final long youngUntil;
         long searchAt;
         boolean isSearchOver;
 
@@ -64,6 +64,7 @@ public final class RuntimeWatcher {
         Watched(ContainerState container, long now) {
             this.container = container;
             seenAt = now;
+            youngUntil = now + (container.cgroup().isSeenFromBirth() ? YOUNG_NANOS : 0);
             searchAt = now + (container.cgroup().isSeenFromBirth() ? SECOND / 2 : 0);
             threadsAt = now + (container.cgroup().isSeenFromBirth() ? START_NANOS - THREADS_INTERVAL_NANOS : 0);
         }
@@ -71,7 +72,7 @@ public final class RuntimeWatcher {
         /** NaN at the first call. */
         double coresSinceLastCall(long now) {
             long before = usageMicros;
-            usageMicros = container.cgroup().sample().cpuStat(CpuStat.USAGE_USEC);
+            usageMicros = container.usageMicros();
             double cores = before < 0 ? Double.NaN : (usageMicros - before) * 1e3 / (now - usageAt);
             usageAt = now;
             return cores;
@@ -83,7 +84,7 @@ public final class RuntimeWatcher {
         }
 
         boolean isYoung(long now) {
-            return container.cgroup().isSeenFromBirth() && now - seenAt < YOUNG_NANOS;
+            return now - youngUntil < 0;
         }
     }
 

@@ -1,6 +1,5 @@
 package io.kubepods.measure.processes;
 
-import io.kubepods.linux.cgroup.CpuStat;
 import io.kubepods.linux.kernel.ValueReader;
 import io.kubepods.linux.procfs.RuntimeFinder;
 import io.kubepods.linux.procfs.ThreadTime;
@@ -50,7 +49,7 @@ final class ThreadSampler implements RuntimeState.Threads {
         this.container = container;
         this.readsAll = readsAll;
         readAt = now;
-        usageMicros = container.cgroup().sample().cpuStat(CpuStat.USAGE_USEC);
+        usageMicros = container.usageMicros();
     }
 
     @Override
@@ -82,7 +81,7 @@ final class ThreadSampler implements RuntimeState.Threads {
                 busiest = Math.max(busiest, used);
             }
         }
-        long usage = container.cgroup().sample().cpuStat(CpuStat.USAGE_USEC);
+        long usage = container.usageMicros();
         double seconds = (now - readAt) / 1e9;
         Interval next = before;
         next.isMeasured = true;

@@ -74,8 +74,7 @@ public final class ThrottleWindow {
     /** True for the tick that had both quotas. */
     private boolean isQuotaNew;
 
-    /** The ticks in a row whose periods were estimated. */
-    private int estimatedTicks;
+    private boolean isLastTickEstimated;
 
     private final TickHistogram histogram = new TickHistogram();
 
@@ -105,14 +104,9 @@ public final class ThrottleWindow {
 
     /** Adds a tick in which the counters were not read, because the cgroup can hardly have been throttled. */
     public void estimate(long now, long periods, long periodMicros) {
-        int before = estimatedTicks;
-        estimatedTicks = 0;
+        isLastTickEstimated = false;
         tick(now, lastPeriods + periods, lastThrottled, lastMicros, periodMicros, 0);
-        estimatedTicks = before + 1;
-    }
-
-    public int estimatedTicks() {
-        return estimatedTicks;
+        isLastTickEstimated = true;
     }
 
     /**
@@ -132,9 +126,9 @@ public final class ThrottleWindow {
         long morePeriods = difference(lastPeriods, nrPeriods);
         long moreThrottled = difference(lastThrottled, nrThrottled);
         long moreMicros = difference(lastMicros, throttledMicros);
-        if (estimatedTicks > 0) { // their error must not count in this tick
+        if (isLastTickEstimated) { // the error of estimates must not count in this tick
             morePeriods = Math.max(moreThrottled, Math.min(morePeriods, possiblePeriods));
-            estimatedTicks = 0;
+            isLastTickEstimated = false;
         }
         boolean isDifference = lastPeriods != Value.ABSENT
                 && !isQuotaNew

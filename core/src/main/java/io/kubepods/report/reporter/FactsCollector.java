@@ -13,7 +13,6 @@ import io.kubepods.measure.Known;
 import io.kubepods.measure.audit.Audit;
 import io.kubepods.measure.audit.EnforcedFile;
 import io.kubepods.measure.audit.Expectation;
-import io.kubepods.measure.audit.Finding;
 import io.kubepods.measure.limits.SharedMemory;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.Measurements;
@@ -31,7 +30,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -189,7 +187,6 @@ final class FactsCollector {
                         audit.hasLastingDrift(file)));
             }
         }
-        return new Facts.Files(
-                differences, Stream.of(Finding.values()).filter(audit::has).collect(Collectors.toSet()));
+        return new Facts.Files(differences, audit.findings());
     }
 }

@@ -57,9 +57,13 @@ final class NodeDiagnosis {
     }
 
     Diagnosis of(PodState pod) {
-        return guarded(() -> Diagnosis.of(
-                        facts.of(pod), ends(pod.uid(), pod.namespace(), pod.name()), model.checkFailures::add)
+        return guarded(() -> withoutValues(pod)
                 .map(each -> Raise.withValues(each, model.recommendation(pod.namespace(), pod.name()), pod.spec())));
+    }
+
+    /** Its fixes lack the recommended values. Call within {@link #guarded}. */
+    Diagnosis withoutValues(PodState pod) {
+        return Diagnosis.of(facts.of(pod), ends(pod.uid(), pod.namespace(), pod.name()), model.checkFailures::add);
     }
 
     /** For a pod without a cgroup. */
@@ -82,6 +86,9 @@ final class NodeDiagnosis {
     private List<Problem> ends(String uid, String namespace, String name) {
         List<Termination> own =
                 ends.stream().filter(end -> end.belongsTo(uid, namespace, name)).toList();
+        if (own.isEmpty()) {
+            return List.of();
+        }
         Pod pod = pods.apply(uid);
         return EndProblems.summarize(
                         own,

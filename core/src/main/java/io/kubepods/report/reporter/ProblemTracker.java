@@ -132,9 +132,11 @@ public final class ProblemTracker {
                 pod.turn = ++turns;
                 pod.version = version;
                 pod.hashOfEnds = ends;
-                List<OngoingProblem> before = pod.problems;
-                pod.problems = ongoing(subject, diagnose(subject, node), now);
-                hasChanged |= !pod.problems.equals(before);
+                List<OngoingProblem> found = ongoing(subject, diagnose(subject, node), now);
+                if (!found.equals(pod.problems)) {
+                    pod.problems = found;
+                    hasChanged = true;
+                }
             }
             tracked.put(subject.uid, pod);
             all.addAll(pod.problems);
@@ -189,7 +191,7 @@ public final class ProblemTracker {
         }
         return node.guarded(() -> {
                     beforeDiagnosis.accept(state);
-                    return node.of(state);
+                    return node.withoutValues(state);
                 })
                 .problems();
     }
@@ -203,7 +205,9 @@ public final class ProblemTracker {
         if (found.isEmpty() && held.isEmpty()) {
             return List.of();
         }
-        found.stream().filter(each -> each.time() == null).forEach(each -> held.put(key(each), new Found(each, now)));
+        found.stream()
+                .filter(each -> each.time() == null)
+                .forEach(each -> held.put(key(each), new Found(withoutText(each), now)));
         List<Problem> all = Stream.concat(
                         found.stream().filter(each -> each.time() != null),
                         held.values().stream().map(Found::problem))
@@ -222,6 +226,16 @@ public final class ProblemTracker {
                             Diagnosis.isSuspected(problem)));
         }
         return List.copyOf(worst.values());
+    }
+
+    /** The metric has no text, which would stay in the heap for minutes. */
+    private static Problem withoutText(Problem problem) {
+        return Problem.titled("")
+                .id(problem.id())
+                .severity(problem.severity())
+                .container(problem.container(), null)
+                .suspicion(problem.suspicion())
+                .build();
     }
 
     private static Key key(Problem problem) {

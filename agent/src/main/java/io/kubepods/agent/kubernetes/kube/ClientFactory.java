@@ -11,9 +11,12 @@ import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.net.ProxySelector;
 import java.net.URI;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -66,12 +69,27 @@ final class ClientFactory extends JdkHttpClientFactory implements Interceptor {
     @Override
     protected void additionalConfig(java.net.http.HttpClient.Builder builder) {
         builder.sslContext(tls);
+        if (!server.transport().isPatient()) {
+            builder.sslParameters(preferChaCha20());
+        }
         URI proxy = server.transport().proxy();
         if (tunnel != null) {
             builder.proxy(ProxySelector.of(tunnel.address()));
         } else if (proxy != null) {
             builder.proxy(ProxySelector.of(ProxySetting.address(proxy)));
         }
+    }
+
+    /**
+     * The agent's JVM has only the first compiler, which does not use the CPU's instructions for AES. Go's servers choose ChaCha20 if the client lists it
+     * first (aesgcmPreferred of crypto/tls, 1.24).
+     */
+    private SSLParameters preferChaCha20() {
+        SSLParameters parameters = tls.getDefaultSSLParameters();
+        parameters.setCipherSuites(Stream.of(parameters.getCipherSuites())
+                .sorted(Comparator.comparing(suite -> !suite.contains("CHACHA20")))
+                .toArray(String[]::new));
+        return parameters;
     }
 
     @Override

@@ -34,7 +34,7 @@ public final class CpuHog implements Check {
 
     @Override
     public Result run(Facts facts) {
-        if (!facts.spec().isKnown() || isStarting(facts)) {
+        if (!facts.spec().isKnown()) {
             return Result.FINE;
         }
         double used = facts.running().stream()
@@ -43,7 +43,9 @@ public final class CpuHog implements Check {
                 .sum();
         double request = Math.max(0, PodResources.of(facts.spec()).requests().cpuMillis()) / 1e3;
         double excess = used - request;
-        if (excess < Math.max(MIN_EXCESS_CORES, request) || excess < MIN_SHARE * usedByNode(facts, used)) {
+        if (excess < Math.max(MIN_EXCESS_CORES, request)
+                || isStarting(facts)
+                || excess < MIN_SHARE * usedByNode(facts, used)) {
             return Result.FINE;
         }
         List<String> victims = facts.neighbours().stream()

@@ -1,0 +1,40 @@
+package io.kubepods.measure.node;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.MemoryEvents;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.linux.kernel.Recheck;
+
+/**
+ * Decides whether a scrape may leave out a pod's processes and threads. A pod is settled if its API object, its cgroups, its number of threads and its
+ * OOM kills have been the same for a minute. It is still read in full once a minute.
+ */
+final class Settling {
+    /** Slightly less than a minute, because scrapes are never exactly on time. */
+    private static final long MAX_AGE_NANOS = 55_000_000_000L;
+
+    private final Recheck fullRead;
+    private int revision = -1;
+    private long threads;
+    private long kills;
+    private long changedAt;
+
+    Settling(String podUid) {
+        fullRead = new Recheck(podUid.hashCode());
+    }
+
+    /** Call once in a scrape, after the pod's own files were read. */
+    boolean isSettled(PodState pod, long now) {
+        Cgroup cgroup = pod.cgroup();
+        long threadsNow = cgroup == null ? Value.ABSENT : cgroup.sample().single(CgroupFile.PIDS_CURRENT);
+        long killsNow = cgroup == null ? Value.ABSENT : cgroup.sample().memoryEvents(MemoryEvents.OOM_KILL);
+        if (pod.revision != revision || threadsNow <= 0 || threadsNow != threads || killsNow != kills) {
+            revision = pod.revision;
+            threads = threadsNow;
+            kills = killsNow;
+            changedAt = now;
+        }
+        return !fullRead.isDue(MAX_AGE_NANOS, now) && now - changedAt >= Recheck.MINUTE;
+    }
+}
