@@ -142,7 +142,8 @@ public record Expectation(
     }
 
     public static boolean isProvisional(Problem found) {
-        return String.valueOf(found.suspicion()).contains("Ask again");
+        return String.valueOf(found.suspicion())
+                .matches("(?s).*(Ask again|an OOM kill that the container runtime has not reported).*");
     }
 
     /** Until the API has named a container, the agent calls it by the start of its id. */
