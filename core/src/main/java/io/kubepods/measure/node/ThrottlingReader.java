@@ -51,7 +51,7 @@ final class ThrottlingReader {
     /** The times of the last ticks. */
     private final long[] times = new long[CpuStatLog.TICKS + 1];
 
-    private long deferrals;
+    
     private long tickBefore;
     private long now;
     private double waitingByStealTime;
@@ -170,7 +170,9 @@ final class ThrottlingReader {
                     pod.containers.stream().filter(this::needsEveryTick).toList();
             members.forEach(this::tick);
 
-            pod.deferred = new DeferredPod(pod, cgroup, members, ticks, CpuStatLog.slot(deferrals++));
+            // Contention needs current accounts, and keeps its rhythm with this turn.
+int turn = CpuStatLog.slot(members.get(0).contentionReadInTick);
+pod.deferred = new DeferredPod(pod, cgroup, members, ticks, turn);
             deferred.add(pod.deferred);
         }
     }
@@ -262,7 +264,8 @@ final class ThrottlingReader {
         if (!container.contention.isDue(now)) {
             return;
         }
-        reader.readInto(own, container.cgroup(), PRESSURE, now);
+        container.contentionReadInTick = ticks;
+reader.readInto(own, container.cgroup(), PRESSURE, now);
         container.contention.add(
                 now,
                 own.pressure(CgroupFile.CPU_PRESSURE).fullMicros(),
