@@ -84,7 +84,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
     /** The last tick in which {@link ThrottlingReader} has read it on its own. */
     long polledInTick;
 
-long contentionReadInTick;
+    long contentionReadInTick;
 
     /** Null unless a {@link DeferredPod} reads it. */
     @Nullable

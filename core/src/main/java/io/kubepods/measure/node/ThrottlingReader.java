@@ -51,7 +51,6 @@ final class ThrottlingReader {
     /** The times of the last ticks. */
     private final long[] times = new long[CpuStatLog.TICKS + 1];
 
-    
     private long tickBefore;
     private long now;
     private double waitingByStealTime;
@@ -171,8 +170,8 @@ final class ThrottlingReader {
             members.forEach(this::tick);
 
             // Contention needs current accounts, and keeps its rhythm with this turn.
-int turn = CpuStatLog.slot(members.get(0).contentionReadInTick);
-pod.deferred = new DeferredPod(pod, cgroup, members, ticks, turn);
+            int turn = CpuStatLog.slot(members.get(0).contentionReadInTick);
+            pod.deferred = new DeferredPod(pod, cgroup, members, ticks, turn);
             deferred.add(pod.deferred);
         }
     }
@@ -265,7 +264,7 @@ pod.deferred = new DeferredPod(pod, cgroup, members, ticks, turn);
             return;
         }
         container.contentionReadInTick = ticks;
-reader.readInto(own, container.cgroup(), PRESSURE, now);
+        reader.readInto(own, container.cgroup(), PRESSURE, now);
         container.contention.add(
                 now,
                 own.pressure(CgroupFile.CPU_PRESSURE).fullMicros(),
