@@ -41,7 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <p>{@link #get} streams one response at a time, for one thread. The other methods may be called by any.
  */
-public final class ApiClient implements RequestSender, AutoCloseable {
+public final class ApiClient implements AutoCloseable {
     private static final Duration ERROR_BODY_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_ERROR_BODY = 10_000;
     private static final int MAX_REDIRECTS = 10;
@@ -190,22 +190,26 @@ public final class ApiClient implements RequestSender, AutoCloseable {
     }
 
     /** Streams the response. fabric8's lists and watches keep whole pods, and its watch over HTTP breaks on text that is not ASCII. */
-    @Override
     public ResponseBody get(ApiRequest request) throws ApiException, InterruptedException {
         return send(request.timeout(), login -> get(login, request));
     }
 
     private ResponseBody get(Login login, ApiRequest request) throws ApiException, InterruptedException {
         URI address = URI.create(server.url() + request.path());
-        HttpResponse<InputStream> head = await(connection.clientFor(login), address, request);
-        for (int i = 0; i < MAX_REDIRECTS && server.transport().isPatient() && REDIRECTS.contains(head.code()); i++) {
-            new ResponseBody(head.body(), ERROR_BODY_TIMEOUT, nanos).close();
-            address = redirect(address, head);
-            head = await(connection.clientFor(login), address, request);
+        StreamedResponse answer = await(connection.clientFor(login), address, request);
+        for (int i = 0;
+                i < MAX_REDIRECTS
+                        && server.transport().isPatient()
+                        && REDIRECTS.contains(answer.head().code());
+                i++) {
+            new ResponseBody(answer.body(), ERROR_BODY_TIMEOUT, nanos).close();
+            address = redirect(address, answer.head());
+            answer = await(connection.clientFor(login), address, request);
         }
+        HttpResponse<?> head = answer.head();
         boolean isSuccess = head.isSuccessful();
         ResponseBody body =
-                new ResponseBody(head.body(), isSuccess ? request.bodyTimeout() : ERROR_BODY_TIMEOUT, nanos);
+                new ResponseBody(answer.body(), isSuccess ? request.bodyTimeout() : ERROR_BODY_TIMEOUT, nanos);
         response.set(body);
         if (closed) {
             body.close();
@@ -247,7 +251,7 @@ public final class ApiClient implements RequestSender, AutoCloseable {
                 Duration.ZERO);
     }
 
-    private HttpResponse<InputStream> await(KubernetesClient current, URI address, ApiRequest request)
+    private StreamedResponse await(KubernetesClient current, URI address, ApiRequest request)
             throws ApiException, InterruptedException {
         HttpClient http = current.getHttpClient()
                 .newBuilder()
@@ -263,12 +267,7 @@ public final class ApiClient implements RequestSender, AutoCloseable {
             get.header("Accept-Encoding", "gzip");
         }
         try {
-            var coming = http.sendAsync(get.build(), InputStream.class);
-            try {
-                return coming.get(request.timeout().toMillis() * 2, TimeUnit.MILLISECONDS);
-            } finally {
-                coming.cancel(true);
-            }
+            return StreamedResponse.send(http, get.build(), request.timeout().multipliedBy(2));
         } catch (ExecutionException | TimeoutException | UncheckedIOException e) {
             throw connection.failed(e, request.timeout());
         }

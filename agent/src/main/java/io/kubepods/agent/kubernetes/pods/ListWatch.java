@@ -8,7 +8,6 @@ import io.kubepods.agent.kubernetes.kube.ApiException;
 import io.kubepods.agent.kubernetes.kube.ApiException.Reason;
 import io.kubepods.agent.kubernetes.kube.JsonFilter;
 import io.kubepods.agent.kubernetes.kube.KubernetesJson;
-import io.kubepods.agent.kubernetes.kube.RequestSender;
 import io.kubepods.agent.kubernetes.kube.ResponseBody;
 import io.kubepods.model.kubelet.Pod;
 import java.io.IOException;

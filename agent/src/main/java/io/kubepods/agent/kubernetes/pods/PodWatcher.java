@@ -89,7 +89,7 @@ public final class PodWatcher extends PodStore implements AutoCloseable {
         this.jitter = jitter;
         this.client = client;
         errors = new WatchErrors(nanos);
-        pods = new ListWatch(client, nodeName, labels, this, errors);
+        pods = new ListWatch(client::get, nodeName, labels, this, errors);
         node = new NodeStatusReader(client, nodeName, this, errors, kubelet);
         thread.setDaemon(true);
     }

@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.kubepods.agent.kubernetes.kube.KubernetesJson;
-import io.kubepods.agent.kubernetes.kube.RequestSender;
 import io.kubepods.agent.kubernetes.kube.ResponseBody;
 import io.kubepods.model.kubelet.PodSource;
 import java.io.ByteArrayInputStream;

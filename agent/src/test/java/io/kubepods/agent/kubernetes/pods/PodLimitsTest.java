@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.LiveHeap;
-import io.kubepods.agent.kubernetes.kube.RequestSender;
 import io.kubepods.agent.kubernetes.kube.ResponseBody;
 import io.kubepods.model.kubelet.Lifecycle.RestartPolicy;
 import io.kubepods.model.kubelet.Pod;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
-import io.kubepods.agent.kubernetes.kube.RequestSender;
 import io.kubepods.agent.kubernetes.kube.ResponseBody;
 import java.io.ByteArrayInputStream;
 import java.lang.management.ManagementFactory;
