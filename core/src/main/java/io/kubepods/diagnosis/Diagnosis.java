@@ -95,15 +95,25 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
 
     /** Sorts problems and notes, and drops those that another problem explains. */
     public static Diagnosis ordered(List<Problem> found, Collection<String> notChecked) {
-        List<Problem> causes = found.stream()
-                .filter(effect -> found.stream().noneMatch(cause -> explains(cause, effect)))
-                .map(cause -> withEffects(cause, found))
-                .sorted(WORST_FIRST)
-                .toList();
-        return new Diagnosis(
-                causes.stream().filter(each -> !each.isNote()).toList(),
-                causes.stream().filter(Problem::isNote).toList(),
-                List.copyOf(notChecked));
+        List<Problem> problems = new ArrayList<>();
+        List<Problem> notes = new ArrayList<>();
+        for (Problem each : found) {
+            if (!isExplained(each, found)) {
+                (each.isNote() ? notes : problems).add(withEffects(each, found));
+            }
+        }
+        problems.sort(WORST_FIRST);
+        notes.sort(WORST_FIRST);
+        return new Diagnosis(List.copyOf(problems), List.copyOf(notes), List.copyOf(notChecked));
+    }
+
+    private static boolean isExplained(Problem effect, List<Problem> found) {
+        for (Problem cause : found) {
+            if (explains(cause, effect)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** An end explains only the note that its container was restarted or is down. What is slow now has another cause. */
@@ -119,9 +129,12 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
 
     /** The cause is as severe as its worst effect. It names the effects, because an alert may have been about one of them. */
     private static Problem withEffects(Problem cause, List<Problem> found) {
-        List<Problem> effects = found.stream()
-                .filter(effect -> cause.time() == null && !effect.isNote() && explains(cause, effect))
-                .toList();
+        List<Problem> effects = new ArrayList<>();
+        for (Problem effect : found) {
+            if (cause.time() == null && !effect.isNote() && explains(cause, effect)) {
+                effects.add(effect);
+            }
+        }
         if (effects.isEmpty()) {
             return cause;
         }

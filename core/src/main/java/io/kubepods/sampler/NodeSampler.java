@@ -284,7 +284,7 @@ public final class NodeSampler implements AutoCloseable {
         node.runtimeWatcher.beforeSample(now);
         Forecaster.update(node.model, node.terminations.log());
         node.model.setDiskSpace(diskSpace.get());
-        node.advisor.update(ooms(), now);
+        node.advisor.update(ooms(), withSettledPods, now);
         return look.apply(node.model);
     }
 
@@ -301,7 +301,7 @@ public final class NodeSampler implements AutoCloseable {
         if (Raise.of(problem).isEmpty()) {
             return problem;
         }
-        recentSample(UsageObserver.MINUTE_NANOS, model -> node.advisor.update(ooms(), clock.getAsLong()));
+        recentSample(UsageObserver.MINUTE_NANOS, model -> node.advisor.update(ooms(), true, clock.getAsLong()));
         Pod pod = pods.find(end.podUid());
         return Raise.withValues(
                 problem,

@@ -46,6 +46,8 @@ public final class Advisor {
     /** How long a replica that ended early keeps its series: a few scrapes, because Prometheus remembers the highest value. */
     private static final long EXPORT_NANOS = 5 * UsageObserver.MINUTE_NANOS;
 
+    private static final long MAX_AGE_OF_SETTLED_NANOS = 3 * UsageObserver.MINUTE_NANOS;
+
     private final NodeModel model;
     private final PodSource source;
     private final NeedsReader reader;
@@ -68,6 +70,7 @@ public final class Advisor {
     private int observed;
     private int growing;
     private long updatedAt;
+    private long allUpdatedAt;
     private boolean isOutdated = true;
 
     /**
@@ -86,6 +89,13 @@ public final class Advisor {
             List<Pod> killedRuns) {}
 
     private record Result(Inputs inputs, @Nullable PodRecommendation recommendation) {}
+
+    /** Which pods are computed again although their inputs are the same. */
+    private enum Refresh {
+        NONE,
+        UNSETTLED,
+        ALL
+    }
 
     public Advisor(NodeModel model, PodSource source, CgroupReader reader, RuntimeFinder runtimes) {
         this.model = model;
@@ -150,10 +160,16 @@ public final class Advisor {
         ended.add(new Ended(pod, container.name(), container.id(), needs, now, isSeenFromBirth));
     }
 
-    /** Computes all values once a minute and after a kill. In between, it computes those of the pods that have changed. */
-    public void update(List<OomIncident> incidents, long now) {
+    /**
+     * Computes all values once a minute and after a kill. In between, it computes those of the pods that have changed.
+     *
+     * @param withSettledPods false if the values of pods that are {@linkplain PodState#isLongSettled long settled} may be older
+     */
+    public void update(List<OomIncident> incidents, boolean withSettledPods, long now) {
         int enough = countObserved(model.shownContainers());
-        boolean isDue = now - updatedAt >= UsageObserver.MINUTE_NANOS || !incidents.equals(ooms);
+        long maxAge = withSettledPods ? UsageObserver.MINUTE_NANOS : MAX_AGE_OF_SETTLED_NANOS;
+        boolean areAllDue = now - allUpdatedAt >= maxAge || !incidents.equals(ooms);
+        boolean isDue = areAllDue || now - updatedAt >= UsageObserver.MINUTE_NANOS;
         int growingNow = countGrowing(model.shownContainers());
         if (!isDue && !isOutdated && enough == observed && growingNow == growing && generation == source.generation()) {
             return;
@@ -165,15 +181,19 @@ public final class Advisor {
         ended.update(source, now);
         List<Pod> newDaemons = findDaemons();
         NodeStatus newStatus = model.node().get(0).status();
-        boolean isOfAll = isDue || results.isEmpty() || !newDaemons.equals(daemons) || !newStatus.equals(status);
+        boolean isOfAll = areAllDue || results.isEmpty() || !newDaemons.equals(daemons) || !newStatus.equals(status);
+        Refresh refresh = isOfAll ? Refresh.ALL : isDue ? Refresh.UNSETTLED : Refresh.NONE;
         if (isOfAll) {
+            allUpdatedAt = now;
+        }
+        if (refresh != Refresh.NONE) {
             ooms = incidents;
             daemons = newDaemons;
             status = newStatus;
             updatedAt = now;
             kills.update(incidents);
         }
-        List<PodRecommendation> all = new Round(isOfAll, now).recommendAll();
+        List<PodRecommendation> all = new Round(refresh, now).recommendAll();
         recommendations = all.equals(recommendations) ? recommendations : all;
         model.setRecommendations(recommendations);
     }
@@ -225,7 +245,7 @@ public final class Advisor {
 
     /** One pass over all pods. */
     private final class Round {
-        private final boolean isOfAll;
+        private final Refresh refresh;
         private final long now;
         private final Map<String, Result> before = results;
         private final Map<WorkloadId, List<Ended>> endedOf = ended.byWorkload();
@@ -235,9 +255,8 @@ public final class Advisor {
         private final Map<WorkloadId, List<Pod>> advised = new HashMap<>();
         private final Map<String, PodRecommendation> byName = new LinkedHashMap<>();
 
-        /** @param isOfAll false to keep the results of pods whose inputs are unchanged */
-        Round(boolean isOfAll, long now) {
-            this.isOfAll = isOfAll;
+        Round(Refresh refresh, long now) {
+            this.refresh = refresh;
             this.now = now;
         }
 
@@ -280,6 +299,14 @@ public final class Advisor {
             return gone;
         }
 
+        private boolean isDue(List<ContainerState> running) {
+            return switch (refresh) {
+                case NONE -> false;
+                case UNSETTLED -> running.isEmpty() || !running.get(0).pod().isLongSettled(now);
+                case ALL -> true;
+            };
+        }
+
         private Stream<Pod> advisedLike(Pod pod) {
             return advised.getOrDefault(WorkloadId.of(pod), List.of()).stream();
         }
@@ -294,7 +321,7 @@ public final class Advisor {
                     endedOf.getOrDefault(workload, List.of()),
                     killedRunsOf.getOrDefault(workload, List.of()));
             Result result = before.get(pod.uid());
-            if (result == null || isOfAll || !result.inputs.equals(inputs)) {
+            if (result == null || isDue(running) || !result.inputs.equals(inputs)) {
                 Result computed = new Result(inputs, recommend(inputs, now));
                 result = result != null && result.equals(computed) ? result : computed; // the new one dies young
             }

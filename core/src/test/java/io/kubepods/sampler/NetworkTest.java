@@ -13,6 +13,7 @@ import io.kubepods.linux.kernel.ErrorCounts.Kind;
 import io.kubepods.linux.procfs.NetDev;
 import io.kubepods.linux.procfs.NetworkNamespace;
 import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.Extra;
 import io.kubepods.measure.node.InterfaceState;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
@@ -20,9 +21,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -322,6 +325,38 @@ class NetworkTest extends NodeScenario {
         node.clock.advanceSeconds(-59);
         assertEquals(Map.of(uid(1), 1_000L), connections(NetworkNamespace::sentSegments));
         assertEquals(Map.of(uid(1), 2_000L), connections(NetworkNamespace::sentSegments));
+    }
+
+    private long scrapeSentSegments(long sent) {
+        node.network(101, "snmp", "Tcp: InSegs OutSegs RetransSegs\nTcp: 1 " + sent + " 3\n");
+        node.clock.advanceSeconds(15);
+        return node.sampler.sample(
+                Set.of(Extra.CONNECTIONS),
+                model -> model.shownPods().get(0).network().sentSegments());
+    }
+
+    private long readsInFourMinutes() {
+        long first = node.clock.nanos();
+        return LongStream.range(first, first + 16)
+                .filter(sent -> scrapeSentSegments(sent) == sent)
+                .count();
+    }
+
+    @Test
+    void scrapesReadALongSettledPodEveryTwoMinutesUntilItOverflows() {
+        network(container(1, 1, "pause"), 1_000);
+        readsInFourMinutes();
+        assertEquals(4, readsInFourMinutes());
+        readsInFourMinutes();
+        assertEquals(2, readsInFourMinutes());
+        for (long sent = 1; sent <= 2; sent++) {
+            network(101, sent);
+            assertEquals(Map.of(uid(1), sent), connections(NetworkNamespace::sentSegments), "in a report");
+        }
+
+        node.network(101, "netstat", "TcpExt: ListenOverflows ListenDrops TCPSynRetrans\nTcpExt: 9 9 600\n");
+        readsInFourMinutes();
+        assertEquals(4, readsInFourMinutes());
     }
 
     @Test

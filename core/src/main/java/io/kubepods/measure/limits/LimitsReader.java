@@ -166,9 +166,14 @@ public final class LimitsReader {
             track.sharedMemory = null;
         } else if (init == null) {
             track.sharedMemory = new SharedMemory(null, null, shmem, false);
-        } else {
+        } else if (track.mountsCheck.isDue(Recheck.FIVE_MINUTES, now)
+                || track.sharedMemory != null
+                || init != track.mountsOf
+                || shmem != track.shmemOfPod) {
             track.sharedMemory = sharedMemory.read(init.pid(), shmem, now);
+            track.mountsOf = init;
         }
+        track.shmemOfPod = shmem;
     }
 
     private void search(LimitsTrack track, long now) {

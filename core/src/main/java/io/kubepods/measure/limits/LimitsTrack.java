@@ -4,6 +4,8 @@ import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.MemoryStat;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.kernel.KernelFile;
+import io.kubepods.linux.kernel.Recheck;
+import io.kubepods.linux.procfs.InitProcess;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,14 @@ public final class LimitsTrack {
 
     @Nullable
     SharedMemory sharedMemory;
+
+    /** The pod's shmem in bytes, and the process, when its /dev/shm was last read. */
+    long shmemOfPod;
+
+    @Nullable
+    InitProcess mountsOf;
+
+    final Recheck mountsCheck = new Recheck(0);
 
     @Nullable
     Long zombies;

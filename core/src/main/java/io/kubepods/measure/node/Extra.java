@@ -2,9 +2,9 @@ package io.kubepods.measure.node;
 
 import java.util.Set;
 
-/** Files that are read only for the scrapes and reports that show them. No count, history or recommendation may depend on them. */
+/** Files that are read only for the scrapes and reports that show them. No count or history may depend on them. */
 public enum Extra {
-    /** The processes and threads of {@linkplain Settling settled} pods, which otherwise are up to a minute old. */
+    /** Treats {@linkplain Settling settled} pods like the others. Otherwise their processes, connections and recommendations are older. */
     SETTLED_PODS,
     /** The memory of the containers' processes, for the order of OOM kills. */
     PROCESSES,

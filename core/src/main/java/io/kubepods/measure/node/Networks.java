@@ -38,12 +38,12 @@ final class Networks {
     }
 
     /** Reads the counters of TCP connections and sockets of all pods. */
-    void readConnections(long now) {
+    void readConnections(boolean withSettledPods, long now) {
         reader.findNode(isNodeVisible());
         List<PodState> pods = model.shownPods();
         for (int i = 0; i < pods.size(); i++) {
             PodState pod = pods.get(i);
-            reader.readConnections(pod.network(), process(pod, now), now);
+            reader.readConnections(pod.network(), process(pod, now), !withSettledPods && pod.isLongSettled(now), now);
         }
     }
 

@@ -283,7 +283,7 @@ public final class NodeReader {
             PodState pod = all.get(i);
             gone |= !readEach(pod.cgroups, POD_FILES, now);
             pod.isSettled = pod.settling.isSettled(pod, now) && !withSettledPods;
-            hasSkippedPods |= pod.isSettled;
+            hasSkippedPods |= pod.isSettled || (!withSettledPods && pod.isLongSettled(now));
         }
         List<ContainerState> containers = model.containers();
         for (int i = containers.size() - 1; i >= 0; i--) { // backwards, because reading one may remove it
@@ -382,7 +382,7 @@ public final class NodeReader {
             }
             case DISKS_OF_PODS -> extras.disksOfPods(now);
             case INTERFACES -> networks.readInterfaces(now);
-            case CONNECTIONS -> networks.readConnections(now);
+            case CONNECTIONS -> networks.readConnections(!hasSkippedPods, now);
             case LIMITS -> readLimits(now);
         }
     }

@@ -374,4 +374,9 @@ public final class PodState implements AuditedPod {
     public boolean hasNewCpuLimitSince(long time) {
         return hasNewCpuLimit && newCpuLimitAt - time > 0;
     }
+
+    /** True if scrapes may update its connections and recommendations less often. */
+    public boolean isLongSettled(long now) {
+        return settling.isLongSettled(now);
+    }
 }

@@ -14,11 +14,14 @@ final class Settling {
     /** Slightly less than a minute, because scrapes are never exactly on time. */
     private static final long MAX_AGE_NANOS = 55_000_000_000L;
 
+    private static final long LONG_NANOS = 10 * Recheck.MINUTE;
+
     private final Recheck fullRead;
     private int revision = -1;
     private long threads;
     private long kills;
     private long changedAt;
+    private long changedExceptThreadsAt;
 
     Settling(String podUid) {
         fullRead = new Recheck(podUid.hashCode());
@@ -29,12 +32,21 @@ final class Settling {
         Cgroup cgroup = pod.cgroup();
         long threadsNow = cgroup == null ? Value.ABSENT : cgroup.sample().single(CgroupFile.PIDS_CURRENT);
         long killsNow = cgroup == null ? Value.ABSENT : cgroup.sample().memoryEvents(MemoryEvents.OOM_KILL);
-        if (pod.revision != revision || threadsNow <= 0 || threadsNow != threads || killsNow != kills) {
+        boolean hasChanged = pod.revision != revision || killsNow != kills;
+        if (hasChanged) {
+            changedExceptThreadsAt = now;
+        }
+        if (hasChanged || threadsNow <= 0 || threadsNow != threads) {
             revision = pod.revision;
             threads = threadsNow;
             kills = killsNow;
             changedAt = now;
         }
         return !fullRead.isDue(MAX_AGE_NANOS, now) && now - changedAt >= Recheck.MINUTE;
+    }
+
+    /** True after ten minutes without a change. Threads do not count here, because many healthy programs keep starting some. */
+    boolean isLongSettled(long now) {
+        return revision >= 0 && now - changedExceptThreadsAt >= LONG_NANOS;
     }
 }

@@ -68,10 +68,14 @@ public record PodSpec(
 
     /** The spec of a container. An ephemeral container has no resources. */
     public ContainerSpec container(String name) {
-        return allContainers()
-                .filter(container -> container.name().equals(name))
-                .findFirst()
-                .orElseGet(() -> new ContainerSpec(name, Resources.NONE, false));
+        for (List<ContainerSpec> group : List.of(initContainers, containers)) {
+            for (ContainerSpec container : group) {
+                if (container.name().equals(name)) {
+                    return container;
+                }
+            }
+        }
+        return new ContainerSpec(name, Resources.NONE, false);
     }
 
     /** The resources of the whole pod; {@link Resources#NONE} if the spec has none. */
@@ -86,11 +90,13 @@ public record PodSpec(
      * @param name if the spec has no such container, all containers are meant
      */
     public boolean hasOwnMemoryLimit(String name) {
+        if (!podLevel().limits().hasMemory()) {
+            return true;
+        }
         boolean isKnownName = allContainers().anyMatch(each -> each.name().equals(name));
-        return !podLevel().limits().hasMemory()
-                || allContainers()
-                        .filter(each -> !isKnownName || each.name().equals(name))
-                        .anyMatch(each -> each.resources().limits().hasMemory());
+        return allContainers()
+                .filter(each -> !isKnownName || each.name().equals(name))
+                .anyMatch(each -> each.resources().limits().hasMemory());
     }
 
     /** The names of the emptyDir volumes with medium Memory that a container mounts. */

@@ -5,9 +5,14 @@ import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.measure.needs.Resource;
 import io.kubepods.sampler.NodeScenario;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -61,5 +66,82 @@ class SettlingTest extends NodeScenario {
             scrapeThreads(threads);
             assertEquals(threads, (long) node.sampler.sample(SettlingTest::threads));
         }
+    }
+
+    private void useMemory(long mib) {
+        node.write(API, "memory.current", (mib << 20) + "\n");
+        node.write(API, "memory.peak", (mib << 20) + "\n");
+        node.write(API, "memory.stat", "anon " + (mib << 20) + "\ninactive_file 0\nactive_file 0\n");
+    }
+
+    private void scrapeForMinutes(int minutes) {
+        for (int i = 0; i < 4 * minutes; i++) {
+            scrapeThreads(1);
+        }
+    }
+
+    private long memoryReadsInTicks(int ticks) {
+        long before = node.sampler.reads(CgroupFile.MEMORY_CURRENT);
+        node.ticks(ticks);
+        return node.sampler.reads(CgroupFile.MEMORY_CURRENT) - before;
+    }
+
+    @Test
+    void calmMemoryIsReadLessOftenUntilItGrows() {
+        useMemory(100);
+        scrapeForMinutes(1);
+        assertEquals(2, memoryReadsInTicks(10), "of the pod and the container");
+        scrapeForMinutes(10);
+        assertEquals(0, memoryReadsInTicks(16));
+        useMemory(200);
+        assertEquals(2, memoryReadsInTicks(1));
+        assertEquals(5, memoryReadsInTicks(5));
+    }
+
+    private long recommendedMemoryMib() {
+        return node.sampler
+                        .advisor()
+                        .recommendations()
+                        .get(0)
+                        .containers()
+                        .get(0)
+                        .limit(Resource.MEMORY)
+                        .need()
+                >> 20;
+    }
+
+    @Test
+    void aNewPeakReachesTheAdviceOfScrapesInThreeMinutesAndThatOfReportsInOne() {
+        useMemory(100);
+        scrapeForMinutes(12);
+        useMemory(200);
+        scrapeForMinutes(3);
+        assertTrue(recommendedMemoryMib() >= 200);
+        for (long mib = 400; mib <= 1_600; mib *= 2) {
+            assertTrue(recommendedMemoryMib() < mib);
+            useMemory(mib);
+            scrapeForMinutes(1);
+            node.sampler.sample(model -> model);
+            assertTrue(recommendedMemoryMib() >= mib);
+        }
+    }
+
+    private boolean maySharedMemoryBeFull(long usedMib, long sizeMib) throws IOException {
+        node.write(podPath(1), "memory.stat", "shmem " + (usedMib << 20) + "\n");
+        Files.writeString(
+                node.procfs.resolve("100/mountinfo"),
+                "731 722 0:61 / /dev/shm rw - tmpfs shm rw,size=" + (sizeMib << 10) + "k\n");
+        node.tick();
+        return node.sampler.sampleConnectionsToo(
+                model -> model.shownContainers().get(0).sharedMemory() != null);
+    }
+
+    @Test
+    void mountsAreReadAgainForOtherSharedMemoryAndAfterFiveMinutes() throws IOException {
+        assertFalse(maySharedMemoryBeFull(64, 128));
+        assertTrue(maySharedMemoryBeFull(127, 128));
+        assertFalse(maySharedMemoryBeFull(64, 128));
+        node.ticks(300);
+        assertTrue(maySharedMemoryBeFull(64, 64));
     }
 }

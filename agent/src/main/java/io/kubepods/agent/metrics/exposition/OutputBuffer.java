@@ -33,6 +33,8 @@ final class OutputBuffer extends OutputStream {
 
     private static final int TENTH_BITS = 35;
 
+    private static final byte[] ZERO = "0.0".getBytes(US_ASCII);
+
     private final OutputStream out;
     private final byte[] bytes = new byte[CAPACITY];
     private final byte[] digits = new byte[20];
@@ -134,8 +136,12 @@ final class OutputBuffer extends OutputStream {
 
     /** Appends the shortest text for this number, like {@link Double#toString}; infinities as {@code +Inf}. */
     void append(double value) throws IOException {
+        if (Double.doubleToRawLongBits(value) == 0) { // most counters of events
+            append(ZERO);
+            return;
+        }
         double size = Math.abs(value);
-        if (size < EXACT && size == (long) size && (size != 0 || 1 / value > 0)) {
+        if (size < EXACT && size == (long) size && size != 0) {
             appendDecimal(value < 0, (long) size, 0);
             return;
         }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
@@ -49,21 +50,34 @@ public final class Scrape {
     /** Writes the families, sorted by name. Can be called only once. */
     void writeTo(OutputStream out) throws IOException {
         OutputBuffer buffer = new OutputBuffer(out);
-        String end = format == Format.OPEN_METRICS ? OPEN_METRICS_END : "";
+
         families.sort(Comparator.comparing(FamilyValues::name));
-        Queue<FamilyValues> rest = new ArrayDeque<>(families);
-        for (MetricSnapshot snapshot : TextFormatUtil.mergeDuplicates(new MetricSnapshots(snapshots))) {
-            String name = snapshot.getMetadata().getPrometheusName();
-            while (!rest.isEmpty() && rest.element().name().compareTo(name) < 0) {
-                rest.remove().write(buffer, format);
+
+        Queue<MetricSnapshot> rest = new ArrayDeque<>();
+        TextFormatUtil.mergeDuplicates(new MetricSnapshots(snapshots)).forEach(rest::add);
+        for (FamilyValues family : families) {
+            List<MetricSnapshot> earlier = new ArrayList<>();
+            while (!rest.isEmpty()
+                    && rest.element().getMetadata().getPrometheusName().compareTo(family.name()) <= 0) {
+                earlier.add(rest.remove());
             }
-            format.library.write(buffer, new MetricSnapshots(snapshot));
-            buffer.removeLast(end.length());
-        }
-        for (FamilyValues family : rest) {
+            writeWithLibrary(earlier, buffer);
             family.write(buffer, format);
         }
-        buffer.append(end);
+        writeWithLibrary(rest, buffer);
+        buffer.append(end());
         buffer.end();
+    }
+
+    /** Takes many families at once, because each call of the library allocates 16 KiB. */
+    private void writeWithLibrary(Collection<MetricSnapshot> some, OutputBuffer buffer) throws IOException {
+        if (!some.isEmpty()) {
+            format.library.write(buffer, new MetricSnapshots(some));
+            buffer.removeLast(end().length());
+        }
+    }
+
+    private String end() {
+        return format == Format.OPEN_METRICS ? OPEN_METRICS_END : "";
     }
 }
