@@ -35,6 +35,7 @@ class NetworkTest extends NodeScenario {
     private static final int SYSTEMD = 1;
 
     private final List<String> containers = new ArrayList<>();
+private int rounds;
 
     @BeforeEach
     void makeNode() {
@@ -336,7 +337,7 @@ class NetworkTest extends NodeScenario {
     }
 
     private long readsInFourMinutes() {
-        long first = node.clock.nanos();
+        long first = 100L * ++rounds;
         return LongStream.range(first, first + 16)
                 .filter(sent -> scrapeSentSegments(sent) == sent)
                 .count();
