@@ -6,6 +6,7 @@ import static io.kubepods.diagnosis.HumanUnits.limit;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 
 import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
@@ -27,6 +28,9 @@ public final class HeapFull implements Check {
 
     /** A JVM that uses more beside its default heap probably has a larger heap, from an option that cannot be seen. */
     private static final long MOST_BESIDE_HEAP = 320 << 20;
+
+    /** The program fills this much anyway. From the default of 1.6 %, JDK 25's serial collector can keep a young generation of 2 MiB. */
+    private static final String INITIAL_SIZE = "-XX:InitialRAMPercentage=25";
 
     @Override
     public Kind kind() {
@@ -98,8 +102,11 @@ public final class HeapFull implements Check {
         String fixed = mayIgnoreLimit
                 ? ", or " + Heap.ofJvm(bytes, 0).optionFor(larger, limit) + " if the JVM does not see the limit"
                 : "";
+        String options = heap.optionFor(larger, limit) + " " + INITIAL_SIZE;
         return problem.fix(
-                "Set " + heap.optionFor(larger, limit) + fixed + "." + THEN,
-                HeapFixes.edit(mayIgnoreLimit ? Heap.ofJvm(bytes, 0) : heap, larger, limit));
+                "Set " + options + fixed + "." + THEN,
+                mayIgnoreLimit
+                        ? HeapFixes.edit(Heap.ofJvm(bytes, 0), larger, limit)
+                        : Edit.of(heap.option(), null, options));
     }
 }
