@@ -35,7 +35,7 @@ class NetworkTest extends NodeScenario {
     private static final int SYSTEMD = 1;
 
     private final List<String> containers = new ArrayList<>();
-private int rounds;
+    private int rounds;
 
     @BeforeEach
     void makeNode() {

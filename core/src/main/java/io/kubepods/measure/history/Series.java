@@ -13,9 +13,6 @@ public record Series(int[] secondsAgo, long[] values) {
     /** Longer than the time between two reads of a calm cgroup. */
     private static final int PEAK_SECONDS = 12;
 
-    /** The same for a cgroup that has been calm for long. */
-    private static final int LONGEST_GAP_SECONDS = 20;
-
     public Series {
         if (secondsAgo.length != values.length) {
             throw new IllegalArgumentException("each value needs a time");
@@ -44,7 +41,7 @@ public record Series(int[] secondsAgo, long[] values) {
     public int indexOfLastPeak() {
         int last = size() - 1;
         return IntStream.range(0, last)
-                .filter(i -> secondsAgo[i] - secondsAgo[last] <= (i == last - 1 ? LONGEST_GAP_SECONDS : PEAK_SECONDS))
+                .filter(i -> secondsAgo[i] - secondsAgo[last] <= PEAK_SECONDS)
                 .reduce(last, (a, b) -> values[b] > values[a] ? b : a);
     }
 

@@ -148,7 +148,7 @@ public final class MemoryReader {
             needs.add(container, own, now);
             workingSet.add(own, now);
         }
-        workingSet.mayNeedSample = MemoryNeeds.isDue(container, now + workingSet.calmInterval(now));
+        workingSet.mayNeedSample = MemoryNeeds.isDue(container, now + WorkingSet.CALM_INTERVAL_NANOS);
         return isDue;
     }
 

@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records the working set of one container, pod or system service. It needs a value every second if it is new, growing or near its limit, and
- * otherwise every ten seconds. After ten calm minutes, scrapes every 15 s are enough.
- * {@link MemoryReader} reads the files.
+ * otherwise every ten seconds. {@link MemoryReader} reads the files.
  */
 final class WorkingSet {
     private static final long SECOND = 1_000_000_000L;
@@ -23,10 +22,7 @@ final class WorkingSet {
     /** Both are slightly shorter than a second and ten seconds, because ticks are never exactly on time. */
     static final long ALERT_INTERVAL_NANOS = SECOND * 9 / 10;
 
-    private static final long CALM_INTERVAL_NANOS = SECOND * 95 / 10;
-
-    private static final long SETTLED_INTERVAL_NANOS = 17 * SECOND;
-    private static final long SETTLED_AFTER_NANOS = 600 * SECOND;
+    static final long CALM_INTERVAL_NANOS = SECOND * 95 / 10;
 
     /** How long a cgroup is read every second after it has grown. */
     private static final long ALERT_NANOS = 15 * SECOND;
@@ -141,15 +137,10 @@ final class WorkingSet {
     /** Sets the time of the next value. */
     void skip(long now) {
         if (alertUntil - now <= 0) {
-            dueAt = now + calmInterval(now);
+            dueAt = now + CALM_INTERVAL_NANOS;
         } else if (isDue(now) || dueAt - now > ALERT_INTERVAL_NANOS) { // a scrape must not make the next tick skip it
             dueAt = now + ALERT_INTERVAL_NANOS;
         }
-    }
-
-    /** In nanoseconds. */
-    long calmInterval(long now) {
-        return now - alertUntil < SETTLED_AFTER_NANOS ? CALM_INTERVAL_NANOS : SETTLED_INTERVAL_NANOS;
     }
 
     private static long minChange(long usage) {

@@ -80,24 +80,6 @@ class SettlingTest extends NodeScenario {
         }
     }
 
-    private long memoryReadsInTicks(int ticks) {
-        long before = node.sampler.reads(CgroupFile.MEMORY_CURRENT);
-        node.ticks(ticks);
-        return node.sampler.reads(CgroupFile.MEMORY_CURRENT) - before;
-    }
-
-    @Test
-    void calmMemoryIsReadLessOftenUntilItGrows() {
-        useMemory(100);
-        scrapeForMinutes(1);
-        assertEquals(2, memoryReadsInTicks(10), "of the pod and the container");
-        scrapeForMinutes(10);
-        assertEquals(0, memoryReadsInTicks(16));
-        useMemory(200);
-        assertEquals(2, memoryReadsInTicks(1));
-        assertEquals(5, memoryReadsInTicks(5));
-    }
-
     private long recommendedMemoryMib() {
         return node.sampler
                         .advisor()

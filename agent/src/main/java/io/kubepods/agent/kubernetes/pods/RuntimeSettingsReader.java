@@ -144,7 +144,8 @@ final class RuntimeSettingsReader {
         if (settings.equals(RuntimeSettings.NONE)) {
             return RuntimeSettings.NONE;
         }
-        boolean followsLimit = !settings.equals(new RuntimeSettingsReader(container, 2).read());
+        boolean followsLimit = container.path("env").findValue("valueFrom") != null
+                && !settings.equals(new RuntimeSettingsReader(container, 2).read());
         return new RuntimeSettings(settings.environment(), settings.launch(), settings.overrides(), followsLimit);
     }
 
