@@ -293,6 +293,7 @@ public final class NodeSampler implements AutoCloseable {
         if (sampledAt == 0 || clock.getAsLong() - sampledAt >= maxAgeNanos) {
             sample(Set.of(), read -> read);
         }
+        node.reader.catchUp();
         look.accept(node.model);
     }
 

@@ -60,6 +60,10 @@ final class DeferredPod {
                 : 0;
     }
 
+    boolean estimatesSharedLimit() {
+        return own != null && lowUsage > 0 && pod.isCpuLimitShared();
+    }
+
     boolean hasQuota() {
         return own != null;
     }

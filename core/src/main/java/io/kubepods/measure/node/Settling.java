@@ -8,7 +8,8 @@ import io.kubepods.linux.kernel.Recheck;
 
 /**
  * Decides whether a scrape may leave out a pod's processes and threads. A pod is settled if its API object, its cgroups, its number of threads and its
- * OOM kills have been the same for a minute. It is still read in full once a minute.
+ * OOM kills have been the same for a minute. It is still read in full once a minute, and if its memory has changed by a tenth,
+ * which may change the order of OOM kills.
  */
 final class Settling {
     /** Slightly less than a minute, because scrapes are never exactly on time. */
@@ -20,6 +21,7 @@ final class Settling {
     private int revision = -1;
     private long threads;
     private long kills;
+    private long bytesAtFullRead;
     private long changedAt;
     private long changedExceptThreadsAt;
 
@@ -42,7 +44,14 @@ final class Settling {
             kills = killsNow;
             changedAt = now;
         }
-        return !fullRead.isDue(MAX_AGE_NANOS, now) && now - changedAt >= Recheck.MINUTE;
+        long bytes = cgroup == null ? 0 : Math.max(0, cgroup.sample().single(CgroupFile.MEMORY_CURRENT));
+        boolean isSettled = !fullRead.isDue(MAX_AGE_NANOS, now)
+                && now - changedAt >= Recheck.MINUTE
+                && Math.abs(bytes - bytesAtFullRead) <= bytesAtFullRead / 10;
+        if (!isSettled) {
+            bytesAtFullRead = bytes;
+        }
+        return isSettled;
     }
 
     /** True after ten minutes without a change. Threads do not count here, because many healthy programs keep starting some. */

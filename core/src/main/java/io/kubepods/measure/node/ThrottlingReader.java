@@ -133,7 +133,7 @@ final class ThrottlingReader {
         if (!pod.throttle().isEmpty() && areLimitsDue(each.cgroup, pod.ticksSeen, CpuStatLog.TICKS)) {
             reader.readAnew(each.cgroup, LIMIT, now);
         }
-        each.isOutdated = pod.hasQuota() != each.hasQuota();
+        each.isOutdated = pod.hasQuota() != each.hasQuota() || each.estimatesSharedLimit();
         for (int i = 0; i < pod.containers.size(); i++) {
             ContainerState container = pod.containers.get(i);
             if (container.statLog != null) {

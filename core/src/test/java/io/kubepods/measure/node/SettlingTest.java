@@ -61,6 +61,14 @@ class SettlingTest extends NodeScenario {
     }
 
     @Test
+    void aPodWhoseMemoryGrowsFastIsReadInFull() {
+        for (int threads = 2; threads < 6; threads++) {
+            node.write(podPath(1), "memory.current", (threads << 20) + "\n");
+            assertEquals(threads, scrapeThreads(threads));
+        }
+    }
+
+    @Test
     void aReportJustAfterAScrapeHasFreshValues() {
         for (long threads = 2; threads < 6; threads++) {
             scrapeThreads(threads);
