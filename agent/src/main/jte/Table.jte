@@ -9,7 +9,7 @@
     @endif
     @template.Column("Throttled, last min", ContainerOrder.THROTTLED, query)
     @template.Column("Worst second", ContainerOrder.WORST, query)
-    <th scope="col">Last 10 min</th>
+    <th scope="col">Throttled, last 10 min</th>
     @template.Column("CPU", ContainerOrder.CPU, query)
     @template.Column("Memory", ContainerOrder.MEMORY, query)
     @template.Column("OOMs", ContainerOrder.OOMS, query)

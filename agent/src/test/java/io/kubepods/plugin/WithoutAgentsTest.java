@@ -95,6 +95,27 @@ class WithoutAgentsTest {
     }
 
     @Test
+    void anOomKillGetsAHigherLimit() {
+        String spec = "containers: [{name: app, resources: {limits: {memory: 100Mi}}}]";
+        cluster.addDeployment("api", spec);
+        cluster.addPod("api", "api-0", "oak", spec).set("status", killed.get("status"));
+        answer("explain api-0 --no-agents")
+                .has("Unless the whole node.* from 100Mi to 2\\d\\dMi")
+                .has("kubectl set resources deploy/api .*--limits=memory=2\\d\\dMi");
+    }
+
+    @Test
+    void anOomKillGetsASmallerHeapIfThatCannotFit() {
+        answer("explain deploy/web --no-agents").has("from -Xmx75m to -Xmx50m").has("Details: .* --no-agents");
+    }
+
+    @Test
+    void topShowsThatAContainerKeepsRestarting() {
+        killed.withObject("/status/containerStatuses/0").put("restartCount", 5);
+        answer("top -A --no-agents").has("5 restarts, OOM-killed");
+    }
+
+    @Test
     void aFixHasItsCommand() {
         kill("Error", killedAt);
         killed.withObject("/status/containerStatuses/0/lastState/terminated")

@@ -96,15 +96,17 @@ public record Raise(Problem problem, String setting) {
      * lacks advice only if its limit is out of date.
      */
     public Optional<Edit> estimate(PodSpec spec) {
+        return problem.id().equals(OomKilled.ID) ? Optional.empty() : nextStep(spec);
+    }
+
+    /** Like {@link #estimate}, but also after an OOM kill. */
+    public Optional<Edit> nextStep(PodSpec spec) {
         Resource resource = resource();
         long now = resource.limit(
                 setting.startsWith("spec.")
                         ? spec.podLevel()
                         : spec.container(String.valueOf(problem.container())).resources());
-        if (now <= 0
-                || !setting.endsWith(resource.limitName)
-                || problem.id().equals(OomKilled.ID)
-                || !isFirstChoice()) {
+        if (now <= 0 || !setting.endsWith(resource.limitName) || !isFirstChoice()) {
             return Optional.empty();
         }
         return Optional.of(

@@ -14,10 +14,10 @@ record MemoryBar(String label, List<Segment> segments) {
 
     private record Part(String name, @Nullable Long bytes) {}
 
-    /** Returns null if the parts are unknown. */
+    /** Returns null if the parts are unknown, and without a limit, because the bar would always be full. */
     static @Nullable MemoryBar of(ContainerReport.Memory memory) {
         long whole = Math.max(orZero(memory.limitBytes()), orZero(memory.usageBytes()));
-        if (whole == 0 || memory.anonBytes() == null) {
+        if (orZero(memory.limitBytes()) == 0 || memory.anonBytes() == null) {
             return null;
         }
         List<Part> parts = List.of(

@@ -79,7 +79,7 @@ final class StatusRows {
                 .filter(each -> lacksAgent
                         || each.time() == null
                         || each.time().plus(PodDiagnosis.UNRECORDED).isAfter(now))
-                .map(each -> lacksAgent ? WithoutAgent.reworded(each) : each)
+                .map(each -> lacksAgent ? withRestarts(WithoutAgent.reworded(each), json) : each)
                 .toList();
         if (!problems.isEmpty()) {
             Set<String> running = elements(json.path("status"), "initContainerStatuses", "containerStatuses").stream()
@@ -88,6 +88,19 @@ final class StatusRows {
                     .collect(Collectors.toSet());
             byPod.put(pod.podPath(), new Troubled(pod, text(json.path("status"), "qosClass"), running, problems));
         }
+    }
+
+    /** The status has only the last termination, so a crash loop would look like a single failure. */
+    private static Problem withRestarts(Problem problem, JsonNode pod) {
+        int restarts = elements(pod.path("status"), "initContainerStatuses", "containerStatuses").stream()
+                .filter(each -> text(each, "name").equals(problem.container()))
+                .mapToInt(each -> each.path("restartCount").asInt(0))
+                .sum();
+        return problem.time() == null || restarts < 2
+                ? problem
+                : problem.toBuilder()
+                        .title(restarts + " restarts, " + problem.title())
+                        .build();
     }
 
     boolean has(String podPath) {

@@ -158,7 +158,7 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
             String limit = pod.specOf(instance.container())
                     .at("/resources/limits/memory")
                     .asString("not set");
-            problem.evidence("Its limits.memory is " + limit + ". No agent has a record of whose limit was hit.");
+            problem.evidence("Its limits.memory is " + limit + ". Kubernetes does not say whose limit was hit.");
         } else if (instance.exit() != null && instance.exit().isOomKilled()) {
             problem.evidence("Its status says OOMKilled, so the kernel may have killed another of its processes.");
         }

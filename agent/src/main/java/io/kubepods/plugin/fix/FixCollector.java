@@ -30,8 +30,8 @@ public final class FixCollector {
             throws InterruptedException {
         Map<String, ListedPod> pods = snapshot.api().pods().stream()
                 .collect(Collectors.toMap(each -> each.pod().pod(), each -> each));
-        Explanation explanation =
-                found.withPods(pod -> pod.map(problem -> Estimates.addTo(problem, pods.get(pod.pod()))));
+        Explanation explanation = found.withPods(pod -> pod.map(problem -> Estimates.addTo(
+                problem, pods.get(pod.pod()), snapshot.coverage().lacksAgent(pod.node()))));
         List<Problem> open = explanation.pods().stream()
                 .flatMap(pod -> pod.problems().stream())
                 .filter(WorkloadFixes::needsCommand)

@@ -58,7 +58,7 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
         if (isWide || pods.stream().map(Replica::pod).distinct().count() <= 1) {
             pods.stream().sorted(Comparator.comparing(Replica::isDeleted)).forEach(this::pod);
         } else {
-            replicas(pods);
+            replicas(pods, explanation.coverage().lacksAllAgents() ? " --no-agents" : "");
         }
         if (isConsequence && !explanation.problems().isEmpty()) {
             terminal.problems(ofWorkload(text, explanation));
@@ -131,7 +131,7 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
         return pod.status() + (pod.restarts() == 0 ? "" : ", " + count(pod.restarts(), "restart"));
     }
 
-    private void replicas(List<Replica> pods) {
+    private void replicas(List<Replica> pods, String flags) {
         List<Replica> worstFirst = pods.stream()
                 .sorted(Comparator.comparing((Replica pod) -> -pod.diagnosis().severity())
                         .thenComparing(pod -> pod.diagnosis().first().isEmpty()))
@@ -149,7 +149,7 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
             verdict(first);
         }
         Replica worst = worstFirst.get(0);
-        terminal.line("Details: kubectl kubepods explain " + worst.pod() + " -n " + worst.namespace());
+        terminal.line("Details: kubectl kubepods explain " + worst.pod() + " -n " + worst.namespace() + flags);
     }
 
     /** Only a few pods have their log, and only those of the newest revision have its changes. */

@@ -14,7 +14,7 @@ public final class HeapFixes {
 
     private HeapFixes() {}
 
-    static Edit edit(Heap heap, long bytes, long limit) {
+    public static Edit edit(Heap heap, long bytes, long limit) {
         return Edit.of(
                 heap.option(),
                 heap.isPercentage() ? null : heap.optionFor(heap.bytes(), limit),
