@@ -82,6 +82,8 @@ class KubepodsExporterJarIT {
                 .filter(name -> !names.contains(name))
                 // Its leaks kill within minutes, and get no forecast. LeaksTest has slower ones.
                 .filter(name -> !name.equals("kubepods_container_memory_time_to_limit_seconds"))
+                // No memory limit of a whole pod must rise.
+                .filter(name -> !name.equals("kubepods_pod_memory_recommended_limit_bytes"))
                 // Each OOM of the demo has a container.
                 .filter(name -> !name.equals("kubepods_pod_unattributed_oom_last_timestamp_seconds"))
                 // It has no kubelet that measures disk space.

@@ -555,6 +555,9 @@ class ThrottlingTrapsTest extends NodeScenario {
         assertEquals(Value.ABSENT, api().stalledMicros());
         quota(API, "20000 100000");
         second(10, 5, 250_000, 250_000);
+        if (Boolean.getBoolean("kubepods.unwatched")) { // the window starts again one tick later
+            second(10, 5, 250_000, 250_000);
+        }
         assertEquals(0.5, apisWindow().ratio(), EXACT);
         assertTrue(api().stalledMicros() >= 1_000_000);
     }
