@@ -41,9 +41,14 @@ public final class FactsText {
 
     /** @param spec as for {@link PodText} */
     public static String verdict(Check check, String spec, String facts) {
+        return verdict(check, spec, Map.of(), facts);
+    }
+
+    /** @param status the containers by id */
+    public static String verdict(Check check, String spec, Map<String, Pod.Container> status, String facts) {
         Pod.Info info =
                 new Pod.Info("", "", false, null, PodResources.NONE, PodText.pod(spec), false, Workload.NONE, Map.of());
-        return verdict(check, facts(check, facts, new Pod("uid", "shop", "cart", Map.of(), info)));
+        return verdict(check, facts(check, facts, new Pod("uid", "shop", "cart", status, info)));
     }
 
     public static String verdict(Check check, Pod pod, String facts) {

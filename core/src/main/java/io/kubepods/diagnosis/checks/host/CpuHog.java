@@ -71,7 +71,8 @@ public final class CpuHog implements Check {
                 .filter(each -> each.current() && each.exit() == null)
                 .flatMap(each -> Stream.ofNullable(each.startedAt()))
                 .toList();
-        return !starts.isEmpty() && starts.stream().allMatch(since::isBefore);
+        boolean isStatusLate = facts.pod() != null && facts.pod().containers().isEmpty();
+        return isStatusLate || (!starts.isEmpty() && starts.stream().allMatch(since::isBefore));
     }
 
     private static double usedByNode(Facts facts, double own) {

@@ -63,7 +63,9 @@ class HostChecksTest {
             app cpu=100m | cpu.cores=0.5, other.cpu.contention=0.6, other.host.steal.stolenCores=1.4, other.host.steal.usedCores=0.6, other.host.steal.cpus=2 | fine
             """)
     void cpuHog(String spec, String facts, String verdict) {
-        assertVerdict(verdict, verdict(new CpuHog(), spec, paths(facts)));
+        Pod.Container old = new Pod.Container("app", true, "", "", "", FactsText.NOW.minusSeconds(600), 0);
+        assertVerdict(verdict, verdict(new CpuHog(), spec, Map.of("id", old), paths(facts)));
+        assertVerdict("fine", verdict(new CpuHog(), spec, paths(facts))); // too new to be in the status
     }
 
     @ParameterizedTest
