@@ -3,8 +3,11 @@ package io.kubepods.lab.replay;
 import static io.kubepods.report.ContainerOrder.TROUBLE;
 
 import io.kubepods.agent.kubernetes.pods.PodEvents.PodEvent;
+import io.kubepods.diagnosis.Catalogue;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.lab.exam.Expectation;
+import io.kubepods.lab.exam.Trouble;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.Explanation.Replica;
 import io.kubepods.plugin.answers.Incidents;
@@ -50,6 +53,7 @@ final class Agreement {
             "ExitCause", "probe_failed|error|killed|exited",
             "MemoryGrows", "memory_grows");
 
+    private final Expectation expected;
     private final Selection selection;
     private final Variant variant;
     /** When explain has last reported each problem of each pod. */
@@ -60,8 +64,9 @@ final class Agreement {
     private List<Object> lastState = List.of();
     private Instant lastAskedAt = Instant.EPOCH;
 
-    Agreement(String namespace, Variant variant) {
-        selection = new Selection(namespace, "", "");
+    Agreement(Trouble trouble, Variant variant) {
+        expected = trouble.expected();
+        selection = new Selection(trouble.name(), "", "");
         this.variant = variant;
     }
 
@@ -168,10 +173,17 @@ final class Agreement {
                             .getOrDefault(List.of(pod.pod(), id), Instant.MIN)
                             .plus(HELD)
                             .isAfter(now));
-            if (each.pod().equals(pod.pod()) && !each.isSuspected() && !isExplained) {
+            if (each.pod().equals(pod.pod()) && !each.isSuspected() && !isExplained && !isOfLateStatus(each)) {
                 found.add("the metric has " + each.id() + ", but explain has " + ids(pod));
             }
         }
+    }
+
+    /** With a delayed watch, a true problem of the status lasts longer for the agent, and may reach its threshold only there. */
+    private boolean isOfLateStatus(OngoingProblem problem) {
+        return !variant.isPlain()
+                && Catalogue.has(problem.id(), Trait.OF_STATUS)
+                && expected.also().contains(problem.id());
     }
 
     private void compareEvents(Replica pod, List<String> found) {

@@ -55,7 +55,7 @@ final class Observer {
         this.clock = clock;
         stagedAt = clock.instant();
         target = Target.parse(trouble.target(), trouble.name());
-        agreement = new Agreement(trouble.name(), variant);
+        agreement = new Agreement(trouble, variant);
     }
 
     void hasHappened() {
@@ -135,7 +135,7 @@ final class Observer {
         if (answers == 0) {
             all.add("never gets an answer with the agent");
         } else if (!variant.isPlain()) {
-            all.addAll(records.differencesTo(plain.records, variant.downtimes));
+            all.addAll(records.differencesTo(plain.records, variant));
         } else if (happenedAt == null) {
             all.add("has not happened in the recording");
         } else if (rightAt == null) {

@@ -70,7 +70,7 @@ final class Records {
         return faults;
     }
 
-    List<String> differencesTo(Records plain, List<Variant.Downtime> downtimes) {
+    List<String> differencesTo(Records plain, Variant variant) {
         List<String> faults = new ArrayList<>();
         ever.forEach((key, end) -> {
             Termination same = plain.ever.get(key);
@@ -84,20 +84,25 @@ final class Records {
         plain.ever.forEach((key, end) -> {
             if (!ever.containsKey(key)
                     && hadTimeSince(plain, key)
-                    && (listedPods.toString().contains(key) || !mayHaveMissed(plain, key, downtimes))) {
+                    && (listedPods.toString().contains(key) || !mayHaveMissed(plain, key, variant))) {
                 faults.add("never records " + text(end));
             }
         });
         return faults;
     }
 
-    /** True if the termination happened while this agent was down, or if the agent was killed before it could examine it. */
-    private static boolean mayHaveMissed(Records plain, String key, List<Variant.Downtime> downtimes) {
-        Instant time = Objects.requireNonNull(plain.ever.get(key)).time();
+    /**
+     * True if the termination happened while this agent was down, or if the agent was killed before it could examine it. In a crash loop, a
+     * container may also enter and leave the status during one downtime.
+     */
+    private static boolean mayHaveMissed(Records plain, String key, Variant variant) {
+        Termination end = Objects.requireNonNull(plain.ever.get(key));
+        Instant time = end.time();
         Instant examined = plain.foundAt.getOrDefault(key, time).plus(TIME_TO_RECORD);
-        return downtimes.stream()
+        boolean wasNeverShown = end.disruption() == null && !variant.shownContainers.contains(key);
+        return variant.downtimes.stream()
                 .anyMatch(each -> each.to().plus(ROUNDING).isAfter(time)
-                        && each.from().isBefore(each.isCrash() ? examined : time.plus(ROUNDING)));
+                        && each.from().isBefore(each.isCrash() || wasNeverShown ? examined : time.plus(ROUNDING)));
     }
 
     /** False if the trouble was removed soon after the other agent had found this termination. */

@@ -28,10 +28,12 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +60,9 @@ final class Variant implements AutoCloseable {
     final Collector collector;
     /** The times at which the agent has stopped and started again. */
     final List<Downtime> downtimes = new ArrayList<>();
+
+    /** The ids of the containers that a status had during any tick of the agent. */
+    final Set<String> shownContainers = new HashSet<>();
 
     private final @Nullable Long seed;
     private final SimulatedNode node;
@@ -236,6 +241,9 @@ final class Variant implements AutoCloseable {
             diskSpace = pods.readSummary(summary, nodeStatus(), kubeletConfig, node.clock.instant());
         }
         pods.expire();
+        pods.source()
+                .all()
+                .forEach(pod -> shownContainers.addAll(pod.containers().keySet()));
         agent.tick();
     }
 
