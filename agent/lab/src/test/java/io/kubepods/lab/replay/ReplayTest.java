@@ -51,6 +51,7 @@ class ReplayTest {
 
     @Test
     @Tag("stress")
+    @Tag("any-jdk")
     void restartsAndDelaysMakeNoAnswerWrong() throws IOException {
         replay(
                 Stream.of(System.getProperty("replay.seeds", "2,3,4,5,6,7,8,9").split(",", -1))
