@@ -111,6 +111,17 @@ class GracePeriodTest extends EndsNode {
     }
 
     @Test
+    void itIsRecordedWhileFailedJobsFillTheLog() {
+        for (int job = 2; job < 2 + TerminationLog.MAX_RECORDS; job++) {
+            pods.put(pod(job, "", "restartPolicy: Never", "phase: Failed, " + exit(job, 1, "Error")));
+        }
+        delete(30, 30, ALWAYS, exit(1, 137, "Error"));
+        assertEquals(30L, lastContainer().gracePeriodSeconds());
+        assertEquals(TerminationLog.MAX_RECORDS + 1, log().all().size());
+        assertEquals(List.of(), log().gaps().all());
+    }
+
+    @Test
     void rolloutsPushOutNoOtherEnd() {
         end("", ALWAYS, exit(1, 137, "Error"));
         for (int number = 2; number < 2 + 2 * TerminationLog.MAX_RECORDS; number++) {

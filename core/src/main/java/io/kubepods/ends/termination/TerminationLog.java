@@ -179,8 +179,8 @@ public final class TerminationLog {
     }
 
     /**
-     * Rollouts can bring any number of slow deletions. They use only free room, and their loss is no gap. Old records of deleted pods use the room
-     * that is left then, so that they never push out a recent one.
+     * Rollouts can bring any number of slow deletions. They have their own room, and their loss is no gap. Old records of deleted pods use only
+     * free room, so that they never push out a recent one.
      */
     private void trimRecords() {
         List<Kept<Termination>> slow = new ArrayList<>();
@@ -196,8 +196,8 @@ public final class TerminationLog {
             }
         }
         FAIR_RECORDS.trim(recent, MAX_RECORDS).forEach(this::drop);
-        records.removeAll(FAIR_RECORDS.trim(slow, Math.min(MAX_RECORDS - recent.size(), MAX_SLOW_DELETIONS)));
-        FAIR_RECORDS.trim(old, MAX_RECORDS - recent.size() - slow.size()).forEach(this::drop);
+        records.removeAll(FAIR_RECORDS.trim(slow, MAX_SLOW_DELETIONS));
+        FAIR_RECORDS.trim(old, MAX_RECORDS - recent.size()).forEach(this::drop);
     }
 
     private void drop(Kept<Termination> record) {
