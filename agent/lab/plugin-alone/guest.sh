@@ -48,3 +48,4 @@ ask unschedulable explain large --no-agents
 ask top top -A --no-agents
 ask incidents incidents --no-agents
 ask without-flag explain deploy/cart
+ask namespace explain default/deploy/cart --no-agents

@@ -437,6 +437,20 @@ class PluginTest {
         cluster.run(command).exits(code).has(message);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "deploy/web, -, with -n shop or -n test\\.",
+        "web, -, with -n shop or -n test\\.",
+        "sts/web, -, Check -n",
+        "deploy/web, /apis/apps/v1/deployments, Check -n"
+    })
+    void aWorkloadIsFoundInOtherNamespaces(String target, String forbidden, String hint) {
+        cluster.addDeployment("web", "");
+        cluster.add("{kind: Deployment, metadata: {namespace: test, name: web}}");
+        cluster.forbidden = forbidden;
+        cluster.run("explain -n ml " + target).exits(1).has(hint);
+    }
+
     @Test
     void kubeconfigFilesAreMerged() throws IOException {
         Path other = Files.createDirectory(directory.resolve("other"));

@@ -250,6 +250,31 @@ final class ObjectCollector {
         return controllers(target.namespace(), candidates.filter(target::is).toList());
     }
 
+    /** Returns the other namespaces that have a pod or workload of this name, as far as the user may list them. */
+    List<String> otherNamespaces(Target target) throws InterruptedException {
+        List<String> resources = new ArrayList<>(target.mayBePod() ? List.of("pods") : List.of());
+        RESOURCES.forEach((kind, resource) -> {
+            if (target.is(new Workload(kind, target.name()))) {
+                resources.add(resource);
+            }
+        });
+        Set<String> found = new TreeSet<>();
+        try {
+            for (String resource : resources) {
+                cluster.list(
+                        resource,
+                        "",
+                        "",
+                        "metadata.name=" + target.name(),
+                        json -> found.add(text(json.path("metadata"), "namespace")));
+            }
+        } catch (IOException e) {
+            // Many users may list only their own namespace.
+        }
+        found.remove(target.namespace());
+        return List.copyOf(found);
+    }
+
     /** Finds the Job of a deleted pod by the Job's Events. A Job deletes its pods at its deadline. */
     List<Controller> jobOf(String namespace, String pod) throws InterruptedException {
         Events created = events(

@@ -38,6 +38,8 @@ final class TargetCollector {
     /** Of one node. Each takes a port forwarding, and a Job can leave Events about hundreds. */
     private static final int MAX_DELETED = 5;
 
+    private static final int MAX_HINTS = 3;
+
     private static final String REMEMBERED =
             " Agents remember a deleted pod for three days, and only if it ended abnormally.";
 
@@ -285,15 +287,12 @@ final class TargetCollector {
     }
 
     private String elsewhere() throws InterruptedException {
-        String otherwise =
-                " Check -n." + (extras.since() == null ? " For a deleted workload, add --since 3d." : "") + REMEMBERED;
-        try {
-            return sources.cluster().pods("", "", "metadata.name=" + target.name()).stream()
-                    .map(pod -> " There is such a pod with -n " + pod.namespace() + ".")
-                    .findFirst()
-                    .orElse(otherwise);
-        } catch (IOException e) {
-            return otherwise;
+        List<String> namespaces = objects.otherNamespaces(target);
+        if (!namespaces.isEmpty()) {
+            return namespaces.stream()
+                    .limit(MAX_HINTS)
+                    .collect(Collectors.joining(" or -n ", " Try again with -n ", "."));
         }
+        return " Check -n." + (extras.since() == null ? " For a deleted workload, add --since 3d." : "") + REMEMBERED;
     }
 }

@@ -56,6 +56,12 @@ class PluginAloneLiveTest {
     }
 
     @Test
+    void aWrongNamespaceGetsTheRightOne() throws IOException {
+        String answer = lab.text("namespace");
+        assertTrue(answer.contains("Try again with -n lab."), answer);
+    }
+
+    @Test
     void krewGetsTheSmallArchiveOnlyForOtherPlatforms() throws IOException {
         JsonNode platforms = YAMLMapper.shared()
                 .readTree(Files.readString(lab.share.resolve("kubepods.yaml")))
