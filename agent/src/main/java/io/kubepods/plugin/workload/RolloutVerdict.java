@@ -164,11 +164,10 @@ public final class RolloutVerdict {
         Problem.Builder result = problem.toBuilder().changed(changes);
         if (changes.stream().allMatch(each -> each.startsWith("annotation "))) {
             String what = changes.equals(List.of(TemplateChanges.RESTART))
-                    ? "The rollout was only a restart"
-                    : "Only annotations have changed";
-            result.evidence(
-                    what
-                            + ", so going back will not help. A ConfigMap, a Secret or the image behind its tag may have changed.");
+                    ? "The rollout was only a restart, so"
+                    : "Only annotations have changed. If they just trigger a rollout, as a checksum does,";
+            result.evidence(what
+                    + " going back will not help. A ConfigMap, a Secret or the image behind its tag may have changed.");
         } else if (canUndo(problem, changes)) {
             String fix = lastHealthy().isPresent()
                     ? "Go back to " + baseline + " with the command below. Before the next rollout: " + problem.fix()
