@@ -113,8 +113,9 @@ class AdviceOfRunsTest extends PodsFileScenario {
     }
 
     @ParameterizedTest
-    @CsvSource({"124, 0, spec.resources.limits.memory 144Mi", "20, 107, ''"})
-    void aPodsOwnLimitRisesBeforeAKillButNotForCache(long anon, long hot, String expected) throws IOException {
+    @CsvSource({"124, 0, spec.resources.limits.memory 144Mi, 144", "20, 107, '', NaN"})
+    void aPodsOwnLimitRisesBeforeAKillButNotForCache(long anon, long hot, String expected, double series)
+            throws IOException {
         pods(pod(1, "StatefulSet", 128, "")
                 .replaceFirst(", \"resources\".*\\]", "}], \"resources\": {\"limits\": {\"memory\": \"128Mi\"}}"));
         start(1);
@@ -127,6 +128,9 @@ class AdviceOfRunsTest extends PodsFileScenario {
                 sampler.adviceReport().containers().get(0).podSettings().stream()
                         .map(each -> each.setting() + " " + each.recommended())
                         .collect(Collectors.joining()));
+        assertEquals(
+                series,
+                RandomAdvice.gauges(sampler).getOrDefault("p1//memory_recommended_limit_bytes", Double.NaN) / MIB);
     }
 
     @ParameterizedTest
