@@ -59,7 +59,7 @@ class PluginLiveTest {
     void describeShowsTheVerdictAndExplainDoesNotRepeatIt() throws IOException {
         assertHas(
                 "describe",
-                "Warning +OOMKill [^\n]*kubepods-exporter [^\n]*OOM-killed at its memory limit of 32Mi[^\n]*raise [^\n]*limits.memory");
+                "Warning +OOMKill [^\n]*kubepods-exporter [^\n]*OOM-killed at its memory limit of 32Mi[^\n]*[Rr]aise limits.memory from 32Mi to \\d+Mi");
         for (String file : List.of("private/deployment", "protected/deployment", "protected/deleted")) {
             assertFalse(lab.text(file).contains("Event OOMKill"), lab.text(file));
         }
