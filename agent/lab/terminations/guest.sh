@@ -20,6 +20,11 @@ has_no_taint() { api ../nodes/node-lab | jq -e '.spec.taints == null' >/dev/null
 has_new_agent() { [[ $(agent_address) != @(|"$agent") ]]; }
 
 install_agent
+# The exam fills the agent's lists, and a namespace may then keep only two records. This test and the plugin's need more, so start with an empty state.
+agent=$(agent_address)
+chart=/run/oldest upgrade --set state.hostPath=/var/lib/after-exam
+await has_new_agent
+
 agent=$(agent_address) began=$EPOCHSECONDS
 await create '' '{apiVersion: v1, kind: Namespace, metadata: {name: ends}}' >/dev/null
 run_pod crashing 'exit 3' 8Mi
