@@ -29,6 +29,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -97,6 +98,33 @@ class LongestAgeTest {
             assertNotEquals(before, scrape(running));
         } finally {
             watches.close();
+        }
+    }
+
+    /** Scrapes skip a settled pod, and they skip the adjustment while the score is the same. These delays must not add up. */
+    @Test
+    void aSettledPodShowsANewOomScoreAdjustmentWithinAMinute() throws IOException {
+        node = new SimulatedNode(Fixtures.node("kubeadm"));
+        String series = "kubepods_container_oom_score_adj{container=cart, namespace=shop, pod=cart-7d9c6b84f-qk4tz}";
+        try (NodeSampler running = start()) {
+            for (int adjustment = 1; adjustment <= 5; adjustment++) {
+                sampleEverySecond(running, 130);
+                for (String file : seen) {
+                    if (file.endsWith("/oom_score_adj")) {
+                        changed.put(file, adjustment + "\n");
+                    }
+                }
+                sampleEverySecond(running, 60);
+                assertEquals(adjustment, scrape(running).getOrDefault(series, Double.NaN));
+            }
+        }
+    }
+
+    private void sampleEverySecond(NodeSampler sampler, int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            node.clock.advanceSeconds(1);
+            sampler.tick();
+            sampler.sample(EnumSet.of(Extra.PROCESSES), model -> model);
         }
     }
 

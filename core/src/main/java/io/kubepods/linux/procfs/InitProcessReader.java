@@ -86,10 +86,7 @@ public final class InitProcessReader {
         if (process.isReplaced(reader, now) || ValueReader.isGone(reader.read(process.scoreFile, process.score, now))) {
             return false;
         }
-        boolean isUnchanged = process.isSettled && process.score.get() == before;
-        // The kernel may compute the same score for two neighbouring adjustments.
-        boolean isDue = process.adjustmentCheck.isDue(Recheck.MINUTE, now);
-        if (isUnchanged && !isDue) {
+        if (process.isSettled && process.score.get() == before) {
             return true;
         }
         long known = process.oomScoreAdj();

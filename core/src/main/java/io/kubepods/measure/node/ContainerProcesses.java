@@ -34,6 +34,9 @@ final class ContainerProcesses {
         if (!mustSearch && container.isReadAsSandbox && threads == 1) {
             return false;
         }
+        if (known != null && container.pod().settling.isFullReadDue()) {
+            known.recheckAdjustment();
+        }
         if (known != null && !processes.read(known, now)) {
             close(container);
             known = null;

@@ -18,6 +18,7 @@ final class Settling {
     private static final long LONG_NANOS = 10 * Recheck.MINUTE;
 
     private final Recheck fullRead;
+    private boolean isFullReadDue;
     private int revision = -1;
     private long threads;
     private long kills;
@@ -45,13 +46,19 @@ final class Settling {
             changedAt = now;
         }
         long bytes = cgroup == null ? 0 : Math.max(0, cgroup.sample().single(CgroupFile.MEMORY_CURRENT));
-        boolean isSettled = !fullRead.isDue(MAX_AGE_NANOS, now)
+        isFullReadDue = fullRead.isDue(MAX_AGE_NANOS, now);
+        boolean isSettled = !isFullReadDue
                 && now - changedAt >= Recheck.MINUTE
                 && Math.abs(bytes - bytesAtFullRead) <= bytesAtFullRead / 10;
         if (!isSettled) {
             bytesAtFullRead = bytes;
         }
         return isSettled;
+    }
+
+    /** True in one scrape a minute, also for a pod that is not settled. */
+    boolean isFullReadDue() {
+        return isFullReadDue;
     }
 
     /** True after ten minutes without a change. Threads do not count here, because many healthy programs keep starting some. */

@@ -18,7 +18,6 @@ import io.kubepods.linux.kernel.KernelDirectory;
 import io.kubepods.linux.kernel.KernelFile;
 import io.kubepods.linux.kernel.KernelFiles;
 import io.kubepods.linux.kernel.PosixFiles;
-import io.kubepods.linux.kernel.Recheck;
 import io.kubepods.linux.kernel.ValueReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -385,12 +384,13 @@ class InitProcessReaderTest {
 
     /** The kernel computes the same score for -997 and -998. */
     @Test
-    void anAdjustmentIsSeenWithinAMinuteIfItsScoreIsUnchanged() throws IOException {
+    void anAdjustmentNeedsARecheckIfItsScoreIsUnchanged() throws IOException {
         InitProcess init = readTwice();
         Files.writeString(node.procfs.resolve("200/oom_score_adj"), "-998\n");
         assertTrue(processes.read(init, 0));
         assertEquals(-997, init.oomScoreAdj());
-        assertTrue(processes.read(init, Recheck.MINUTE));
+        init.recheckAdjustment();
+        assertTrue(processes.read(init, 0));
         assertEquals(-998, init.oomScoreAdj());
         init.close(posix);
     }
