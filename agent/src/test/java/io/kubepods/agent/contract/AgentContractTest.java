@@ -107,6 +107,7 @@ class AgentContractTest {
                 FullAgent full = new FullAgent(directory)) {
             Wait.until("ready", () -> get(full.agent, "/readyz").statusCode() == 200);
             readRoutes(full.agent);
+            Wait.until("a CPU rate for the record of the kill", () -> hasCpuRates(full.agent));
             full.oom();
             System.gc(); // the JVM's metric of pauses appears after the first one
             Instant end = Instant.now().plus(LONGEST_WAIT);
@@ -126,6 +127,14 @@ class AgentContractTest {
                 return isOver || ALL.stream().allMatch(Contract::isKept);
             });
         }
+    }
+
+    private static boolean hasCpuRates(Agent agent) throws IOException, InterruptedException {
+        JsonNode containers = JSON.readTree(get(agent, "/api/v1/node").body()).path("containers");
+        return !containers.isEmpty()
+                && containers
+                        .valueStream()
+                        .allMatch(each -> each.at("/cpu/cores").isNumber());
     }
 
     private static Config demo() {
