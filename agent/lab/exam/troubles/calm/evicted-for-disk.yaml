@@ -3,7 +3,7 @@ until: phase:(Failed|Succeeded)
 problem: evicted
 facts: [2Mi]
 describe: [ephemeral]
-never: [should keep running]
+never: [although it should keep running]
 meanwhile: [storage_near_limit]
 twin: {change: {2Mi: 200Mi}}
 cure: true
