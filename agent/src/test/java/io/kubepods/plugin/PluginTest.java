@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import at.favre.lib.crypto.bcrypt.BCrypt;
 import io.kubepods.agent.Agent;
 import io.kubepods.agent.Main;
+import io.kubepods.agent.PausedDemo;
 import io.kubepods.agent.cli.Commands;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.kubernetes.kube.TestApiServer;
@@ -58,11 +59,11 @@ class PluginTest {
     private static final String EVICTED = "sessions-7f6b8c5d49-p2ngv";
     private static final String OLD_OOMS =
             "incidents: [{time: '%s', namespace: shop, pod: gone, container: c, cause: container_limit, sentence: \"%s\"}]";
-    private static Agent demo;
+    private static PausedDemo demo;
 
     @BeforeAll
     static void startDemo() throws IOException {
-        demo = agent(true, null, null);
+        demo = new PausedDemo();
     }
 
     @AfterAll
@@ -78,7 +79,7 @@ class PluginTest {
     @BeforeEach
     void start() throws Exception {
         cluster = new SimulatedCluster(directory);
-        cluster.addAgent("oak", demo.address().getPort(), "HTTP");
+        cluster.addAgent("oak", demo.port(), "HTTP");
         cluster.addPod("cart", CART, "oak", "");
     }
 
@@ -87,8 +88,7 @@ class PluginTest {
         cluster.close();
     }
 
-    private static Agent agent(boolean isDemo, @Nullable Path webConfig, Config.@Nullable Kube kube)
-            throws IOException {
+    private static Agent agent(@Nullable Path webConfig, Config.@Nullable Kube kube) throws IOException {
         Config node = Fixtures.config(Fixtures.node("worked-examples"));
         return Agent.start(new Config(
                 node.cgroupfs(),
@@ -99,7 +99,7 @@ class PluginTest {
                 new Config.Web(ListenAddress.parse("127.0.0.1:0"), "/metrics", webConfig, kube != null),
                 Duration.ofSeconds(10),
                 null,
-                isDemo,
+                false,
                 MetricSettings.DEFAULT));
     }
 
@@ -211,7 +211,7 @@ class PluginTest {
 
     @Test
     void topMergesNodesWorstFirst() {
-        cluster.addAgent("elm", demo.address().getPort(), "HTTP");
+        cluster.addAgent("elm", demo.port(), "HTTP");
         JsonNode one = cluster.run("top --node oak --limit 0 -o json").json();
         JsonNode both = cluster.run("top -A --limit 2 -o json").exits(0).json();
         assertEquals(2 * one.path("containers").size(), both.path("total").asInt());
@@ -239,7 +239,7 @@ class PluginTest {
     }
 
     private static int rowsOfAgent(String query) throws IOException {
-        URI address = URI.create("http://127.0.0.1:" + demo.address().getPort() + "/api/v1/node?" + query);
+        URI address = URI.create("http://127.0.0.1:" + demo.port() + "/api/v1/node?" + query);
         try (InputStream body = address.toURL().openStream()) {
             return JsonMapper.shared().readTree(body).path("containers").size();
         }
@@ -253,9 +253,7 @@ class PluginTest {
             cluster.addAgent("refuses", refusing.getLocalPort(), "HTTP");
             cluster.addAgent("newer", Map.of("/api/v1/node", "containers: 7"));
             cluster.addAgent("starts", Map.of()).putObject("status").put("phase", "Pending");
-            cluster.addAgent("tenant", demo.address().getPort(), "HTTP")
-                    .withObject("/spec")
-                    .remove("volumes");
+            cluster.addAgent("tenant", demo.port(), "HTTP").withObject("/spec").remove("volumes");
             cluster.run("top -A")
                     .exits(2)
                     .has("on only 1 of 5 nodes, at least")
@@ -336,7 +334,6 @@ class PluginTest {
         cluster.throttled.add("/token");
         try (TestApiServer reviews = new TestApiServer(directory);
                 Agent agent = agent(
-                        false,
                         webConfig("", ""),
                         new Config.Kube(
                                 reviews.inCluster(), "elm", KubeletAccess.NONE, Duration.ofMinutes(1), false))) {
@@ -367,7 +364,7 @@ class PluginTest {
         String certificate = " --agent-certificate " + TLS + "/client.crt --agent-key " + TLS + "/client.key";
         String all = certificate + " --agent-password-file "
                 + Files.writeString(directory.resolve("password"), "a:secret\r\n");
-        try (Agent agent = agent(false, config, null)) {
+        try (Agent agent = agent(config, null)) {
             cluster.addAgent("elm", agent.address().getPort(), "HTTPS");
             cluster.run("top --node elm").exits(2).has("set --agent-certificate");
             cluster.run("top --node elm" + certificate).exits(2).has("set --agent-password-file");
