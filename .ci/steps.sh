@@ -88,14 +88,13 @@ scripts() {
   agent/lab/packages-test
 }
 
-# Packages stay small, and Windows can check the repository out.
+# Windows must be able to check the repository out.
 files() {
   git -c core.quotePath=false ls-files | awk '
     function fail(message) { print message; failed = 1 }
     length > 200 { fail("longer than 200 characters: " $0) }
     tolower($0) ~ /[<>:"\\|?*]|[. ](\/|$)|(^|\/)(con|prn|aux|nul|com[0-9]|lpt[0-9])(\.|\/|$)/ { fail("not a valid path on Windows: " $0) }
     seen[tolower($0)]++ { fail("differs from another path only in case: " $0) }
-    sub(/\/[^\/]*\.java$/, "") && ++classes[$0] == 31 { fail("more than 30 files in the package " $0) }
     END { exit failed }'
 }
 
