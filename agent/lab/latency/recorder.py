@@ -1,0 +1,124 @@
+"""Runs the cases that `record` describes, and prints one line of JSON for each run."""
+import collections
+import contextlib
+import json
+import os
+import selectors
+import signal
+import socket
+import subprocess
+import sys
+import time
+
+import loads
+from cgroups import Cgroup
+
+CPUS = len(os.sched_getaffinity(0))
+SAMPLE_SECONDS = 0.1
+TIMEOUT_SECONDS = 180
+SERVERS = {
+    'go': 'exec ./server',
+    'node': 'exec ./node "$HERE/server.js"',
+    'jvm': 'exec java -Xmx128m -cp . Server',
+    'gunicorn': f'exec gunicorn --pythonpath "$HERE" --workers {CPUS + 1} --log-level error --bind 127.0.0.1:$PORT server',
+    'nginx': f'sed s/PORT/$PORT/ "$HERE/nginx.conf" >$PORT.conf && exec nginx -e stderr -p . -c $PORT.conf -g "worker_processes {CPUS};"',
+}
+
+
+def wait_until(condition):
+    deadline = time.monotonic() + TIMEOUT_SECONDS
+    while not condition():
+        if time.monotonic() > deadline:
+            sys.exit('The server does not start or stop.')
+        time.sleep(0.05)
+
+
+def listens(address):
+    with socket.socket() as probe:
+        return probe.connect_ex(address) == 0
+
+
+@contextlib.contextmanager
+def running(server, cgroup):
+    with socket.create_server(('127.0.0.1', 0)) as free:
+        address = free.getsockname()
+    process = subprocess.Popen(
+        SERVERS[server], shell=True, start_new_session=True, preexec_fn=cgroup.join, stdout=sys.stderr,
+        env={**os.environ, 'PORT': str(address[1]), 'HERE': sys.path[0], 'PYTHONDONTWRITEBYTECODE': '1'})
+    try:
+        wait_until(lambda: listens(address))
+        yield address
+    finally:
+        os.killpg(process.pid, signal.SIGKILL)
+        process.wait()
+        wait_until(cgroup.is_empty)
+
+
+def send(address, requests, seconds, sample):
+    """Sends each request when it is due, without waiting for earlier answers. Returns the latencies in milliseconds, and the samples."""
+    unsent = collections.deque(enumerate(requests))
+    latencies = [None] * len(requests)
+    samples = [sample()]
+    start = time.monotonic()
+    with selectors.DefaultSelector() as waiting:
+        while (now := time.monotonic() - start) < TIMEOUT_SECONDS:
+            next_sample = len(samples) * SAMPLE_SECONDS
+            next_request = unsent[0][1][0] if unsent else next_sample
+            if now >= next_sample:
+                samples.append(sample())
+                if next_sample >= seconds and None not in latencies:
+                    return latencies, samples
+            elif now >= next_request:
+                index, (_, millis) = unsent.popleft()
+                connection = socket.socket()
+                connection.connect(address)
+                connection.sendall(b'GET /%d HTTP/1.0\r\n\r\n' % (1000 * millis))
+                waiting.register(connection, selectors.EVENT_READ, index)
+            for key, _ in waiting.select(min(next_sample, next_request) - now):
+                if b' 200 ' not in (answer := key.fileobj.recv(4096)):
+                    sys.exit(f'The server has answered {answer}.')
+                latencies[key.data] = round(1000 * (time.monotonic() - start - requests[key.data][0]), 1)
+                waiting.unregister(key.fileobj)
+                key.fileobj.close()
+    sys.exit('The server does not answer.')
+
+
+def measure(address, requests, pod, container):
+    latencies, samples = send(
+        address, requests, loads.SECONDS, lambda: container.counters() + pod.counters() + [container.stalled_micros()])
+    rows = [[value - first for value, first in zip(sample, samples[0])] for sample in samples[1:]]
+    return {
+        'requests': [[round(due, 3), latency] for (due, _), latency in zip(requests, latencies)],
+        'counters': [row[:4] for row in rows],
+        'pod_counters': [row[4:8] for row in rows],
+        'stalled_usec': [row[8] for row in rows],
+    }
+
+
+def record(case):
+    server, shape, seed, level, period_millis, *limits = case.split(',')
+    period = 1000 * int(period_millis)
+    requests = loads.requests(shape, int(seed), CPUS)
+    name = f'kubepods-exporter-latency-{os.getpid()}'
+    with Cgroup(name) as pod, Cgroup(f'{name}/server') as container, running(server, container) as address:
+        limited = {'container': [container], 'pod': [pod], 'both': [pod, container]}[level]
+        send(address, [(i / 200, 1) for i in range(300)], 2, list)  # warms the server up
+        free_cores = None
+        for limit in limits:
+            quota = -1
+            if limit != 'none':
+                quota = max(1000, round(period * float(limit[:-1]) * (free_cores if limit.endswith('x') else 0.001)))
+            container.limit(-1, period)  # cgroup v1 rejects a quota above the parent's
+            for cgroup in limited:
+                cgroup.limit(quota, period)
+            run = measure(address, requests, pod, container)
+            if quota < 0:
+                free_cores = run['counters'][-1][0] / 1e6 / loads.SECONDS
+            setup = {'server': server, 'shape': shape, 'seed': int(seed), 'cpus': CPUS, 'level': level, 'period_usec': period, 'quota_usec': quota}
+            print(json.dumps(setup | run, separators=(',', ':')), flush=True)
+
+
+if __name__ == '__main__':
+    os.nice(-20)
+    for argument in sys.argv[1:]:
+        record(argument)
