@@ -6,12 +6,17 @@ level: full
 
 # agent/METRICS.md says what each profile contains.
 metrics:
-  # full     all series
-  # lean     those of the supplied dashboards and rules, about a third
-  # alerts   those of the supplied alerts
+  # full       all series
+  # lean       those of the supplied dashboards and rules, about a third
+  # alerts     those of the supplied alerts
+  # essential  throttling, working set, OOM kills and problems, about ten series for each pod
   profile: full
   # Metrics to add to the profile, for example [kubepods_pod_tcp_*, container_oom_events_total].
   include: []
+
+throttle:
+  # A CPU limit that keeps delaying work by this long is a warning, and fires KubepodsThrottledTooLong. 100ms to 30s. Default: 150ms.
+  delayThreshold: ""
 
 image:
   # Added before the repository, for example registry.example.com.

@@ -17,6 +17,9 @@ inhibit_rules:
 - source_matchers: [alertname = KubepodsRestartsWhileThrottled]
   target_matchers: ['alertname =~ "Kubepods(Pod)?Throttled.*"']
   equal: [cluster, namespace, pod]
+- source_matchers: [alertname = KubepodsThrottledTooLong]
+  target_matchers: [alertname = KubepodsThrottledInBursts]
+  equal: [cluster, namespace, pod]
 
 receivers:
 - {name: platform, webhook_configs: [{url: "https://chat.example.com/platform"}]}

@@ -229,6 +229,16 @@ groups:
       unless time() - min without (container) (kubepods_container_start_time_seconds) < 300
       unless on (cluster, instance, namespace, pod) ALERTS{alertname="KubepodsProblem", alertstate="firing", problem="heap_full"}
 
+  # The agent has the threshold: --throttle.delay-threshold. The alerts above wait less, so one of them reports a trouble that meets both conditions.
+  - record: namespace_pod:kubepods_alert:condition
+    labels: {alertname: KubepodsThrottledTooLong, problem: throttled}
+    expr: |
+      max without (container, problem, severity, suspected) (
+        kubepods_container_problem{problem=~"throttled|throttled_in_bursts|pod_throttled", severity!="info"}
+        unless on (cluster, instance, namespace, pod, container) ALERTS{alertname="KubepodsThrottled", alertstate="firing"}
+      )
+      unless on (cluster, instance, namespace, pod) ALERTS{alertname=~"KubepodsPodThrottled|KubepodsRestartsWhileThrottled", alertstate="firing"}
+
   - record: namespace_pod:kubepods_alert:condition
     labels: {alertname: KubepodsCpuContention, problem: cpu_contention}
     expr: |
@@ -450,6 +460,26 @@ groups:
         Raise spec.resources.limits.cpu. If the pod has none, raise the containers' limits.cpu.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#pod_throttled
+
+  - alert: KubepodsThrottledTooLong
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsThrottledTooLong"})
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: A CPU limit keeps delaying the work of {{ $labels.namespace }}/{{ $labels.pod }}.
+      description: >-
+        It is throttled for too long at a time.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
+        {{- $slow := printf `and on (container) kubepods_container_problem{%s,problem=~".*throttled.*",severity!="info"}` $pod }}
+        {{- $delay := printf `round(max by (container) (max_over_time(kubepods_container_cpu_throttle_delay_seconds{%s}[10m])), 0.05) >= 0.1 %s` $pod $slow }}
+        {{- $shared := printf `max(kubepods_pod_cpu_recommended_limit_cores{%s})` $pod }}
+        {{- $advice := printf `max by (container) (kubepods_container_cpu_recommended_limit_cores{%s}) %s unless on () %s` $pod $slow $shared }}
+        {{- range $delay | query | sortByLabel "container" }} Container {{ label "container" . }} is delayed by up to about {{ value . | humanizeDuration }}.{{ end }}
+        {{- range $advice | query | sortByLabel "container" }} The agent recommends a limit of {{ value . | humanize }} for {{ label "container" . }}.{{ end }}
+        {{- range $shared | query }} The agent recommends a limit of {{ value . | humanize }} for the pod.{{ end }}
+        Raise limits.cpu.
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
 
   - alert: KubepodsPodEvicted
     expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsPodEvicted"})

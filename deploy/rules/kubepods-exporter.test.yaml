@@ -1446,3 +1446,21 @@ tests:
         description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit. Its memory grows steadily, so look for a leak. A higher limit only delays the next kill. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
+- name: the alert about a delay has the delay and the recommended limit
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_problem{namespace="shop", pod="search-0", container="api", problem="throttled_in_bursts", severity="warning"}', values: '1x20'}
+  - {series: 'kubepods_container_cpu_throttle_delay_seconds{namespace="shop", pod="search-0", container="api"}', values: '1.213x20'}
+  - {series: 'kubepods_container_cpu_recommended_limit_cores{namespace="shop", pod="search-0", container="api"}', values: '2x20'}
+  alert_rule_test:
+  - {alertname: KubepodsThrottledTooLong, eval_time: 14m, exp_alerts: []}
+  - alertname: KubepodsThrottledTooLong
+    eval_time: 16m
+    exp_alerts:
+    - exp_labels: {namespace: shop, pod: search-0, severity: warning}
+      exp_annotations:
+        summary: A CPU limit keeps delaying the work of shop/search-0.
+        description: >-
+          It is throttled for too long at a time. Container api is delayed by up to about 1.2s. The agent recommends a limit of 2 for api.
+          Raise limits.cpu. Run: kubectl kubepods explain search-0 -n shop
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled

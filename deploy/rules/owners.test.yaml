@@ -80,3 +80,26 @@ tests:
   - expr: *fired
     eval_time: 38m
     exp_samples: [{labels: '{alertname="KubepodsProblem", pod="p", severity="critical"}', value: 2}]
+- name: a delay that keeps returning alerts once, and not beside KubepodsThrottled
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_problem{namespace="shop", pod="changing", container="api", problem="throttled", severity="warning"}', values: '1x8 stale'}
+  - {series: 'kubepods_container_problem{namespace="shop", pod="changing", container="api", problem="throttled_in_bursts", severity="warning"}', values: '_x9 1x40'}
+  - {series: 'kubepods_container_problem{namespace="shop", pod="shared", container="api", problem="pod_throttled", severity="warning"}', values: '1x40'}
+  - {series: 'kubepods_container_problem{namespace="shop", pod="shared", container="log", problem="pod_throttled", severity="warning"}', values: '1x40'}
+  - {series: 'kubepods_container_problem{namespace="shop", pod="slight", container="api", problem="throttled", severity="info"}', values: '1x40'}
+  - {series: 'kubepods_container_problem{namespace="shop", pod="over", container="api", problem="throttled", severity="warning"}', values: '1x9 stale'}
+  - {series: 'kubepods_container_problem{namespace="shop", pod="steady", container="api", problem="throttled", severity="warning"}', values: '_x2 1x40'}
+  - {series: 'kubepods_container_cpu_periods_total{namespace="shop", pod="steady", container="api"}', values: '0+600x40'}
+  - {series: 'kubepods_container_cpu_throttled_periods_total{namespace="shop", pod="steady", container="api"}', values: '0+300x40'}
+  - {series: 'kubepods_container_cpu_stalled_seconds_total{namespace="shop", pod="steady", container="api"}', values: '0+20x40'}
+  - {series: 'kubepods_container_cpu_usage_seconds_total{namespace="shop", pod="steady", container="api"}', values: '0+9x40'}
+  - {series: 'kubepods_container_cpu_limit_period_seconds{namespace="shop", pod="steady", container="api"}', values: '0.1x40'}
+  - {series: 'kubepods_container_cpu_effective_limit_cores{namespace="shop", pod="steady", container="api"}', values: '0.2x40'}
+  promql_expr_test:
+  - expr: *fired
+    eval_time: 22m
+    exp_samples:
+    - {labels: '{alertname="KubepodsThrottledTooLong", pod="changing", severity="warning"}', value: 1}
+    - {labels: '{alertname="KubepodsThrottledTooLong", pod="shared", severity="warning"}', value: 1}
+    - {labels: '{alertname="KubepodsThrottled", pod="steady", severity="warning"}', value: 1}

@@ -6,6 +6,8 @@
 #   upgraded/      the same after an upgrade, during which lab/meanwhile was OOM-killed
 #   meanwhile      the time before and after that pod ran
 #   access, moved  for each path, the status without a token, with an unbound one and with the reader's; the same for metrics at /version
+#   delayed        the alerts when the delay of lab/bursts has returned often enough
+#   dashboards     the files for Grafana's sidecar
 #   cause          the output of the command in the first alert's description
 set -eu
 share=$1 out=$1/out
@@ -27,17 +29,33 @@ has_new_agent() {
 has_no_agent() { api kubepods-exporter/pods | jq -e '.items == []' >/dev/null; }
 upgrade() { helm upgrade kubepods-exporter deploy/chart --namespace kubepods-exporter --reuse-values "$@" >/dev/null; }
 
+selected() { api "../../../apis/monitoring.coreos.com/v1/$1?labelSelector=release=stack" | jq -e '.items[0].spec'; }
+
+# What the Operator makes of the PodMonitor.
+scrape_config() {
+  selected podmonitors | jq '.selector.matchLabels as $labels | .podMetricsEndpoints[0] | {
+    job_name: "podMonitor", honor_labels: .honorLabels, metrics_path: .path, scheme, scrape_interval: .interval,
+    kubernetes_sd_configs: [{role: "pod", namespaces: {names: ["kubepods-exporter"]}}],
+    relabel_configs: [
+      ($labels | to_entries[] | {action: "keep", source_labels: ["__meta_kubernetes_pod_label_" + (.key | gsub("\\W"; "_"))], regex: .value}),
+      {action: "keep", source_labels: ["__meta_kubernetes_pod_container_port_name"], regex: .port},
+      ({namespace: "namespace", pod: "pod_name", container: "pod_container_name"} | to_entries[]
+        | {source_labels: ["__meta_kubernetes_" + .value], target_label: .key}),
+      (.relabelings[] | with_entries(.key |= sub("Label"; "_label")))]}'
+}
+
 # It finds the agent as it would from a pod. The rules do not wait, and do not spare young containers.
 start_prometheus() {
   local account=/var/run/secrets/kubernetes.io/serviceaccount
   mkdir -p $account
   cp /etc/kubernetes/pki/ca.crt $account/
   token lab prometheus >$account/token
-  sed '/^    for: /d; s/< 300$/< 0/' deploy/rules/kubepods-exporter.rules.yaml >/run/rules.yaml
-  printf 'global: {evaluation_interval: 5s}\nrule_files: [rules.yaml]\n' | cat - deploy/scrape-config.yaml >/run/prometheus.yaml
+  selected prometheusrules | jq '.groups[].rules[] |= (del(.for) | .expr |= sub("< 300\n"; "< 0\n"))' >/run/rules.yaml
+  configure "scrape_configs: [$(scrape_config | jq -c .)]"
   KUBERNETES_SERVICE_HOST=10.96.0.1 KUBERNETES_SERVICE_PORT=443 \
     prometheus --config.file=/run/prometheus.yaml --storage.tsdb.path=/run/prometheus >"$out/prometheus.log" 2>&1 &
 }
+configure() { printf 'global: {evaluation_interval: 5s}\nrule_files: [rules.yaml]\n%s\n' "$1" >/run/prometheus.yaml; }
 query() { curl -sf localhost:9090/api/v1/query --data-urlencode "query=$1"; }
 has_series() { query "$1" | jq -e '.data.result[0]' >/dev/null; }
 
@@ -59,10 +77,12 @@ try_tokens() { for path; do echo "$path $(status "$path") $(status "$path" "$unb
 await kubectl apply --server-side --validate=false -f "$share/objects.yaml"
 run_pod old Always 'memory: 32Mi' "mkdir /tmp/once && exec $allocate; sleep 3600"
 run_pod spinner Always 'cpu: 50m' 'while :; do :; done'
-start_prometheus
+run_pod bursts Always 'cpu: 50m' 'while sleep 20; do timeout 1 sh -c "while :; do :; done"; done'
 await pod_has old '.status.containerStatuses[0].restartCount > 0'
 
-bash -e "$share/readme.sh"
+REGISTRY='' STACK=stack bash -e "$share/readme.sh"
+api 'kubepods-exporter/configmaps?labelSelector=grafana_dashboard=1' | jq -r '.items[].data | keys[]' >"$out/dashboards"
+start_prometheus
 await has_new_agent
 await has_series 'up == 1'
 # On this slow node, a scrape could otherwise see the pod before its OOM.
@@ -83,6 +103,13 @@ upgrade --set 'nodeSelector.kubernetes\.io/os=linux,web.privateReports=false'
 await has_new_agent
 capture upgraded meanwhile
 helm -n kubepods-exporter test kubepods-exporter | tee "$out/helm"
+await has_series 'ALERTS{alertname="KubepodsThrottledTooLong", pod="bursts"}'
+curl -sf localhost:9090/api/v1/alerts >"$out/delayed"
+
+# Without the Operator, the agent's own series have no namespace.
+configure "$(<deploy/scrape-config.yaml)"
+pkill -HUP -x prometheus
+await has_series 'up{namespace=""} == 1'
 
 unbound=$(token default default) reader=$(token lab reader)
 mapfile -t paths <"$share/paths"

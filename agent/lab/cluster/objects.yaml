@@ -19,3 +19,20 @@ items:
   metadata: {name: reader}
   roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: kubepods-exporter-reader}
   subjects: [{kind: ServiceAccount, name: reader, namespace: lab}]
+# The lab has no Prometheus Operator. These accept the chart's objects, which guest.sh then gives to Prometheus.
+- apiVersion: apiextensions.k8s.io/v1
+  kind: CustomResourceDefinition
+  metadata: {name: podmonitors.monitoring.coreos.com}
+  spec:
+    group: monitoring.coreos.com
+    scope: Namespaced
+    names: {kind: PodMonitor, plural: podmonitors}
+    versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
+- apiVersion: apiextensions.k8s.io/v1
+  kind: CustomResourceDefinition
+  metadata: {name: prometheusrules.monitoring.coreos.com}
+  spec:
+    group: monitoring.coreos.com
+    scope: Namespaced
+    names: {kind: PrometheusRule, plural: prometheusrules}
+    versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]

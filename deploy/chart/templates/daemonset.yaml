@@ -68,6 +68,9 @@ spec:
             {{- if ne .Values.metrics.profile "full" }}
             - --metrics.profile={{ .Values.metrics.profile }}
             {{- end }}
+            {{- with .Values.throttle.delayThreshold }}
+            - --throttle.delay-threshold={{ . }}
+            {{- end }}
             {{- with .Values.metrics.include }}
             - {{ print "--metrics.include=" (join "," .) | quote }}
             {{- end }}

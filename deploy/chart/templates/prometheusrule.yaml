@@ -9,6 +9,9 @@
 {{- end }}
 {{- end }}
 {{- $file := .Files.Get "files/rules/kubepods-exporter.rules.yaml" | required "The chart has no rules: files/rules, a link to the repository's deploy/rules/, was not packaged." }}
+{{- if get $settings.thresholds "KubepodsThrottledTooLong" }}
+{{- fail "prometheusRule.thresholds: the agent has the threshold of KubepodsThrottledTooLong. Set throttle.delayThreshold instead, for example to 500ms." }}
+{{- end }}
 {{- $owned := "namespace_pod:kubepods_alert:owned" }}
 {{- $groups := list }}
 {{- $names := list }}

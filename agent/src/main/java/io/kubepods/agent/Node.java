@@ -94,6 +94,7 @@ public final class Node implements LocalNode {
         PosixFiles files = new PosixFiles();
         sampler = new NodeSampler(files, files, cgroupfs, procfs, names, demo == null ? clock : demo::nanos);
         sampler.advisor().configure(config.metrics().advice(), !hasMultiGenLru(cgroupfs));
+        sampler.warnOfDelaysFrom(config.metrics().delayThreshold());
         Supplier<DiskSpace> diskSpace = stats == null ? () -> DiskSpace.OFF : stats::diskSpace;
         VerdictEvents.Sink sink = events == null ? null : events::offer;
         monitor = new NodeMonitor(sampler, kmsg, state, sink, diskSpace, clock, threads);

@@ -5,9 +5,11 @@ import io.kubepods.measure.audit.Finding;
 import io.kubepods.measure.limits.SharedMemory;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.measure.storage.DiskSpace;
+import io.kubepods.measure.throttling.Delay;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Unready;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param pod as the API describes it; null before an end
  * @param running the measurements of the pod's running containers, or of those that have ended
  * @param files the comparison of the kernel's files with the spec
+ * @param delayThreshold the recurring delay by a CPU limit that is a warning
  * @param end null unless an end is checked
  */
 public record Facts(
@@ -34,6 +37,7 @@ public record Facts(
         List<Neighbour> neighbours,
         Node node,
         @Nullable DiskSpace diskSpace,
+        Duration delayThreshold,
         @Nullable Termination end) {
     /**
      * @param leftoverBytes files in memory volumes that no running container is charged for
@@ -129,6 +133,7 @@ public record Facts(
                 List.of(),
                 Node.UNKNOWN,
                 null,
+                Delay.DEFAULT_THRESHOLD,
                 end);
     }
 

@@ -36,6 +36,7 @@ import io.kubepods.report.reporter.NodeReporter;
 import io.kubepods.report.reporter.ProblemTracker;
 import io.kubepods.sizing.Advisor;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -97,6 +98,11 @@ public final class NodeSampler implements AutoCloseable {
     /** Configure it before the first tick, and read it within {@link #sample}. */
     public Advisor advisor() {
         return node.advisor;
+    }
+
+    /** Sets the recurring delay by a CPU limit that is a warning. */
+    public synchronized void warnOfDelaysFrom(Duration threshold) {
+        node.model.delayThreshold = threshold;
     }
 
     /** Uses inotify so that unchanged cgroups are not read again. Call before the first tick. */

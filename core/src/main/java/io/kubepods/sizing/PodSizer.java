@@ -252,7 +252,7 @@ public final class PodSizer {
         for (Sized each : sized.values()) {
             if (each.heldByPod.contains(resource)) {
                 long more = resource == CPU
-                        ? (long) Math.ceil(CpuObserver.LEAST_RAISE * limitNow)
+                        ? Math.max(each.needs.cpuLimit().amount(), (long) Math.ceil(CpuObserver.LEAST_RAISE * limitNow))
                         : Needs.raisedAfterKill(limitNow, hasKillBelowLimit);
                 limit = limit.atLeast(Math.min(most, more), resource == CPU ? Kind.THROTTLED_BY_POD : Kind.OOM_KILL);
             }

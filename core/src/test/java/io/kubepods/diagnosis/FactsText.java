@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.throttling.Delay;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodResources;
 import io.kubepods.model.kubelet.PodText;
 import io.kubepods.model.kubelet.Workload;
 import java.lang.reflect.RecordComponent;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -168,7 +170,11 @@ public final class FactsText {
             case "long" -> Long.valueOf(text.isEmpty() ? Value.ABSENT : (long) number(text));
             case "int", "integer" -> Integer.valueOf((int) number(text));
             case "instant" -> NOW.minusSeconds((long) number(text));
-            case "list" -> List.of(text.split(" ", -1));
+            case "duration" -> text.isEmpty() ? Delay.DEFAULT_THRESHOLD : Duration.parse(text);
+            case "list" ->
+                Stream.of(text.split(" ", -1))
+                        .map(each -> elementType(component) == Double.class ? Double.valueOf(each) : each)
+                        .toList();
             case "set" ->
                 constants(elementType(component))
                         .filter(each -> each.toString().equals(text))

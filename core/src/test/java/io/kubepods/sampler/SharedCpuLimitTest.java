@@ -200,26 +200,32 @@ class SharedCpuLimitTest extends NodeScenario {
         return container("api").pod().recommendations().get(0);
     }
 
-    private static final ResourceSetting RAISED = new ResourceSetting(
-            Resource.CPU, true, 500, 600, 600, ResourceSetting.Change.RAISE, new Basis(Basis.Kind.THROTTLED_BY_POD));
+    private static List<ResourceSetting> raisedTo(long millis, Basis.Kind reason) {
+        return List.of(new ResourceSetting(
+                Resource.CPU, true, 500, millis, millis, ResourceSetting.Change.RAISE, new Basis(reason)));
+    }
 
     /** A higher limit of the container would not help. */
     @Test
     void thePodsLimitIsRecommendedToRise() {
         Recommendation api = recommended(cpuLimit("1"), 0);
         assertEquals(1_000, api.limit(Resource.CPU).recommended());
-        assertEquals(List.of(RAISED), api.podSettings());
+        assertEquals(raisedTo(1_000, Basis.Kind.THROTTLED_BY_POD), api.podSettings());
     }
 
     /** The kubelet gives it the pod's quota. */
     @Test
     void thePodsLimitIsRecommendedToRiseForAContainerWithoutItsOwn() {
-        assertEquals(List.of(RAISED), recommended(Resources.NONE, 45).podSettings());
+        assertEquals(
+                raisedTo(2_000, Basis.Kind.THROTTLED_BY_POD),
+                recommended(Resources.NONE, 45).podSettings());
     }
 
     @Test
     void thePodsLimitIsRecommendedToRiseIfTheContainersOwnThrottlesToo() {
-        assertEquals(List.of(RAISED), recommended(cpuLimit("0.4"), 45).podSettings());
+        assertEquals(
+                raisedTo(2_000, Basis.Kind.HIGHEST_CONTAINER_LIMIT),
+                recommended(cpuLimit("0.4"), 45).podSettings());
     }
 
     @Test

@@ -22,6 +22,8 @@ final class ClusterDashboard {
             "((kubepods_container_cpu_throttle_ratio{@} > kubepods_container_cpu_throttle_ratio_by_pod{@})"
                     + " or kubepods_container_cpu_throttle_ratio_by_pod{@} or kubepods_container_cpu_throttle_ratio{@})";
 
+    private static final String DELAY = "kubepods_container_cpu_throttle_delay_seconds{@}";
+
     private static final Stat OOM_COUNT = Stat.of(
                     "OOMs",
                     Unit.COUNT,
@@ -77,14 +79,15 @@ final class ClusterDashboard {
             .ifEmpty("No pod was evicted in this time range.");
 
     /** The worst second is that of the container's own limit, so it is left out if the pod's limit throttles more. */
-    private static final Table MOST_THROTTLED = Table.highest(
+    private static final Table MOST_THROTTLED = Table.of(
                     Rows.CONTAINERS,
-                    ">= 0.05",
                     "Throttled containers",
-                    "Containers that were throttled in at least 5 % of the last minute's periods. If they use far less than"
+                    "Containers that were throttled in at least 5 % of the last minute's periods, or delayed by 100 ms."
+                            + " The delay is unknown for one that is always at its limit. If they use far less than"
                             + " the limit, the work comes in bursts: raise the limit, or run fewer threads at once. If they use all of"
                             + " it, raise request and limit.",
                     value("Throttled", Unit.SHARE, THROTTLED),
+                    value("Delay", Unit.SECONDS, DELAY),
                     value("By pod's limit", Unit.SHARE, "kubepods_container_cpu_throttle_ratio_by_pod{@} > 0"),
                     value("Worst second", Unit.SHARE, "kubepods_container_cpu_throttle_ratio_max{@} >= " + THROTTLED),
                     value(
@@ -92,7 +95,11 @@ final class ClusterDashboard {
                             Unit.MILLICORES,
                             "rate(kubepods_container_cpu_usage_seconds_total{@}[$__rate_interval])"),
                     value("Limit", Unit.MILLICORES, "kubepods_container_cpu_effective_limit_cores{@}"))
-            .ifEmpty("No container is throttled in 5 % of its periods.");
+            .top(
+                    Rows.CONTAINERS,
+                    Rows.CONTAINERS.each(DELAY + " >= 0.1 or kubepods_container_cpu_throttle_ratio{@} >= 0.05"
+                            + " or kubepods_container_cpu_throttle_ratio_by_pod{@} >= 0.05"))
+            .ifEmpty("No container is throttled in 5 % of its periods, or delayed by 100 ms.");
 
     private static final Table NEAR_LIMIT = Table.highest(
                     Rows.CONTAINERS,

@@ -54,6 +54,14 @@ final class PodDashboard {
                             highest("kubepods_container_cpu_throttle_ratio_by_pod{@}")))
             .ifEmpty("No CPU limit, or too little work to tell.");
 
+    private static final Graph DELAY = Graph.of(
+                    "Delay by the CPU limit",
+                    Unit.SECONDS,
+                    "An estimate of the longest delay that a CPU limit added to the container's work in the last minute. A container that is"
+                            + " always at its limit has no line, because its delay is unknown.",
+                    line("{{container}}", highest("kubepods_container_cpu_throttle_delay_seconds{@}")))
+            .ifEmpty("Not throttled, or always at its limit.");
+
     private static final Graph WAITING = Graph.of(
             "Waiting",
             Unit.SHARE,
@@ -118,6 +126,7 @@ final class PodDashboard {
                     value("Working set", Unit.MEBIBYTES, "kubepods_pod_memory_working_set_bytes{@}"),
                     value("CPU", Unit.MILLICORES, "rate(kubepods_pod_cpu_usage_seconds_total{@}[$__rate_interval])"),
                     value("Throttled", Unit.SHARE, "kubepods_container_cpu_throttle_ratio{@}"),
+                    value("Delay", Unit.SECONDS, "kubepods_container_cpu_throttle_delay_seconds{@}"),
                     value("Problems", Unit.COUNT, "count by (@pod) (" + Problems.ALL + ")"),
                     value("Terminations", Unit.COUNT, "sum by (@pod) (kubepods_container_terminations_total{@})"))
             .ifEmpty("No pod runs.");
@@ -159,7 +168,7 @@ final class PodDashboard {
                             EndPanels.terminations("container", Column.CONTAINER)
                                     .size(12, 7),
                             EndPanels.oomBars(Ooms.SCRAPED.barsOfPods()).size(12, 7)),
-                    Row.of("Throttling and waiting", THROTTLED, WAITING),
+                    Row.of("Throttling and waiting", THROTTLED, DELAY, WAITING.size(24, 7)),
                     Row.of("Inside the memory", MEMORY_BY_TYPE, RECLAIM),
                     Row.of("Containers, their node and their threads", CONTAINERS, THREADS.size(24, 6))));
 

@@ -8,6 +8,7 @@ import io.kubepods.agent.metrics.MetricGroup;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.Profile;
 import io.kubepods.agent.server.http.ListenAddress;
+import io.kubepods.measure.throttling.DelayEstimator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,8 @@ public final class Options {
 
     /** The throttling window is one minute, and short bursts must stay visible. */
     private static final Duration MAX_INTERVAL = Duration.ofSeconds(10);
+
+    private static final Duration MAX_DELAY = Duration.ofSeconds((long) DelayEstimator.AT_LIMIT_SECONDS);
 
     /** As in Go, such as 1m30s or 1.5s. */
     private static final Pattern DURATION_PART = Pattern.compile("(?i)(\\d{1,7}(?:\\.\\d{1,7})?)(ms|s|m|h)");
@@ -179,7 +182,7 @@ public final class Options {
             paramLabel = "NAME",
             defaultValue = "full",
             description =
-                    "Series to export: full, lean (for the supplied dashboards and rules) or alerts. Default: ${DEFAULT-VALUE}")
+                    "Series to export: full, lean (for the supplied dashboards and rules), alerts, or essential (throttling, memory, OOM kills and problems). Default: ${DEFAULT-VALUE}")
     private String profile = "";
 
     @Option(
@@ -195,6 +198,14 @@ public final class Options {
                     "Groups of metrics to leave out, separated by commas: audit, disk, memory-events, memory-stat,"
                             + " network, pressure, problems, throttle-histograms.")
     private String disabledMetrics = "";
+
+    @Option(
+            names = "--throttle.delay-threshold",
+            paramLabel = "DURATION",
+            defaultValue = "150ms",
+            description =
+                    "Warn if a CPU limit keeps delaying a container's work by this long, 100ms to 30s. Default: ${DEFAULT-VALUE}")
+    private String delayThreshold = "";
 
     @Mixin
     private AdviceOptions advice = new AdviceOptions();
@@ -304,7 +315,12 @@ public final class Options {
                 duration("--sample.interval", sampleInterval, MAX_INTERVAL),
                 stateFile,
                 demo,
-                new MetricSettings(podLabels(), Profile.of(profile, list(includedMetrics)), disabled, advice.check()));
+                new MetricSettings(
+                        podLabels(),
+                        Profile.of(profile, list(includedMetrics)),
+                        disabled,
+                        advice.check(),
+                        duration("--throttle.delay-threshold", delayThreshold, MAX_DELAY)));
     }
 
     private static List<String> list(String text) {

@@ -106,9 +106,9 @@ final class AdviceFamilies {
         return all.toList();
     }
 
-    /** Alerts quote a limit only if it holds the container back, so their profile has no others. */
+    /** Alerts quote a limit only if it holds the container back, so the small profiles have no others. */
     private static ToLongFunction<Row> limit(Resource resource, Profile profile, String family) {
-        boolean hasAll = !profile.name().equals("alerts") || profile.hasAllOf(family);
+        boolean hasAll = profile.name().equals("lean") || profile.hasAllOf(family);
         return row -> {
             ResourceSetting limit = row.advice.limit(resource);
             boolean isQuoted = limit.change() == ResourceSetting.Change.RAISE && row.advice.isLowerBound(resource);

@@ -81,6 +81,12 @@ final class ContainerFamilies {
                                 + " as in cpu_throttle_tick_ratio. No series before the first tick with most.")
                 .with("few", container -> ticks(container, hasHistogram, each -> each.count() - each.mostlyThrottled()))
                 .with("most", container -> ticks(container, hasHistogram, TickHistogram::mostlyThrottled));
+        all.add(
+                        "cpu_throttle_delay_seconds",
+                        container -> Math.ceil(1_000 * container.delays().seconds()) / 1_000)
+                .help(
+                        "Estimate of the longest delay that its own or its pod's CPU limit added to the container's work in the last minute."
+                                + " No series without throttling, or while the container is always at its limit: then its delay is unknown.");
         all.add("cpu_throttle_ratio_by_pod", ContainerState::podThrottleRatio)
                 .help("Share of periods in the last minute at whose end the pod's CPU limit throttled the container,"
                         + " 0 to 1. 0 if the container waited for less than 1 % of the minute. No series unless"

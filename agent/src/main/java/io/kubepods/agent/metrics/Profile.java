@@ -22,8 +22,7 @@ import java.util.stream.Stream;
 public record Profile(String name, List<String> included) {
     public static final Profile FULL = new Profile("full", List.of());
 
-    /** From the smallest to the largest. */
-    private static final List<String> NAMES = List.of("alerts", "lean", "full");
+    private static final List<String> NAMES = List.of("essential", "alerts", "lean", "full");
 
     /** The agent's own families depend on the JVM, so their names cannot be checked. */
     private static final Pattern OF_THE_AGENT = Pattern.compile("(jvm|netty|process|system|kubepods_agent)_[\\w*]+");
@@ -31,11 +30,11 @@ public record Profile(String name, List<String> included) {
     private static final List<Line> LINES = read();
 
     /**
-     * @param profile the smallest profile that has the line
+     * @param profiles those that have the line
      * @param labelValues empty for all
      * @param threshold values up to it are left out; negative for none
      */
-    private record Line(String profile, Predicate<String> family, List<String> labelValues, long threshold) {
+    private record Line(List<String> profiles, Predicate<String> family, List<String> labelValues, long threshold) {
         boolean has(Family.Point<?> point) {
             return labelValues.isEmpty() || labelValues.containsAll(point.labelValues());
         }
@@ -44,7 +43,8 @@ public record Profile(String name, List<String> included) {
     /** @throws IllegalArgumentException if there is no such profile or family; the message is for the user */
     public static Profile of(String name, List<String> included) {
         if (!NAMES.contains(name)) {
-            throw new IllegalArgumentException("--metrics.profile must be full, lean or alerts, not " + name + ".");
+            throw new IllegalArgumentException(
+                    "--metrics.profile must be full, lean, alerts or essential, not " + name + ".");
         }
         for (String each : included) {
             if (!OF_THE_AGENT.matcher(each).matches() && AllFamilies.names().noneMatch(glob(each))) {
@@ -59,15 +59,15 @@ public record Profile(String name, List<String> included) {
     private static List<Line> read() {
         try (InputStream file = Objects.requireNonNull(Profile.class.getResourceAsStream("profiles.txt"))) {
             List<Line> lines = new ArrayList<>();
-            String profile = "";
+            List<String> profiles = List.of();
             for (String line : new String(file.readAllBytes(), UTF_8).lines().toList()) {
                 if (line.startsWith("[")) {
-                    profile = line.substring(1, line.length() - 1);
+                    profiles = List.of(line.substring(1, line.length() - 1).split(", "));
                 } else if (!line.isEmpty() && !line.startsWith("#")) {
                     String[] sides = line.split(" > ", -1);
                     List<String> words = List.of(sides[0].split("[{,}]"));
                     long threshold = sides.length == 1 ? -1 : Long.parseLong(sides[1]);
-                    lines.add(new Line(profile, glob(words.get(0)), words.subList(1, words.size()), threshold));
+                    lines.add(new Line(profiles, glob(words.get(0)), words.subList(1, words.size()), threshold));
                 }
             }
             return lines;
@@ -86,7 +86,7 @@ public record Profile(String name, List<String> included) {
 
     private List<Line> lines(String family) {
         return LINES.stream()
-                .filter(line -> NAMES.indexOf(line.profile) <= NAMES.indexOf(name) && line.family.test(family))
+                .filter(line -> line.profiles.contains(name) && line.family.test(family))
                 .toList();
     }
 

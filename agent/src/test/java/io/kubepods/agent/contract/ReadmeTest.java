@@ -5,12 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.kubepods.GoldenFile;
 import io.kubepods.agent.Node;
 import io.kubepods.agent.metrics.AllFamilies;
+import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.exposition.Family;
+import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.Level;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.PodSearch;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,6 +34,24 @@ class ReadmeTest {
             String answer = ExplainText.of(PodSearch.explain(demo.sampler(), "shop/checkout"), 120);
             String problems = answer.split("\n\n", -1)[1] + "\n";
             check(Path.of("../README.md"), "answer", "```\n" + problems + "```\n");
+        }
+    }
+
+    @Test
+    void theSeriesInTheReadmeAreThoseOfTheDemo() throws IOException {
+        try (Node demo = new Node(Fixtures.demoConfig(), () -> 0)) {
+            ByteArrayOutputStream page = new ByteArrayOutputStream();
+            Format.TEXT.write(new NodeMetrics(demo.sampler()), page);
+            String lines = page.toString(StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(
+                            line -> line.matches(
+                                            "kubepods_container_cpu_throttle_(ratio|delay_seconds)\\{container=\"search\".*")
+                                    || line.matches(
+                                            "kubepods_container_(memory_working_set_bytes|oom_kills_total)\\{.*container=\"checkout\".*} [1-9].*"))
+                    .collect(Collectors.joining("\n"));
+            assertEquals(4, lines.lines().count(), lines);
+            check(Path.of("../README.md"), "series", "```\n" + lines + "\n```\n");
         }
     }
 

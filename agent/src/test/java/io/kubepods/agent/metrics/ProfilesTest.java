@@ -92,6 +92,19 @@ class ProfilesTest {
         assertEquals(Set.of("kubepods_container_cpu_throttle_tick_ratio"), missing("alerts", queries.toString()));
     }
 
+    @Test
+    void essentialHasWhatTheListOfProblemsSelects() {
+        JsonNode cluster = new ObjectMapper().readTree(Path.of("../dashboards/kubepods-cluster.json"));
+        JsonNode list = cluster.get("panels")
+                .valueStream()
+                .filter(panel -> panel.get("title").asString().equals("What is wrong"))
+                .findFirst()
+                .orElseThrow();
+        assertEquals(
+                Set.of(),
+                missing("essential", list.findValuesAsString("expr") + " " + cluster.findValuesAsString("definition")));
+    }
+
     /** Returns the families and label values that the queries select, but the profile leaves out. */
     private static Set<String> missing(String profileName, String queries) {
         Profile profile = Profile.of(profileName, List.of());
@@ -134,7 +147,7 @@ class ProfilesTest {
     void skippedFilesChangeNoValueAndNoReport(Path node) throws IOException {
         NodeSampler readsAll = open(node);
         List<Sample> full = both(readsAll, settings("full"));
-        for (String profile : List.of("lean", "alerts")) {
+        for (String profile : List.of("lean", "alerts", "essential")) {
             NodeSampler sampler = open(node);
             List<Sample> served = both(sampler, settings(profile));
             assertEquals(both(readsAll, settings(profile)), served);
@@ -187,11 +200,8 @@ class ProfilesTest {
     @Test
     void disabledGroupsWinAndAreNotRead() throws IOException {
         NodeSampler sampler = open(Fixtures.node("kubeadm"));
-        MetricSettings settings = new MetricSettings(
-                Map.of(),
-                Profile.of("lean", List.of("container_*")),
-                Set.of(MetricGroup.DISK),
-                MetricSettings.DEFAULT.advice());
+        MetricSettings settings =
+                new MetricSettings(Map.of(), Profile.of("lean", List.of("container_*")), Set.of(MetricGroup.DISK));
         List<Sample> served = cadvisor(sampler, settings);
         assertFalse(Exposition.of(served, "container_threads").isEmpty());
         assertEquals(List.of(), Exposition.of(served, "container_fs_reads_total"));
@@ -237,12 +247,14 @@ class ProfilesTest {
             Count troubled = count(node, "with OOM kills, reclaim and drift in every pod");
             node.removeMemoryTroubleAndDrift();
             Count usual = count(node, "without them");
-            assertTrue(troubled.alerts <= 4_600, troubled::toString);
-            assertTrue(usual.lean <= 9_000 && usual.lean + usual.leanCadvisor < 13_500, usual::toString);
+            assertTrue(usual.essential <= 1_500, usual::toString);
+            int delays = 110; // one container of each pod is throttled
+            assertTrue(troubled.alerts <= 4_600 + delays, troubled::toString);
+            assertTrue(usual.lean <= 9_000 + delays && usual.lean + usual.leanCadvisor < 13_500, usual::toString);
         }
     }
 
-    private record Count(int full, int fullCadvisor, int lean, int leanCadvisor, int alerts) {}
+    private record Count(int full, int fullCadvisor, int lean, int leanCadvisor, int alerts, int essential) {}
 
     /** Counts after twelve minutes, when there are recommendations. */
     private Count count(BenchmarkNode node, String title) throws IOException {
@@ -258,7 +270,8 @@ class ProfilesTest {
                 cadvisor(sampler, settings("full")).size(),
                 count(sampler, "lean"),
                 cadvisor(sampler, settings("lean")).size(),
-                count(sampler, "alerts"));
+                count(sampler, "alerts"),
+                count(sampler, "essential"));
         assertEquals(
                 220,
                 Exposition.of(metrics(sampler, settings("lean")), "kubepods_container_cpu_recommended_request_cores")
@@ -284,8 +297,7 @@ class ProfilesTest {
     }
 
     private static MetricSettings settings(String profile, String... included) {
-        return new MetricSettings(
-                Map.of(), Profile.of(profile, List.of(included)), Set.of(), MetricSettings.DEFAULT.advice());
+        return new MetricSettings(Map.of(), Profile.of(profile, List.of(included)), Set.of());
     }
 
     private static List<Sample> metrics(NodeSampler sampler, MetricSettings settings) throws IOException {

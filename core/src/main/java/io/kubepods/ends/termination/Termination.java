@@ -80,7 +80,7 @@ public record Termination(
         }
         return containers.stream()
                 .map(each -> {
-                    Measurements.Throttling own = new Measurements.Throttling(null, each.throttledRatio(), null);
+                    Measurements.Throttling own = new Measurements.Throttling(null, each.throttledRatio(), null, null);
                     Measurements.Cpu cpu = new Measurements.Cpu(null, own, null, null, null, each.contentionRatio());
                     return new Measurements(each.container(), cpu, Measurements.Memory.UNKNOWN, null, null, null, null);
                 })

@@ -24,6 +24,9 @@ public final class CpuObserver {
     /** The smallest factor for a value that holds the container back. */
     public static final double LEAST_RAISE = 1.2;
 
+    /** Short requests that queue behind a long one stop many CPUs, but need little. A factor of the limit, or of one core. */
+    private static final double MOST_RAISE_FOR_DELAY = 2;
+
     /** The most cores that inexact readings show for one busy thread. */
     private static final double ONE_THREAD = 1.15;
 
@@ -72,6 +75,8 @@ public final class CpuObserver {
 
     private double runnableCores;
     private double averagedMicros;
+
+    private double delayedCores;
 
     private boolean isStartSeen;
     private long startedAt;
@@ -158,6 +163,11 @@ public final class CpuObserver {
         sampledCores = Math.max(sampledCores, size == 0 ? 0 : sum / size);
     }
 
+    /** @param cores the limit that its delayed bursts need. Samples miss rare bursts. */
+    public void setDelayedBursts(double cores) {
+        delayedCores = cores;
+    }
+
     /** Call before the container is sampled. */
     public void beginSamples() {
         isBusierThanSampled = false;
@@ -237,9 +247,10 @@ public final class CpuObserver {
         // Below its own limit, the pod's limit stops it or its threads wait in bursts. Then the sum of their waits is
         // no demand.
         double threads = averageCores >= NEARLY_ALL * throttledAt ? runnableCores : 1;
+        double delayed = Math.min(delayedCores, MOST_RAISE_FOR_DELAY * Math.max(1, throttledAt));
         double demand = Math.max(bursts, neverRests ? threads : 0);
-        double limit = Math.max(margin * demand, LEAST_RAISE * throttledAt);
-        return demand <= ONE_THREAD && throttledAt < 1 ? Math.min(1, limit) : limit;
+        double limit = Math.max(Math.max(margin * demand, delayed), LEAST_RAISE * throttledAt);
+        return Math.max(demand, delayed) <= ONE_THREAD && throttledAt < 1 ? Math.min(1, limit) : limit;
     }
 
     private static long millis(double cores) {

@@ -23,6 +23,7 @@ import io.kubepods.measure.limits.LimitsTrack;
 import io.kubepods.measure.limits.SharedMemory;
 import io.kubepods.measure.needs.UsageObserver;
 import io.kubepods.measure.throttling.Contention;
+import io.kubepods.measure.throttling.Delay;
 import io.kubepods.measure.throttling.QuotaCounters;
 import io.kubepods.measure.throttling.StalledTime;
 import io.kubepods.measure.throttling.ThrottleWindow;
@@ -30,18 +31,12 @@ import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.model.runtime.RuntimeState;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One existing container: its cgroup, its first process and its name. A restarted container gets a new object.
  */
 public final class ContainerState extends ContainerCgroups implements AuditedContainer, LimitedContainer {
-    /** 1 % of the last minute. A container that waits less is idle, even if its pod is throttled in every period. */
-    private static final long MIN_WAIT_MICROS = ThrottleWindow.LENGTH.toMillis() * 10;
-
-    /** Most programs are throttled while they start. */
-    private static final long START_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private final PodState pod;
     private final String id;
@@ -50,6 +45,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
     InitProcess init;
 
     private final ThrottleWindow throttle = new ThrottleWindow();
+    private final ContainerDelays delays = new ContainerDelays(this);
     private final CpuHistory history = new CpuHistory();
     final Contention contention = new Contention();
     final HourlyIncrease bursts = new HourlyIncrease();
@@ -231,6 +227,10 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         return throttle;
     }
 
+    public ContainerDelays delays() {
+        return delays;
+    }
+
     /**
      * The share of the last minute's periods in which the pod's CPU limit held this container back: 0 if it hardly waited, NaN if the
      * pod's limit is not {@linkplain PodState#isCpuLimitShared shared} or had too few periods.
@@ -248,7 +248,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         if (!pod.isCpuLimitShared()) {
             return Double.NaN;
         }
-        return throttle.throttledMicros() < MIN_WAIT_MICROS ? 0 * share : share;
+        return throttle.hasWaited() ? share : 0 * share;
     }
 
     /** The share of the last minute in which it waited for CPUs that others used; NaN if unknown. */
@@ -305,22 +305,21 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         return observer;
     }
 
-    /** The CPU limit that throttles the container in more than 1 % of the periods; 0 if none does. */
+    /** The CPU limit that throttles the container in more than 1 % of the periods, or keeps delaying it; 0 if none does. */
     public double throttledAt() {
-        boolean isThrottled = throttle.ratio() > UsageObserver.MAX_THROTTLED || isHeldOnlyByPod();
-        return isThrottled ? effectiveCpuLimit() : 0;
+        return isThrottled() || podThrottleRatio() > UsageObserver.MAX_THROTTLED ? effectiveCpuLimit() : 0;
     }
 
-    /** True if the pod's CPU limit throttles the container, and its own does not. */
-    private boolean isHeldOnlyByPod() {
-        return podThrottleRatio() > UsageObserver.MAX_THROTTLED && !(throttle.ratio() > UsageObserver.MAX_THROTTLED);
+    private boolean isThrottled() {
+        return throttle.ratio() > UsageObserver.MAX_THROTTLED || delays.burstCores() > 0;
     }
 
     /** True if the pod's CPU limit throttles the container. The kubelet gives a container without a limit the pod's quota. */
     public boolean isHeldByPod() {
         boolean hasOwnLimit = pod.spec().container(name()).resources().limits().hasCpu();
         return podThrottleRatio() > UsageObserver.MAX_THROTTLED
-                || (!hasOwnLimit && throttle.ratio() > UsageObserver.MAX_THROTTLED);
+                || delays.burstCoresOfPod() > 0
+                || (!hasOwnLimit && isThrottled());
     }
 
     /** True if its own quota had a period in the last minute. */
@@ -341,7 +340,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
             }
         }
         if (ticksSeen++ == 0) {
-            startsUntil = cgroup.isSeenFromBirth() ? now + START_NANOS : now;
+            startsUntil = cgroup.isSeenFromBirth() ? now + Delay.START.toNanos() : now;
         }
         if (hasOneQuota) {
             quota.read(cgroup);
@@ -355,6 +354,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         long wait = stalled.byOwnAndPodMicros();
         if (throttle.useQuota(cpuMax())) {
             bursts.clear();
+            delays.forgetOwn();
             pod.cpuLimitChanged(now);
         }
         throttle.tick(
@@ -368,6 +368,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
             bursts.add(now, throttle.histogram().mostlyThrottled());
         }
         Cgroup shared = !hasOneQuota && pod.isCpuLimitShared() ? pod.cgroup() : null;
+        delays.tick(now, usage, hasOneQuota, shared != null, now - startsUntil < 0);
         long podPeriods = shared == null ? Value.ABSENT : shared.sample().cpuStat(CpuStat.NR_PERIODS);
         long podThrottled = shared == null ? Value.ABSENT : shared.sample().cpuStat(CpuStat.NR_THROTTLED);
         history.tick(now, usage, periods, throttled, podPeriods, podThrottled, wait);

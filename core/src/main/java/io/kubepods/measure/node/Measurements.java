@@ -13,6 +13,7 @@ import io.kubepods.measure.growth.Trend;
 import io.kubepods.measure.host.Host;
 import io.kubepods.measure.limits.Limits;
 import io.kubepods.measure.needs.Waits;
+import io.kubepods.measure.throttling.Delay;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.runtime.RuntimeFacts;
 import java.util.Comparator;
@@ -67,11 +68,17 @@ public record Measurements(
      *
      * @param share of the periods; null if there were too few
      * @param worst the share in the worst tick
+     * @param delay null before an end: the delay that led to it was not over, so it has no estimate
      */
     public record Throttling(
             @Nullable Double limitCores,
             @Nullable Double share,
-            @Nullable Double worst) {}
+            @Nullable Double worst,
+            @Nullable Delay delay) {
+        public Delay delayOrUnknown() {
+            return delay == null ? Delay.UNKNOWN : delay;
+        }
+    }
 
     /**
      * @param limitBytes null also if it has none
@@ -224,7 +231,7 @@ public record Measurements(
                         container.forecast(),
                         container.floor == null ? null : container.floor.seconds())
                 .build();
-        Cpu cpu = cpu(container, container.throttle().ratio(), container.podThrottleRatio());
+        Cpu cpu = cpu(container, container.throttle().ratio(), container.podThrottleRatio(), true);
         Long threads = Known.amount(sample.single(CgroupFile.PIDS_CURRENT));
         Long threadLimit = Known.amount(container.limit(CgroupFile.PIDS_MAX));
         return new Measurements(
@@ -245,7 +252,7 @@ public record Measurements(
         Trend trend = container.floor == null ? null : container.floor.trendBeforeEnd();
         return new Measurements(
                 container.name(),
-                cpu(container, container.throttle().ratioSince(since), byPod),
+                cpu(container, container.throttle().ratioSince(since), byPod, false),
                 limitAndWaiting(container)
                         .reclaim(Reclaim.of(container), null)
                         .growth(trend, null, null)
@@ -262,13 +269,15 @@ public record Measurements(
                 .waiting(waiting(container, Waits.Counter.MEMORY_WAIT, CgroupFile.MEMORY_PRESSURE));
     }
 
-    private static Cpu cpu(ContainerState container, double byOwnQuota, double byPodsQuota) {
+    private static Cpu cpu(ContainerState container, double byOwnQuota, double byPodsQuota, boolean isRunning) {
+        Delay ownDelay = isRunning ? container.delays().own() : null;
+        Delay podsDelay = isRunning ? container.delays().byPod() : null;
         Throttling own =
-                throttling(container.cpuMax(), byOwnQuota, container.throttle().worst());
+                throttling(container.cpuMax(), byOwnQuota, container.throttle().worst(), ownDelay);
         Cgroup podCgroup = container.pod().cgroup();
         Throttling pods = podCgroup == null || !container.pod().isCpuLimitShared()
                 ? null
-                : throttling(podCgroup.sample().cpuMax(), byPodsQuota, container.podThrottleWorst());
+                : throttling(podCgroup.sample().cpuMax(), byPodsQuota, container.podThrottleWorst(), podsDelay);
         PodSpec spec = container.pod().spec();
         // The kubelet gives a container without a limit the pod's quota.
         if (spec.podLevel().limits().hasCpu()
@@ -286,8 +295,8 @@ public record Measurements(
                 Known.number(container.contention()));
     }
 
-    private static @Nullable Throttling throttling(CpuMax quota, double share, double worst) {
-        return quota.hasQuota() ? new Throttling(quota.cores(), Known.number(share), Known.number(worst)) : null;
+    private static @Nullable Throttling throttling(CpuMax quota, double share, double worst, @Nullable Delay delay) {
+        return quota.hasQuota() ? new Throttling(quota.cores(), Known.number(share), Known.number(worst), delay) : null;
     }
 
     /** Without a history, as in a command that runs once, this is the kernel's own average. */

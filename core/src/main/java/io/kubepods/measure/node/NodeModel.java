@@ -13,12 +13,14 @@ import io.kubepods.measure.host.HostReader;
 import io.kubepods.measure.host.OomHandlers;
 import io.kubepods.measure.needs.PodRecommendation;
 import io.kubepods.measure.storage.DiskSpace;
+import io.kubepods.measure.throttling.Delay;
 import io.kubepods.model.kubelet.NodeStatus;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodResources;
 import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.QosClass;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -61,6 +63,7 @@ public final class NodeModel {
     private Supplier<Map<String, Long>> services = Map::of;
 
     public final CheckFailures checkFailures = new CheckFailures();
+    public Duration delayThreshold = Delay.DEFAULT_THRESHOLD;
 
     NodeModel(String kernel, int pageSize, NodeMemory memory, BlockDevices disks, Auditor auditor, HostReader host) {
         this.host = host;

@@ -17,6 +17,7 @@ import io.kubepods.measure.needs.PodRecommendation;
 import io.kubepods.measure.needs.Recommendation;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.measure.storage.PodDisk;
+import io.kubepods.measure.throttling.DelayEstimator;
 import io.kubepods.measure.throttling.ThrottleWindow;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
@@ -38,6 +39,7 @@ public final class PodState implements AuditedPod {
     private final String uid;
     private final ThrottleWindow throttle = new ThrottleWindow();
     private final NetworkNamespace network = new NetworkNamespace();
+    private @Nullable DelayEstimator delay;
     private @Nullable Cgroup throttledCgroup;
     private @Nullable Pod pod;
 
@@ -298,6 +300,14 @@ public final class PodState implements AuditedPod {
         return throttle;
     }
 
+    /** Begins with the first call, because only a shared limit needs it. */
+    DelayEstimator delay() {
+        if (delay == null) {
+            delay = new DelayEstimator();
+        }
+        return delay;
+    }
+
     /** True if its own quota had a period in the last minute. */
     boolean hasPeriods() {
         Cgroup cgroup = cgroup();
@@ -315,6 +325,7 @@ public final class PodState implements AuditedPod {
         CgroupSample sample = cgroup.sample();
         if (throttle.useQuota(sample.cpuMax())) {
             cpuLimitChanged(now);
+            containers.forEach(each -> each.delays().forgetPods());
         }
         throttle.tick(
                 now,
@@ -323,6 +334,9 @@ public final class PodState implements AuditedPod {
                 sample.cpuStat(CpuStat.THROTTLED_USEC),
                 sample.cpuMax().periodMicros(),
                 0);
+        if (delay != null) {
+            delay.tick(throttle, sample.cpuMax(), sample.cpuStat(CpuStat.USAGE_USEC), 0);
+        }
     }
 
     /** Reads files of its cgroups, and then of its containers'. Skips those that are known to be unchanged. */

@@ -31,6 +31,9 @@ public final class ThrottleWindow {
     /** If more than this share of the throttled time came without a throttled period, the average wait is unknown. */
     private static final double MAX_UNCOUNTED = 0.1;
 
+    /** 1 % of the window. */
+    private static final long MIN_WAIT_MICROS = LENGTH.toMillis() * 10;
+
     private static final double NANOS_PER_MICRO = 1_000;
     private static final long DEFAULT_PERIOD_MICROS = 100_000;
 
@@ -68,6 +71,12 @@ public final class ThrottleWindow {
     private int newStops;
     /** True if the last tick had throttled periods, here or in a parent. The time of the last one may be added in the next tick. */
     private boolean hadStops;
+
+    // What the last tick has added; 0 if it had no difference.
+    long newNanos;
+    long newPeriods;
+    long newMicros;
+    private long newThrottled;
 
     private boolean wasJustThrottled;
     private double quotaCores;
@@ -135,6 +144,10 @@ public final class ThrottleWindow {
                 && now - lastTime <= MAX_TICK_NANOS
                 && (morePeriods | moreThrottled | moreMicros) >= 0;
 
+        newNanos = isDifference ? now - lastTime : 0;
+        newPeriods = isDifference ? morePeriods : 0;
+        newThrottled = isDifference ? moreThrottled : 0;
+        newMicros = isDifference ? moreMicros : 0;
         isQuotaNew = false;
         lastTime = now;
         lastPeriods = nrPeriods;
@@ -198,6 +211,16 @@ public final class ThrottleWindow {
     /** Throttled periods whose time was added in the last tick. */
     public int newStops() {
         return newStops;
+    }
+
+    /** Throttled periods that were counted in the last tick. */
+    public long newThrottled() {
+        return newThrottled;
+    }
+
+    /** False for an idle container, even if its pod is throttled in every period. */
+    public boolean hasWaited() {
+        return sumMicros >= MIN_WAIT_MICROS;
     }
 
     /** The share of throttled periods in the window; NaN if there were too few periods. */

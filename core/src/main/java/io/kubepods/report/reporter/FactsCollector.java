@@ -110,6 +110,7 @@ final class FactsCollector {
                         others,
                         node,
                         model.diskSpace(),
+                        model.delayThreshold,
                         null))
                 .toList();
     }

@@ -61,6 +61,23 @@ class ClusterLiveTest {
     }
 
     @Test
+    void aDelayAlertsAndEachThrottledPodGetsOneAlert() throws IOException {
+        List<String> throttled = json("delayed").findValues("labels").stream()
+                .map(labels -> labels.path("alertname").asString() + " "
+                        + labels.path("pod").asString(""))
+                .filter(alert -> alert.contains("Throttled"))
+                .sorted()
+                .toList();
+        assertEquals(List.of("KubepodsThrottled spinner", "KubepodsThrottledTooLong bursts"), throttled);
+        assertTrue(lab.text("delayed").contains("Container main is delayed by up to about"), lab.text("delayed"));
+    }
+
+    @Test
+    void theDashboardsAreInstalled() throws IOException {
+        assertEquals(6, lab.text("dashboards").lines().count());
+    }
+
+    @Test
     void upgradeKeepsCountsAndTimes() throws IOException {
         assertEquals(4, oomSeries("installed", "first").size(), "kills, incidents, the time and the limit");
         assertEquals(oomSeries("installed", "first"), oomSeries("upgraded", "first"));

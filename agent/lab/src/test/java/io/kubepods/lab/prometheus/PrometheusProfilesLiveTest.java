@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -52,7 +53,7 @@ class PrometheusProfilesLiveTest {
         // If a first OOM is counted only after the scrape that follows it, lean shows it one step shorter.
         new TroubledNodes(directory, Instant.ofEpochSecond(start))
                 .withDemoLead(Duration.ofSeconds(20))
-                .record(List.of("full", "lean", "alerts"), SECONDS, (agent, second) -> {});
+                .record(List.of("full", "lean", "alerts", "essential"), SECONDS, (agent, second) -> {});
         Path copy = Files.createDirectory(directory.resolve("copy"));
         assertEquals(
                 0,
@@ -98,6 +99,24 @@ class PrometheusProfilesLiveTest {
             }
         }
         assertEquals("", String.join("\n", problems));
+    }
+
+    @Test
+    void essentialAlertsOnOomKillsAndDelaysAndNeverMoreThanFull() throws Exception {
+        Set<String> kept = new TreeSet<>();
+        List<String> problems = new ArrayList<>();
+        for (JsonNode rule : Rules.all()) {
+            String name = rule.path("alert").asString("");
+            Map<Point, Double> essential = name.isEmpty() ? Map.of() : history(alert(name, "essential"));
+            if (!essential.isEmpty()) {
+                kept.add(name.replace("Kubepods", ""));
+                compare(name, history(alert(name, "full")), essential, problems);
+            }
+        }
+        assertEquals("", String.join("\n", problems));
+        assertEquals(
+                "MemoryGrows NodeNearEviction NodeOom NodeOomVictim Oom OomInUnknownPod PodEvicted Problem RestartsWhileThrottled ThrottledTooLong",
+                String.join(" ", kept));
     }
 
     @Test

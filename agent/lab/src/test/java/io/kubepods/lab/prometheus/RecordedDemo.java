@@ -64,8 +64,7 @@ final class RecordedDemo {
     }
 
     private static Last simulate(Path directory, RemoteWrite scrapes) throws IOException {
-        MetricSettings settings =
-                new MetricSettings(Map.of(), Profile.of("lean", List.of()), Set.of(), MetricSettings.DEFAULT.advice());
+        MetricSettings settings = new MetricSettings(Map.of(), Profile.of("lean", List.of()), Set.of());
         AtomicLong now = new AtomicLong(BEGIN);
         List<Sample> samples = List.of();
         try (DemoNode demo = DemoNode.create(directory, Instant.ofEpochSecond(BEGIN));

@@ -80,8 +80,7 @@ final class TroubledNodes {
             config = new ConfigBuilder(files.root)
                     .podsFile()
                     .stateFile(directory.resolve(instance + "-" + profile + ".json"))
-                    .metrics(new MetricSettings(
-                            Map.of(), Profile.of(profile, List.of()), Set.of(), MetricSettings.DEFAULT.advice()))
+                    .metrics(new MetricSettings(Map.of(), Profile.of(profile, List.of()), Set.of()))
                     .build();
             node = open(config);
         }

@@ -17,6 +17,10 @@ class PrometheusHealthyWaveLiveTest {
     private static final String HELD_BACK = "(" + FIRED.formatted("alertname='KubepodsCpuContention'")
             + " and on (namespace, pod) max_over_time(kubepods_pod_pressure_waiting_seconds_total{resource='cpu'}[1d]) > 300)";
 
+    /** Its recorded cpu.stat.local has more than 40 single pauses of 150 to 240 ms, under a limit of 150m. */
+    private static final String DELAYED =
+            FIRED.formatted("alertname='KubepodsThrottledTooLong', namespace='redis-bound-in-config-file'");
+
     static Stream<Recording> waves() throws IOException {
         return Recording.all().stream().filter(Recording::isHealthyWave);
     }
@@ -28,7 +32,8 @@ class PrometheusHealthyWaveLiveTest {
         Replay.watch(wave, directory, (sampler, now) -> ruler.scrapeIfDue(new NodeMetrics(sampler), now));
 
         ruler.expect("group(count_over_time(namespace_pod_container:kubepods_working_set:ratio[1d:1m]) > 15)", "{}");
-        ruler.expect(FIRED.formatted("namespace!~'leak-of-an-hour|files-grow-for-an-hour'") + " unless " + HELD_BACK);
+        ruler.expect(FIRED.formatted("namespace!~'leak-of-an-hour|files-grow-for-an-hour'") + " unless " + HELD_BACK
+                + " unless " + DELAYED);
         ruler.check(directory);
     }
 }

@@ -1,7 +1,6 @@
 package io.kubepods.diagnosis.checks.cpu;
 
 import static io.kubepods.diagnosis.HumanUnits.cores;
-import static io.kubepods.diagnosis.HumanUnits.percent;
 
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Edit;
@@ -41,25 +40,18 @@ public final class PodThrottled implements Check {
         if (pods == null || !Throttled.isSteady(cpu, pods) || isOwnLimit(cpu, pods, facts.spec())) {
             return Result.FINE;
         }
-        String title =
-                "throttled in " + percent(pods.share()) + " of periods by the pod's CPU limit" + Throttled.of(pods);
-        Problem.Builder problem = Problem.titled(title)
-                .severity(Throttled.severity(pods))
-                .evidence(Throttled.use(cpu))
-                .fix(fix(facts.spec()))
-                .lacks(Problem.CPU)
-                .chart(Problem.THROTTLED);
+        LimitDelay delay = new LimitDelay(facts, pods, "the pod's");
+        Problem.Builder problem = Throttled.problem(delay, pods, cpu).fix(fix(facts.spec()));
         Measurements sidecar = busySidecar(facts);
         if (sidecar == null) {
             return Result.of(problem);
         }
         String name = sidecar.container();
         if (name.equals(facts.container())) {
-            problem.title("uses up the pod's CPU limit" + Throttled.of(pods) + ", although it is a sidecar")
-                    .severity(Throttled.severity(pods) + 1) // the cause comes first
-                    .evidence("The pod was throttled in " + percent(pods.share()) + " of periods.");
+            problem.title("uses up " + delay.name() + ", although it is a sidecar")
+                    .severity(delay.severity() + 1); // the cause comes first
         } else {
-            problem.title(title + ", which the sidecar " + name + " uses up")
+            problem.title(delay.title(Throttled.howOften(pods)) + ", because the sidecar " + name + " uses it up")
                     .evidence("The sidecar used " + cores(sidecar.cpu().cores()) + ".");
         }
         Edit edit = new Edit(name, "limits.cpu", null, cores(BusySidecar.fittingMillis(facts.spec()) / 1e3));

@@ -33,7 +33,9 @@ public final class Throttled implements Check {
         return new Kind(
                         ID,
                         Scope.RUNNING_CONTAINER,
-                        "The container used up its own CPU limit in at least 5 % of the periods of the last minute, and waited for at least 0.6 s.",
+                        "The container used up its own CPU limit in at least 5 % of the periods of the last minute, and waited for at least 0.6 s."
+                                + " It is a warning if the limit delayed its work by 150 ms (`--throttle.delay-threshold`) in 3 of the last 15 minutes,"
+                                + " or if it never catches up. Its first five minutes do not count. A Job must also run 25 % longer.",
                         "Raise `limits.cpu`, or let the program run fewer threads at once. `advise` has a value.",
                         Set.of(ListenOverflows.class))
                 .with(Trait.SLOWS_PROGRAM, Trait.STEADY_THROTTLING);
@@ -49,21 +51,22 @@ public final class Throttled implements Check {
         if (own == null || !isSteady(cpu, own)) {
             return Result.FINE;
         }
-        Problem.Builder problem = Problem.titled(
-                        "throttled in " + percent(own.share()) + " of periods by its CPU limit" + of(own))
-                .severity(severity(own))
-                .evidence(use(cpu))
-                .fix("Raise its limits.cpu.")
-                .lacks(Problem.CPU)
-                .chart(Problem.THROTTLED);
+        Problem.Builder problem =
+                problem(new LimitDelay(facts, own, "its"), own, cpu).fix("Raise its limits.cpu.");
         if (BusySidecar.isCapped(facts.spec(), facts.measured().container())) {
             problem.fix("Find out why this sidecar is so busy. With a higher limit, it may use up that of the pod.");
         }
         return Result.of(RuntimeEvidence.addToThrottling(problem, facts.measured(), own));
     }
 
-    static double severity(Measurements.Throttling limit) {
-        return Math.min(Problem.WORST_WARNING, 70 * share(limit));
+    static Problem.Builder problem(LimitDelay delay, Measurements.Throttling limit, Measurements.Cpu cpu) {
+        return delay.problem(howOften(limit))
+                .evidence(delay.hasDelayInTitle() ? "It was throttled " + howOften(limit) + "." : "")
+                .evidence(use(cpu));
+    }
+
+    static String howOften(Measurements.Throttling limit) {
+        return "in " + percent(limit.share()) + " of periods";
     }
 
     static boolean isSteady(Measurements.Cpu cpu, Measurements.Throttling limit) {
@@ -88,11 +91,7 @@ public final class Throttled implements Check {
         return Objects.requireNonNullElse(limit.share(), 0.0);
     }
 
-    static String of(Measurements.Throttling limit) {
-        return limit.limitCores() == null ? "" : " of " + cores(limit.limitCores());
-    }
-
-    static String use(Measurements.Cpu cpu) {
+    private static String use(Measurements.Cpu cpu) {
         Double seconds = cpu.waitSeconds();
         if (cpu.cores() == null || seconds == null) {
             return "";

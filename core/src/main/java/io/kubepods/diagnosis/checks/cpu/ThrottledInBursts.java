@@ -26,7 +26,8 @@ public final class ThrottledInBursts implements Check {
                 "throttled_in_bursts",
                 Scope.RUNNING_CONTAINER,
                 "Less than a quarter of all periods were throttled, but at least half of them in one second of the last minute, or in 36 seconds"
-                        + " of the last hour. Requests that arrive in such a second are slow, although averages look fine.",
+                        + " of the last hour. Requests that arrive in such a second are slow, although averages look fine. It is a warning if"
+                        + " the delay keeps returning as for `throttled`, however few periods are throttled.",
                 "Raise `limits.cpu` until it covers the bursts. The request can stay.",
                 Set.of(ListenOverflows.class));
     }
@@ -44,15 +45,21 @@ public final class ThrottledInBursts implements Check {
         if ((own != null && Throttled.isSteady(cpu, own)) || (pods != null && Throttled.isSteady(cpu, pods))) {
             return Result.FINE;
         }
-        if (cpu.throttled() == null && mayBeSteady(facts.measured())) {
+        boolean isTooEarly = cpu.throttled() == null && mayBeSteady(facts.measured());
+        LimitDelay byOwn = own == null ? null : new LimitDelay(facts, own, "its");
+        boolean isOwnWarning = byOwn != null && byOwn.isWarning();
+        if (pods != null) {
+            LimitDelay byPod = new LimitDelay(facts, pods, "the pod's");
+            if (byPod.isWarning() || (!isOwnWarning && !isTooEarly && Throttled.hasBurst(cpu, pods))) {
+                return Result.of(problem(byPod, cpu, pods).fix(PodThrottled.fix(facts.spec())));
+            }
+        }
+        if (own == null || byOwn == null) {
             return Result.FINE;
         }
-        if (pods != null && Throttled.hasBurst(cpu, pods)) {
-            return Result.of(problem("the pod's", cpu, pods).fix(PodThrottled.fix(facts.spec())));
-        }
-        if (own != null && (Throttled.hasBurst(cpu, own) || seconds(cpu) >= MANY_SECONDS)) {
+        if (isOwnWarning || (!isTooEarly && (Throttled.hasBurst(cpu, own) || seconds(cpu) >= MANY_SECONDS))) {
             Problem.Builder problem =
-                    problem("its", cpu, own).fix("Raise its limits.cpu, so that it covers the bursts.");
+                    problem(byOwn, cpu, own).fix("Raise its limits.cpu, so that it covers the bursts.");
             return Result.of(RuntimeEvidence.addToThrottling(problem, facts.measured(), own));
         }
         return Result.FINE;
@@ -69,11 +76,8 @@ public final class ThrottledInBursts implements Check {
         return isBusy || (watched != null && watched < MIN_WATCHED_SECONDS);
     }
 
-    private static Problem.Builder problem(String owner, Measurements.Cpu cpu, Measurements.Throttling limit) {
-        Problem.Builder problem = Problem.titled("throttled in bursts by " + owner + " CPU limit" + Throttled.of(limit))
-                .severity(15 + 10 * Throttled.share(limit))
-                .lacks(Problem.CPU)
-                .chart(Problem.THROTTLED);
+    private static Problem.Builder problem(LimitDelay delay, Measurements.Cpu cpu, Measurements.Throttling limit) {
+        Problem.Builder problem = delay.problem("in bursts");
         if (Throttled.hasBurst(cpu, limit)) {
             problem.evidence("In the worst second of the last minute, " + percent(limit.worst())
                     + " of its periods were throttled."

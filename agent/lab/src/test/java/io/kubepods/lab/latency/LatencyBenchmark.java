@@ -1,0 +1,197 @@
+package io.kubepods.lab.latency;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kubepods.Repository;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Compares the agent's estimate, warning and recommended limit with the delays that a client of real servers sees. It records new runs for
+ * {@code -Dlatency.seed}, or continues their file in {@code target}. With {@code -Dlatency.runs=FILE}, it only judges the runs of that file.
+ */
+class LatencyBenchmark {
+    private static final long SEED = Long.getLong("latency.seed", 1);
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final int CPUS = Runtime.getRuntime().availableProcessors();
+    private static final int EMULATED_CPUS = Math.max(4, CPUS + 1);
+    private static final int LIMITS = 3;
+
+    private static final double CURED = 0.05;
+    private static final double UNHURT = 0.1;
+    private static final double HURT = 0.2;
+
+    /** The limits lie between these multiples of the average usage. */
+    private record Shape(String name, double lowest, double highest) {}
+
+    private static final List<Shape> SHAPES = List.of(
+            new Shape("fan-out", 1.3, 8),
+            new Shape("reports", 1.3, 8),
+            new Shape("rare-bursts", 3, 40),
+            new Shape("steady", 1.01, 1.2),
+            new Shape("large", 1.2, 6),
+            new Shape("sparse", 2, 25),
+            new Shape("small", 1.05, 2));
+
+    private static final List<String> SERVERS = List.of("go", "node", "jvm", "gunicorn", "nginx");
+    private static final List<String> LEVELS = List.of("both", "container", "both", "pod");
+    private static final List<Long> PERIODS =
+            List.of(100_000L, 100_000L, 100_000L, 100_000L, 50_000L, 100_000L, 100_000L, 100_000L, 20_000L);
+
+    @TempDir
+    Path directory;
+
+    private final Path file = Path.of("target/latency-" + SEED + ".jsonl");
+
+    @Test
+    @Timeout(value = 3, unit = TimeUnit.HOURS)
+    void delays() throws Exception {
+        String given = System.getProperty("latency.runs");
+        List<Run> runs = given == null ? recordAll() : Run.read(Path.of(given));
+        for (Duration tick : List.of(TICK, Duration.ofMillis(100), Duration.ofSeconds(2), Duration.ofSeconds(10))) {
+            score(runs, tick);
+        }
+        if (given == null) {
+            cure(runs.stream().filter(run -> run.delay() >= UNHURT).toList());
+        }
+    }
+
+    /** Each shape runs twice on this machine, and most run in QEMU. Only Go and nginx are fast enough there. */
+    private List<Run> recordAll() throws Exception {
+        List<Run> runs = new ArrayList<>();
+        Random random = new Random(SEED);
+        for (int i = 0; i < 2 * SHAPES.size() + 5; i++) {
+            boolean isEmulated = i >= 2 * SHAPES.size();
+            Shape shape = turn(SHAPES, i);
+            Run.Setup setup = new Run.Setup(
+                    turn(isEmulated ? List.of("go", "nginx") : SERVERS, i),
+                    shape.name,
+                    100 * SEED + i,
+                    isEmulated ? EMULATED_CPUS : CPUS,
+                    turn(LEVELS, i),
+                    turn(PERIODS, i));
+            String limits = IntStream.range(0, LIMITS)
+                    .mapToDouble(step -> shape.lowest
+                            * Math.pow(shape.highest / shape.lowest, (step + random.nextDouble()) / LIMITS))
+                    .mapToObj(factor -> String.format(Locale.ROOT, "%.3fx", factor))
+                    .collect(Collectors.joining(","));
+            if (recorded(setup).size() < LIMITS) {
+                record(setup, "none," + limits);
+            }
+            runs.addAll(recorded(setup).subList(0, LIMITS));
+        }
+        return runs;
+    }
+
+    private static <T> T turn(List<T> all, int turn) {
+        return all.get(turn % all.size());
+    }
+
+    private List<Run> recorded(Run.Setup setup) throws IOException {
+        return Files.exists(file)
+                ? Run.read(file).stream()
+                        .filter(run -> run.setup().equals(setup))
+                        .toList()
+                : List.of();
+    }
+
+    private void record(Run.Setup setup, String limits) throws Exception {
+        List<String> command = new ArrayList<>(
+                List.of(Repository.path("agent/lab/latency/record").toString()));
+        command.addAll(setup.cpus() == CPUS ? List.of() : List.of("-q", "" + setup.cpus()));
+        command.add(setup.with(limits));
+        Process recorder = new ProcessBuilder(command)
+                .redirectOutput(Redirect.appendTo(file.toFile()))
+                .redirectError(Redirect.INHERIT)
+                .start();
+        assertEquals(0, recorder.waitFor(), command::toString);
+    }
+
+    private void score(List<Run> runs, Duration tick) throws IOException {
+        List<Judgement> judged = new ArrayList<>();
+        for (Run run : runs) {
+            Judgement agent = Judgement.of(run, tick, directory);
+            judged.add(agent);
+            if (tick.equals(TICK)) {
+                System.out.printf(
+                        Locale.ROOT,
+                        "%-56s client %6.3f s, agent %6.3f s, advice %5dm %s%n",
+                        run,
+                        run.delay(),
+                        agent.estimate(),
+                        agent.advisedMillis(),
+                        agent.warns() ? "warning" : "");
+            }
+        }
+        print("Tick of " + tick.toMillis() + " ms", judged);
+        if (tick.equals(TICK)) {
+            judged.stream()
+                    .collect(Collectors.groupingBy(each -> each.run().setup().cpus()))
+                    .forEach((cpus, some) -> print("  with " + cpus + " CPUs", some));
+        }
+    }
+
+    private static void print(String title, List<Judgement> judged) {
+        System.out.printf(
+                "%s: within a factor of two %s, warned from 200 ms %s, warned under 100 ms %s%n",
+                title,
+                share(judged, each -> each.run().delay() >= UNHURT, Judgement::isWithinFactorOfTwo),
+                share(judged, each -> each.run().delay() >= HURT, Judgement::warns),
+                share(judged, each -> each.run().delay() < UNHURT, Judgement::hasWarned));
+    }
+
+    private static String share(List<Judgement> all, Predicate<Judgement> among, Predicate<Judgement> counted) {
+        return all.stream().filter(among.and(counted)).count() + " of "
+                + all.stream().filter(among).count();
+    }
+
+    private void cure(List<Run> delayed) throws Exception {
+        int atOnce = 0;
+        int cured = 0;
+        for (Run run : delayed) {
+            Run first = withAdvice(run);
+            Run second = first.delay() < CURED ? first : withAdvice(first);
+            atOnce += first.delay() < CURED ? 1 : 0;
+            cured += second.delay() < CURED ? 1 : 0;
+            System.out.printf(
+                    Locale.ROOT,
+                    "%-56s %6.3f s, at %5dm %6.3f s, at %5dm %6.3f s%n",
+                    run,
+                    run.delay(),
+                    first.limitMillis(),
+                    first.delay(),
+                    second.limitMillis(),
+                    second.delay());
+        }
+        System.out.printf("Below 50 ms: %d of %d after one step, %d after two%n", atOnce, delayed.size(), cured);
+    }
+
+    private Run withAdvice(Run run) throws Exception {
+        long millis = Judgement.of(run, TICK, directory).advisedMillis();
+        if (find(run.setup(), millis).isEmpty()) {
+            record(run.setup(), millis + "m");
+        }
+        return find(run.setup(), millis).orElseThrow();
+    }
+
+    private Optional<Run> find(Run.Setup setup, long millis) throws IOException {
+        return recorded(setup).stream()
+                .filter(run -> run.limitMillis() == millis)
+                .findFirst();
+    }
+}

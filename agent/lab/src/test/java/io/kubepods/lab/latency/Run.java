@@ -1,0 +1,84 @@
+package io.kubepods.lab.latency;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.zip.GZIPInputStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/**
+ * One line from {@code agent/lab/latency/record}: a server under a CPU limit.
+ *
+ * @param delay the most seconds that one request took longer than in the run without a limit
+ */
+record Run(Setup setup, long quotaMicros, double delay, JsonNode line) {
+    /** @param level the cgroup with the limit: container, pod or both */
+    record Setup(String server, String shape, long seed, int cpus, String level, long periodMicros) {
+        /** The argument of {@code record}. */
+        String with(String limits) {
+            return String.join(",", server, shape, "" + seed, level, "" + periodMicros / 1_000, limits);
+        }
+    }
+
+    /** Returns the runs with a limit. Each must come after the run without one. */
+    static List<Run> read(Path file) throws IOException {
+        Map<Setup, JsonNode> unlimited = new HashMap<>();
+        List<Run> runs = new ArrayList<>();
+        for (JsonNode line : lines(file)) {
+            Setup setup = new Setup(
+                    line.get("server").asString(),
+                    line.get("shape").asString(),
+                    line.path("seed").asLong(0),
+                    line.path("cpus").asInt(2),
+                    line.path("level").asString("container"),
+                    line.path("period_usec").asLong(100_000));
+            long quota = line.get("quota_usec").asLong();
+            if (quota < 0) {
+                unlimited.put(setup, line.get("requests"));
+            } else {
+                runs.add(new Run(
+                        setup, quota, delay(line.get("requests"), Objects.requireNonNull(unlimited.get(setup))), line));
+            }
+        }
+        return runs;
+    }
+
+    private static List<JsonNode> lines(Path file) throws IOException {
+        try (InputStream raw = Files.newInputStream(file);
+                InputStream text = file.toString().endsWith(".gz") ? new GZIPInputStream(raw) : raw) {
+            return new BufferedReader(new InputStreamReader(text, StandardCharsets.UTF_8))
+                    .lines()
+                    .map(new ObjectMapper()::readTree)
+                    .toList();
+        }
+    }
+
+    private static double delay(JsonNode requests, JsonNode unlimited) {
+        return IntStream.range(0, requests.size())
+                .mapToDouble(i -> (requests.get(i).get(1).asDouble()
+                                - unlimited.get(i).get(1).asDouble())
+                        / 1e3)
+                .max()
+                .orElseThrow();
+    }
+
+    long limitMillis() {
+        return Math.round(1e3 * quotaMicros / setup.periodMicros);
+    }
+
+    @Override
+    public String toString() {
+        return setup.with(limitMillis() + "m") + " on " + setup.cpus + " CPUs";
+    }
+}

@@ -1,0 +1,29 @@
+package io.kubepods.measure.throttling;
+
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How long one CPU limit delays a container's work.
+ *
+ * @param seconds the longest delay of the last minute; null if there was none, or it is unknown
+ * @param isAtLimit true if the container does not catch up with its work
+ * @param pausedShare the share of the time in which the limit stops it
+ * @param minutes the longest delay in each of the last minutes after its start, the newest first. A minute in which it did not catch up has
+ *     {@link DelayEstimator#AT_LIMIT_SECONDS}.
+ */
+public record Delay(@Nullable Double seconds, boolean isAtLimit, double pausedShare, List<Double> minutes) {
+    public static final Delay UNKNOWN = new Delay(null, false, 0, List.of());
+
+    /** Between the delay of a single period, which most limits cause now and then, and that of two. */
+    public static final Duration DEFAULT_THRESHOLD = Duration.ofMillis(150);
+
+    /** Most programs are throttled while they start. */
+    public static final Duration START = Duration.ofMinutes(5);
+
+    public static final int MINUTES = 15;
+
+    /** A delay recurs if so many of the {@link #MINUTES} have it. One burst can fall into two. */
+    public static final int RECURRING = 3;
+}

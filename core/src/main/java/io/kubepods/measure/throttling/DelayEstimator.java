@@ -1,0 +1,177 @@
+package io.kubepods.measure.throttling;
+
+import io.kubepods.linux.cgroup.CpuMax;
+import io.kubepods.linux.cgroup.Value;
+
+/**
+ * Estimates how long one quota delays work, from the counters of cpu.stat. {@code LatencyBenchmark} compares it with what clients see.
+ *
+ * <p>A <em>streak</em> is a sequence of throttled periods, in which work was left over each time. Work that arrives at once waits for every pause
+ * of its streak. Under steady load, new work keeps a streak going, and each request waits for few of its pauses. So the delay is one pause,
+ * plus the others as far as the cgroup has quota to spare at other times.
+ *
+ * <p>A streak gets its estimate when it ends. Until then, nothing shows how much work is waiting.
+ */
+public final class DelayEstimator {
+    /** The result for a cgroup that has not caught up for this long. Its delay is unknown. All estimates are lower. */
+    public static final double AT_LIMIT_SECONDS = 30;
+
+    /** Shorter ticks are added up to steps of about a second. */
+    private static final double MIN_STEP_MICROS = 950_000;
+
+    /** With this share of throttled periods, a step lies within one streak. */
+    private static final double WHOLE_STEP = 0.95;
+
+    /** A busy node interrupts a streak, because the cgroup cannot use its quota in every period. */
+    private static final double NEARLY_ALWAYS = 0.9;
+
+    private static final double LONG_STREAK_MICROS = 10e6;
+    private static final double FADING_MICROS = 30e6;
+
+    /** The throttled periods of two steps may be one streak. This share of the lower number counts. */
+    private static final double OF_NEIGHBOUR = 0.25;
+
+    private double quota;
+    private double period;
+    private long lastUsage = Value.ABSENT;
+
+    // The current step. Times are in microseconds, and stopped time is summed over CPUs.
+    private double stepMicros;
+    private double stepUsage;
+    private double stepStopped;
+    private double stepPeriods;
+    private double stepThrottled;
+
+    // The streak that may reach into the current step.
+    private double streakPeriods;
+    private double streakStopped;
+    private boolean hasWholeStep;
+
+    // Fading sums of the steps outside long streaks. Calm periods are not throttled, and may be idle.
+    private double calmPeriods;
+    private double calmUsage;
+    private double scatteredPeriods;
+
+    // Fading sums of all steps, in microseconds.
+    private double watched;
+    private double throttled;
+    private double paused;
+
+    private double seconds;
+    private double burstCores;
+
+    /**
+     * Adds the window's last tick.
+     *
+     * @param throttledAbove the periods of this tick in which an equal quota of the parent was used up
+     */
+    public void tick(ThrottleWindow window, CpuMax limit, long usageMicros, long throttledAbove) {
+        seconds = 0;
+        long used = usageMicros - lastUsage;
+        boolean isNext = window.newNanos > 0 && lastUsage != Value.ABSENT && used >= 0 && limit.hasQuota();
+        lastUsage = usageMicros;
+        if (!isNext) {
+            forget();
+            return;
+        }
+        quota = (double) limit.quotaMicros();
+        period = (double) limit.periodMicros();
+        stepMicros += window.newNanos / 1e3;
+        stepUsage += used;
+        stepStopped += window.newMicros;
+        stepPeriods += window.newPeriods;
+        stepThrottled += Math.max(window.newThrottled(), window.newMicros > 0 ? throttledAbove : 0);
+        if (stepMicros >= MIN_STEP_MICROS) {
+            endStep();
+            clearStep();
+        }
+    }
+
+    private void endStep() {
+        double kept = FADING_MICROS / (FADING_MICROS + stepMicros);
+        watched = kept * watched + stepMicros;
+        throttled = kept * throttled + stepThrottled * period;
+        paused = kept * paused + (stepThrottled == 0 ? 0 : stepThrottled * pause(stepStopped / stepThrottled));
+        double possible = stepMicros / period;
+        boolean isWhole = stepThrottled > 0 && stepThrottled >= WHOLE_STEP * Math.max(stepPeriods, possible - 1);
+        if (!isWhole) {
+            calmPeriods = kept * calmPeriods + Math.max(1, Math.max(possible, stepPeriods) - stepThrottled);
+            calmUsage = kept * calmUsage + stepUsage - stepThrottled * quota;
+            scatteredPeriods *= kept;
+            if (stepThrottled > 0 || hasWholeStep) {
+                estimateStreak();
+            }
+            scatteredPeriods += stepThrottled;
+        }
+        if ((streakPeriods + stepThrottled) * period >= AT_LIMIT_SECONDS * 1e6 || isNearlyAlwaysThrottled()) {
+            seconds = AT_LIMIT_SECONDS;
+            burstCores = 0;
+        }
+        streakPeriods = stepThrottled + (isWhole ? streakPeriods : 0);
+        streakStopped = stepStopped + (isWhole ? streakStopped : 0);
+        hasWholeStep = isWhole;
+    }
+
+    private void estimateStreak() {
+        double all = streakPeriods + stepThrottled;
+        double stopped = (streakStopped + stepStopped) / all;
+        // If throttling is frequent, several bursts make up one streak.
+        double length = (hasWholeStep ? all : longestInStep()) * calmPeriods / (calmPeriods + scatteredPeriods);
+        double spare = Math.max(0, Math.min(1, 1 - calmUsage / calmPeriods / quota));
+        double pauses = 1 + Math.max(0, length - 1) * spare;
+        seconds = pauses * pause(stopped) / 1e6;
+        burstCores = Math.min(cpus(stopped), (pauses + 1) * quota / period);
+    }
+
+    /** A long step has several streaks. Each is followed by a calm period, and then by one in which the kernel's timer stops. */
+    private double longestInStep() {
+        double streaks = Math.min(Math.sqrt(stepMicros / 1e6), (stepPeriods - stepThrottled) / 2);
+        double periods = Math.max(streakPeriods, stepThrottled) + OF_NEIGHBOUR * Math.min(streakPeriods, stepThrottled);
+        return periods / Math.max(1, streaks);
+    }
+
+    private double pause(double stoppedPerPeriod) {
+        return stoppedPerPeriod / cpus(stoppedPerPeriod);
+    }
+
+    /** Each CPU with work either runs or is stopped during a throttled period. */
+    private double cpus(double stoppedPerPeriod) {
+        return Math.max(1, (stoppedPerPeriod + quota) / period);
+    }
+
+    private boolean isNearlyAlwaysThrottled() {
+        return watched >= FADING_MICROS / 2 && throttled >= NEARLY_ALWAYS * watched;
+    }
+
+    private void clearStep() {
+        stepMicros = stepUsage = stepStopped = stepPeriods = stepThrottled = 0;
+    }
+
+    private void forget() {
+        clearStep();
+        streakPeriods = streakStopped = 0;
+        hasWholeStep = false;
+        calmPeriods = calmUsage = scatteredPeriods = 0;
+        watched = throttled = paused = 0;
+    }
+
+    /** The delay of the streak that ended in the last tick, or {@link #AT_LIMIT_SECONDS}; 0 if there is neither. */
+    double seconds() {
+        return seconds;
+    }
+
+    /** The limit under which that streak's work would not have waited. */
+    double burstCores() {
+        return burstCores;
+    }
+
+    /** True if the cgroup has not caught up for ten seconds, or hardly ever does. */
+    boolean isAtLimit() {
+        return (hasWholeStep && streakPeriods * period >= LONG_STREAK_MICROS) || isNearlyAlwaysThrottled();
+    }
+
+    /** The share of about the last minute in which the quota stopped the cgroup. */
+    double pausedShare() {
+        return watched == 0 ? 0 : paused / Math.max(watched, throttled);
+    }
+}

@@ -1,0 +1,69 @@
+package io.kubepods.measure.throttling;
+
+import java.time.Duration;
+import java.util.Comparator;
+
+/** The delays that one CPU limit has caused for one container. */
+public final class DelayHistory {
+    /** A shorter delay is no reason for a higher limit. */
+    private static final double SLIGHT_SECONDS = 0.04;
+
+    private final DelayEstimator estimator;
+    private final RecentMaxima lastMinute = new RecentMaxima(13, Duration.ofSeconds(5));
+    private final RecentMaxima minutes = new RecentMaxima(Delay.MINUTES, Duration.ofMinutes(1));
+    private final RecentMaxima burstCores = new RecentMaxima(Delay.MINUTES, Duration.ofMinutes(1));
+    private long now;
+    private boolean isAtLimit;
+
+    public DelayHistory(DelayEstimator estimator) {
+        this.estimator = estimator;
+    }
+
+    /**
+     * Call after the estimator's tick.
+     *
+     * @param window the container's. Under a limit that it shares, it may have had no work when the others waited.
+     */
+    public void tick(long time, ThrottleWindow window, boolean isStarting) {
+        now = time;
+        isAtLimit = estimator.isAtLimit() && window.hasWaited();
+        double seconds = estimator.seconds();
+        if (seconds < DelayEstimator.AT_LIMIT_SECONDS) {
+            seconds = Math.min(seconds, window.throttledMicros() / 1e6);
+        } else if (!window.hasWaited()) {
+            return;
+        }
+        if (seconds <= 0) {
+            return;
+        }
+        lastMinute.add(now, seconds);
+        if (!isStarting) {
+            minutes.add(now, seconds);
+            if (seconds >= SLIGHT_SECONDS && estimator.burstCores() > 0) {
+                burstCores.add(now, estimator.burstCores());
+            }
+        }
+    }
+
+    /** The longest delay of the last minute; 0 if there was none, and NaN if the container did not catch up. */
+    public double seconds() {
+        double longest = lastMinute.highest(now);
+        return isAtLimit || longest >= DelayEstimator.AT_LIMIT_SECONDS ? Double.NaN : longest;
+    }
+
+    /** The limit that its recurring bursts need; 0 if none was delayed. */
+    public double burstCores() {
+        if (burstCores.highest(now) == 0) {
+            return 0;
+        }
+        return burstCores.toList(now).stream()
+                .sorted(Comparator.reverseOrder())
+                .toList()
+                .get(Delay.RECURRING - 1);
+    }
+
+    public Delay delay() {
+        double seconds = seconds();
+        return new Delay(seconds > 0 ? seconds : null, isAtLimit, estimator.pausedShare(), minutes.toList(now));
+    }
+}
