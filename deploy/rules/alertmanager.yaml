@@ -18,7 +18,7 @@ inhibit_rules:
   target_matchers: ['alertname =~ "Kubepods(Pod)?Throttled.*"']
   equal: [cluster, namespace, pod]
 - source_matchers: [alertname = KubepodsThrottledTooLong]
-  target_matchers: [alertname = KubepodsThrottledInBursts]
+  target_matchers: ['alertname =~ "Kubepods(Pod)?Throttled(InBursts)?"']
   equal: [cluster, namespace, pod]
 
 receivers:

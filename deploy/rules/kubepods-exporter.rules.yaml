@@ -230,6 +230,7 @@ groups:
       unless on (cluster, instance, namespace, pod) ALERTS{alertname="KubepodsProblem", alertstate="firing", problem="heap_full"}
 
   # The agent has the threshold: --throttle.delay-threshold. The alerts above wait less, so one of them reports a trouble that meets both conditions.
+  # Once this alert fires, it stays, so that it does not resolve when the trouble gets worse.
   - record: namespace_pod:kubepods_alert:condition
     labels: {alertname: KubepodsThrottledTooLong, problem: throttled}
     expr: |
@@ -238,6 +239,9 @@ groups:
         unless on (cluster, instance, namespace, pod, container) ALERTS{alertname="KubepodsThrottled", alertstate="firing"}
       )
       unless on (cluster, instance, namespace, pod) ALERTS{alertname=~"KubepodsPodThrottled|KubepodsRestartsWhileThrottled", alertstate="firing"}
+      or max without (container, problem, severity, suspected) (
+        kubepods_container_problem{problem=~"throttled|throttled_in_bursts|pod_throttled", severity!="info"}
+      ) and on (cluster, instance, namespace, pod) ALERTS{alertname="KubepodsThrottledTooLong", alertstate="firing"}
 
   - record: namespace_pod:kubepods_alert:condition
     labels: {alertname: KubepodsCpuContention, problem: cpu_contention}
@@ -475,9 +479,9 @@ groups:
         {{- $shared := printf `max(kubepods_pod_cpu_recommended_limit_cores{%s})` $pod }}
         {{- $advice := printf `max by (container) (kubepods_container_cpu_recommended_limit_cores{%s}) %s unless on () %s` $pod $slow $shared }}
         {{- range $delay | query | sortByLabel "container" }} Container {{ label "container" . }} is delayed by up to about {{ value . | humanizeDuration }}.{{ end }}
-        {{- range $advice | query | sortByLabel "container" }} The agent recommends a limit of {{ value . | humanize }} for {{ label "container" . }}.{{ end }}
-        {{- range $shared | query }} The agent recommends a limit of {{ value . | humanize }} for the pod.{{ end }}
-        Raise limits.cpu.
+        {{- range $advice | query | sortByLabel "container" }} The agent recommends a CPU limit of {{ value . | humanize }} for {{ label "container" . }}.{{ end }}
+        {{- range $shared | query }} The agent recommends a CPU limit of {{ value . | humanize }} for the pod.{{ end }}
+        Raise the limit, or accept the delay if no client waits.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
 

@@ -1461,6 +1461,6 @@ tests:
       exp_annotations:
         summary: A CPU limit keeps delaying the work of shop/search-0.
         description: >-
-          It is throttled for too long at a time. Container api is delayed by up to about 1.2s. The agent recommends a limit of 2 for api.
-          Raise limits.cpu. Run: kubectl kubepods explain search-0 -n shop
+          It is throttled for too long at a time. Container api is delayed by up to about 1.2s. The agent recommends a CPU limit of 2 for api.
+          Raise the limit, or accept the delay if no client waits. Run: kubectl kubepods explain search-0 -n shop
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled

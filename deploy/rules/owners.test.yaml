@@ -103,3 +103,17 @@ tests:
     - {labels: '{alertname="KubepodsThrottledTooLong", pod="changing", severity="warning"}', value: 1}
     - {labels: '{alertname="KubepodsThrottledTooLong", pod="shared", severity="warning"}', value: 1}
     - {labels: '{alertname="KubepodsThrottled", pod="steady", severity="warning"}', value: 1}
+- name: the alert about a delay does not resolve when the throttling gets worse
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_problem{namespace="shop", pod="steady", container="api", problem="throttled", severity="warning"}', values: '_x2 1x40'}
+  - {series: 'kubepods_container_cpu_periods_total{namespace="shop", pod="steady", container="api"}', values: '0+600x40'}
+  - {series: 'kubepods_container_cpu_throttled_periods_total{namespace="shop", pod="steady", container="api"}', values: '0x20 0+300x20'}
+  - {series: 'kubepods_container_cpu_stalled_seconds_total{namespace="shop", pod="steady", container="api"}', values: '0+20x40'}
+  - {series: 'kubepods_container_cpu_usage_seconds_total{namespace="shop", pod="steady", container="api"}', values: '0+9x40'}
+  - {series: 'kubepods_container_cpu_limit_period_seconds{namespace="shop", pod="steady", container="api"}', values: '0.1x40'}
+  - {series: 'kubepods_container_cpu_effective_limit_cores{namespace="shop", pod="steady", container="api"}', values: '0.2x40'}
+  promql_expr_test:
+  - expr: count by (alertname) (ALERTS{alertstate="firing"})
+    eval_time: 39m
+    exp_samples: [{labels: '{alertname="KubepodsThrottledTooLong"}', value: 1}, {labels: '{alertname="KubepodsThrottled"}', value: 1}]

@@ -69,6 +69,10 @@ spec:
             - --metrics.profile={{ .Values.metrics.profile }}
             {{- end }}
             {{- with .Values.throttle.delayThreshold }}
+            {{- $millis := regexFind "^[0-9.]+" . | float64 | mulf (hasSuffix "ms" . | ternary 1 1000) }}
+            {{- if not (and (regexMatch "^[0-9]+([.][0-9]{1,3})?m?s$" .) (ge $millis 100.0) (le $millis 30000.0)) }}
+            {{- fail (printf "throttle.delayThreshold must be a duration from 100ms to 30s, such as 500ms, but is %s." .) }}
+            {{- end }}
             - --throttle.delay-threshold={{ . }}
             {{- end }}
             {{- with .Values.metrics.include }}

@@ -174,4 +174,12 @@ class ThrottleDelayTest extends NodeScenario {
         assertEquals("WARNING api: the pod's CPU limit of 200m delays work by up to about 1.5 s", verdict());
         assertEquals(Double.NaN, gauge("log"));
     }
+
+    @Test
+    void longBurstsThatEndKeepTheirDelay() {
+        create();
+        run(3, 60);
+        run(3, 13);
+        assertEquals("INFO api: its CPU limit of 200m delays work by up to about 12 s", verdict());
+    }
 }

@@ -102,10 +102,10 @@ class ReleasesLiveTest {
                 }
             }
 
-            run(released, cluster, "top -A").has("shop/cart-.*throttled");
+            run(released, cluster, "top -A").has("shop/cart-.*always at");
             run(released, cluster, "incidents -A")
                     .has("oom:container_limit .*shop/checkout-|Pod shop/checkout-.*\n.*OOM-killed");
-            run(released, cluster, "explain deploy/cart").has("throttled.*200m");
+            run(released, cluster, "explain deploy/cart").has("always at its CPU limit of 200m");
             run(released, cluster, "explain deploy/checkout").has("OOM");
             assertTrue(pageOfReleasedPlugin(commit, cluster, "deploy/cart").contains("shop/cart-"));
         }

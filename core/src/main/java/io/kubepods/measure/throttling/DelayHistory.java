@@ -8,6 +8,8 @@ public final class DelayHistory {
     /** A shorter delay is no reason for a higher limit. */
     private static final double SLIGHT_SECONDS = 0.04;
 
+    private static final double LONG_SECONDS = 5;
+
     private final DelayEstimator estimator;
     private final RecentMaxima lastMinute = new RecentMaxima(13, Duration.ofSeconds(5));
     private final RecentMaxima minutes = new RecentMaxima(Delay.MINUTES, Duration.ofMinutes(1));
@@ -26,7 +28,7 @@ public final class DelayHistory {
      */
     public void tick(long time, ThrottleWindow window, boolean isStarting) {
         now = time;
-        isAtLimit = estimator.isAtLimit() && window.hasWaited();
+        isAtLimit = estimator.isAtLimit() && window.hasWaited() && !hasEndedLongStreak();
         double seconds = estimator.seconds();
         if (seconds < DelayEstimator.AT_LIMIT_SECONDS) {
             seconds = Math.min(seconds, window.throttledMicros() / 1e6);
@@ -43,6 +45,12 @@ public final class DelayHistory {
                 burstCores.add(now, estimator.burstCores());
             }
         }
+    }
+
+    /** Then the current streak will probably end too. */
+    private boolean hasEndedLongStreak() {
+        double longest = lastMinute.highest(now);
+        return longest >= LONG_SECONDS && longest < DelayEstimator.AT_LIMIT_SECONDS;
     }
 
     /** The longest delay of the last minute; 0 if there was none, and NaN if the container did not catch up. */

@@ -66,12 +66,19 @@ final class LimitDelay {
                 .orElse(Delay.MINUTES);
     }
 
+    /** A long streak that is over counts once. */
     private int delayedMinutes(int last) {
+        boolean isStreakOver = !wasAtLimit(0) && !wasAtLimit(1);
         int count = 0;
         for (int age = 0; age < Math.min(last, minutes.size()); age++) {
-            count += minutes.get(age) >= threshold ? 1 : 0;
+            boolean isSameStreak = isStreakOver && wasAtLimit(age) && wasAtLimit(age + 1);
+            count += minutes.get(age) >= threshold && !isSameStreak ? 1 : 0;
         }
         return count;
+    }
+
+    private boolean wasAtLimit(int age) {
+        return age < minutes.size() && minutes.get(age) >= DelayEstimator.AT_LIMIT_SECONDS;
     }
 
     boolean isWarning() {
@@ -125,7 +132,7 @@ final class LimitDelay {
             return name() + " makes it run about " + longer();
         }
         if (seconds() >= DelayEstimator.AT_LIMIT_SECONDS) {
-            return (delay.isAtLimit() ? "always at " : "repeatedly at ") + name();
+            return (delay.isAtLimit() ? "always at " : "for long stretches at ") + name();
         }
         return name() + " delays work by up to about " + time(seconds());
     }
