@@ -2,6 +2,7 @@ package io.kubepods.plugin;
 
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.check.PodDiagnosis;
+import io.kubepods.plugin.check.workload.Gate;
 import io.kubepods.plugin.fetch.Cluster;
 import io.kubepods.plugin.fetch.Collector;
 import io.kubepods.plugin.fetch.RolloutCollector;
@@ -10,7 +11,6 @@ import io.kubepods.plugin.fetch.Target;
 import io.kubepods.plugin.fix.FixCollector;
 import io.kubepods.plugin.objects.Kubectl;
 import io.kubepods.plugin.print.ExplanationText;
-import io.kubepods.plugin.workload.Gate;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

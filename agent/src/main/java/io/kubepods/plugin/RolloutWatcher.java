@@ -1,11 +1,11 @@
 package io.kubepods.plugin;
 
+import io.kubepods.plugin.check.workload.Gate;
+import io.kubepods.plugin.check.workload.Revision;
+import io.kubepods.plugin.check.workload.Rollout;
 import io.kubepods.plugin.fetch.RolloutCollector;
 import io.kubepods.plugin.fetch.Target;
 import io.kubepods.plugin.print.Terminal;
-import io.kubepods.plugin.workload.Gate;
-import io.kubepods.plugin.workload.Revision;
-import io.kubepods.plugin.workload.Rollout;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

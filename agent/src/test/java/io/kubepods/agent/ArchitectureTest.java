@@ -49,11 +49,11 @@ class ArchitectureTest {
 
     private static final List<String> PLUGIN = List.of(
             "plugin.objects..",
-            "plugin.log..",
-            "plugin.probe..",
-            "plugin.scheduling..",
-            "plugin.workload..",
-            "plugin.check..",
+            "plugin.check.log",
+            "plugin.check.probe",
+            "plugin.check.scheduling",
+            "plugin.check.workload",
+            "plugin.check",
             "plugin.fetch..",
             "plugin.answers..",
             "plugin.advise..",
@@ -102,14 +102,7 @@ class ArchitectureTest {
     void thePluginJudgesWithoutRequestsAndClocks() {
         noClasses()
                 .that()
-                .resideInAnyPackage(
-                        "..plugin.answers",
-                        "..plugin.check",
-                        "..plugin.objects",
-                        "..plugin.log",
-                        "..plugin.probe",
-                        "..plugin.scheduling",
-                        "..plugin.workload")
+                .resideInAnyPackage("..plugin.answers", "..plugin.check..", "..plugin.objects")
                 .should()
                 .dependOnClassesThat(nameMatching(
                         "(io.kubepods|java.time).*\\.(Cluster|ObjectSource|LogSource|Agents|Collector|InstantSource)"))

@@ -5,10 +5,10 @@ import static io.kubepods.diagnosis.HumanUnits.count;
 
 import io.kubepods.agent.client.AgentAnswer;
 import io.kubepods.ends.oom.OomCause;
+import io.kubepods.plugin.check.workload.CronSchedule;
 import io.kubepods.plugin.fetch.Agents;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.objects.Api;
-import io.kubepods.plugin.workload.CronSchedule;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodName;

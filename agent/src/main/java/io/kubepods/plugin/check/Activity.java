@@ -2,8 +2,8 @@ package io.kubepods.plugin.check;
 
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.model.kubelet.ContainerSpec;
+import io.kubepods.plugin.check.probe.ProbeFix;
 import io.kubepods.plugin.objects.ApiPod;
-import io.kubepods.plugin.probe.ProbeFix;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

@@ -3,9 +3,9 @@ package io.kubepods.plugin.check;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.plugin.check.probe.ProbeKill;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
-import io.kubepods.plugin.probe.ProbeKill;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 package io.kubepods.plugin.check;
 
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.plugin.check.probe.ProbeFix;
+import io.kubepods.plugin.check.probe.ProbeKill;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
-import io.kubepods.plugin.probe.ProbeFix;
-import io.kubepods.plugin.probe.ProbeKill;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 

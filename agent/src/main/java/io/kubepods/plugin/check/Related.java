@@ -1,9 +1,9 @@
 package io.kubepods.plugin.check;
 
-import io.kubepods.plugin.log.ContainerLog;
+import io.kubepods.plugin.check.log.ContainerLog;
+import io.kubepods.plugin.check.workload.Rollout;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Described;
-import io.kubepods.plugin.workload.Rollout;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.kubepods.plugin.check;
 
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.ends.termination.Termination;
-import io.kubepods.plugin.log.LogEvidence;
+import io.kubepods.plugin.check.log.LogEvidence;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Events;

@@ -3,11 +3,11 @@ package io.kubepods.plugin.fetch;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.model.kubelet.Workload;
+import io.kubepods.plugin.check.workload.Revision;
+import io.kubepods.plugin.check.workload.Rollout;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Events;
-import io.kubepods.plugin.workload.Revision;
-import io.kubepods.plugin.workload.Rollout;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,11 +1,11 @@
 package io.kubepods.plugin.fetch;
 
 import io.kubepods.plugin.check.Related;
-import io.kubepods.plugin.log.ContainerLog;
+import io.kubepods.plugin.check.log.ContainerLog;
+import io.kubepods.plugin.check.workload.Rollout;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Events;
-import io.kubepods.plugin.workload.Rollout;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.NodeReport;

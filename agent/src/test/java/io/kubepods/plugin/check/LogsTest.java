@@ -3,9 +3,9 @@ package io.kubepods.plugin.check;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Seed;
-import io.kubepods.plugin.log.ContainerLog;
-import io.kubepods.plugin.log.Excerpt;
-import io.kubepods.plugin.log.LogLine;
+import io.kubepods.plugin.check.log.ContainerLog;
+import io.kubepods.plugin.check.log.Excerpt;
+import io.kubepods.plugin.check.log.LogLine;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;

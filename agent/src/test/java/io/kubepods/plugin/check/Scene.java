@@ -6,7 +6,7 @@ import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.ReportJson;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.plugin.log.ContainerLog;
+import io.kubepods.plugin.check.log.ContainerLog;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Event;

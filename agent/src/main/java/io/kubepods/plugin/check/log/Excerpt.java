@@ -1,0 +1,146 @@
+package io.kubepods.plugin.check.log;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The few lines at the end of a log that most likely hold the cause. They are chosen by their form and level, not by their meaning. */
+public final class Excerpt {
+    private static final int MAX_LINES = 8;
+    private static final int MAX_LENGTH = 300;
+    private static final int MAX_ERRORS = 3;
+    private static final int LAST_LINES = 2;
+
+    /** A message can go on for some lines. */
+    private static final int LINES_AFTER = 3;
+
+    /** A program has survived an error that is further from its last line. */
+    private static final Duration LONGEST_SHUTDOWN = Duration.ofMinutes(1);
+
+    private static final Pattern FATAL = Pattern.compile(
+            "(?i:\\b(panic(ked)?|fatal|emerg|crit(ical)?|alert|uncaught|unhandled)\\b)|^F\\d{4} |^Caused by|^Exception in thread|^[\\w.$]*(Error|Exception)(:|$| \\[)");
+    private static final Pattern ERROR = Pattern.compile(
+            "(?i:\\b(err|error|severe|failed|cannot|unable|denied|invalid|not found)\\b)|^E\\d{4} |\\w(Error|Exception)\\b");
+    private static final Pattern HARMLESS = Pattern.compile(
+            "^.{0,50}?(\\b(TRACE|DEBUG|INFO|WARN|WARNING)\\b|(level=|\\[)(debug|info|notice|warn))|^[IW]\\d{4} ");
+
+    /** A JVM prints these variables at each start, and they often have passwords. */
+    private static final Pattern VARIABLE = Pattern.compile("(NOTE: )?Picked up \\w*JAVA_\\w*OPTIONS: ");
+
+    /** npm only repeats that the program has failed. */
+    private static final Pattern NPM = Pattern.compile("npm (error|ERR!|notice)");
+
+    private static final Pattern USAGE = Pattern.compile("Usage( of |:)");
+
+    /** The password of a URL, and the value of a setting whose name says that it is secret. */
+    private static final Pattern SECRET = Pattern.compile(
+            "(?i)(://[^\\s:/@]*:(?=[^\\s@]+@)|(?:password|passwd|secret|token|api_?key|secret_\\w*key)=)[^\\s@]+");
+
+    private enum Level {
+        PLAIN,
+        ERROR,
+        FATAL
+    }
+
+    private record Message(int index, LogLine line, Level level) {}
+
+    private final List<LogLine> log;
+
+    /** Without frames and repeated lines, the newest first. */
+    private final List<Message> messages = new ArrayList<>();
+
+    public Excerpt(List<LogLine> all) {
+        boolean hasOwnLines =
+                all.stream().anyMatch(line -> !NPM.matcher(line.text()).lookingAt());
+        log = all.stream()
+                .filter(line -> !hasOwnLines || !NPM.matcher(line.text()).lookingAt())
+                .filter(line -> line.text().codePoints().anyMatch(Character::isLetterOrDigit))
+                .filter(line -> !VARIABLE.matcher(line.text()).lookingAt())
+                .toList();
+        Set<String> seen = new HashSet<>();
+        for (int i = log.size() - 1; i >= 0; i--) {
+            LogLine line = log.get(i);
+            if (line.time()
+                    .plus(LONGEST_SHUTDOWN)
+                    .isBefore(log.get(log.size() - 1).time())) {
+                break;
+            }
+            if (!StackFrames.isFrame(log, i) && seen.add(line.text().replaceAll("\\d+", "0"))) {
+                messages.add(new Message(i, line, level(i)));
+            }
+        }
+    }
+
+    private Level level(int index) {
+        String text = log.get(index).text();
+        if (HARMLESS.matcher(text).find()) {
+            return Level.PLAIN;
+        }
+        boolean precedesUsage = index + 1 < log.size()
+                && USAGE.matcher(log.get(index + 1).text()).lookingAt();
+        if (precedesUsage
+                || StackFrames.endsTraceback(log, index)
+                || FATAL.matcher(text).find()) {
+            return Level.FATAL;
+        }
+        return ERROR.matcher(text).find() || Exhaustion.in(text).isPresent() ? Level.ERROR : Level.PLAIN;
+    }
+
+    private Stream<Message> withLevel(Level level) {
+        return messages.stream().filter(each -> each.level == level);
+    }
+
+    /** Returns them in the order of the log. */
+    public List<String> lines() {
+        return byImportance()
+                .distinct()
+                .limit(MAX_LINES)
+                .sorted()
+                .map(index ->
+                        LogLine.shortened(SECRET.matcher(log.get(index).text()).replaceAll("$1***"), MAX_LENGTH))
+                .toList();
+    }
+
+    private Stream<Integer> byImportance() {
+        List<Message> fatal = withLevel(Level.FATAL).limit(MAX_ERRORS).toList();
+        List<Message> errors =
+                withLevel(Level.ERROR).limit(fatal.isEmpty() ? MAX_ERRORS : 1).toList();
+        if (fatal.isEmpty() && errors.isEmpty()) {
+            return messages.isEmpty()
+                    ? IntStream.range(0, log.size()).boxed()
+                    : messages.stream().map(Message::index);
+        }
+        int worst = (fatal.isEmpty() ? errors : fatal).get(0).index;
+        int origin = StackFrames.origin(log, worst);
+        List<Integer> all = messages.stream().map(Message::index).toList();
+        return Stream.of(
+                        fatal.stream().map(Message::index),
+                        errors.stream().map(Message::index),
+                        all.stream().limit(LAST_LINES),
+                        Stream.of(origin).filter(index -> index >= 0),
+                        all.stream().filter(index -> index > worst).sorted().limit(LINES_AFTER),
+                        all.stream().filter(index -> index < worst).limit(origin < 0 ? LINES_AFTER : 1))
+                .flatMap(each -> each);
+    }
+
+    /** Returns the resource that the last of the worst errors since this time is about. */
+    Optional<Exhaustion> exhaustion(Instant since) {
+        return Stream.concat(withLevel(Level.FATAL), withLevel(Level.ERROR))
+                .map(Message::line)
+                .filter(line -> !line.time().isBefore(since))
+                .findFirst()
+                .flatMap(line -> Exhaustion.in(line.text()));
+    }
+
+    boolean mentionsExhaustion() {
+        return messages.stream()
+                .anyMatch(each -> Exhaustion.in(each.line.text()).isPresent());
+    }
+}

@@ -1,0 +1,62 @@
+package io.kubepods.plugin.check.log;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.ends.Exited;
+import io.kubepods.diagnosis.checks.ends.Failed;
+import io.kubepods.diagnosis.checks.ends.Killed;
+import io.kubepods.diagnosis.checks.ends.ProbeFailed;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/** Adds a container's log to its problems, or says how to get it. */
+public final class LogEvidence {
+    private static final Set<String> EXITS = Set.of(Failed.ID, Exited.ID, Killed.ID, ProbeFailed.ID);
+
+    private LogEvidence() {}
+
+    public static void add(ApiPod pod, List<ContainerLog> logs, List<Problem> problems, Set<String> notChecked) {
+        problems.replaceAll(problem -> {
+            ContainerLog log = logs.stream()
+                    .filter(each -> each.concerns(problem))
+                    .findFirst()
+                    .orElse(null);
+            if (log != null && log.failure().isEmpty()) {
+                return log.addTo(problem);
+            }
+            if (log != null) {
+                notChecked.add("the log of " + log.container() + " (" + log.failure() + ")");
+            }
+            return withoutLog(pod, problem);
+        });
+    }
+
+    /** With this policy, the kubelet copies the end of the log into the termination message. */
+    public static boolean hasLogInStatus(ApiPod pod, String container) {
+        return text(pod.specOf(container), "terminationMessagePolicy").equals("FallbackToLogsOnError");
+    }
+
+    /** For a problem whose log was not fetched. The kubelet keeps that of the last instance that has ended. */
+    public static Problem withoutLog(ApiPod pod, Problem problem) {
+        String container = String.valueOf(problem.container());
+        String id = String.valueOf(problem.containerId());
+        JsonNode exit = pod.terminated(id);
+        if (exit.isMissingNode() || !EXITS.contains(problem.id())) {
+            return problem;
+        }
+        Instant endedAt = Api.time(exit, "finishedAt", pod.now());
+        if (hasLogInStatus(pod, container) && !text(exit, "message").isBlank()) {
+            return new ContainerLog(container, id, endedAt, LogLine.of(endedAt, text(exit, "message")), "")
+                    .addTo(problem);
+        }
+        boolean isCurrent = exit.equals(pod.statusOf(container).at("/state/terminated"));
+        String command = "kubectl logs -n " + pod.parsed().namespace() + " "
+                + pod.parsed().name() + " -c " + container + (isCurrent ? "" : " --previous");
+        return problem.toBuilder().evidence("For its log, run: " + command).build();
+    }
+}

@@ -1,0 +1,193 @@
+package io.kubepods.plugin.check.probe;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.find;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.diagnosis.Edit;
+import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.checks.ends.ProbeFailed;
+import io.kubepods.plugin.objects.Event;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Chooses the fix for a failing probe. The cause comes first: a higher timeout does not help a program that hangs or is held back.
+ *
+ * @param container its spec; a missing node if the pod no longer exists
+ * @param failure null if no Event has the probe's output
+ */
+public record ProbeFix(
+        Probe probe, JsonNode container, @Nullable Event failure, Seen seen) {
+    /** A startup probe costs nothing once it has succeeded, so it can be generous. */
+    private static final int LEAST_START_SECONDS = 300;
+
+    private static final int LEAST_TIMEOUT_SECONDS = 5;
+    private static final int STEP = 3;
+    private static final List<String> PROBES = List.of("startupProbe", "livenessProbe", "readinessProbe");
+    private static final List<String> HANDLERS = List.of("httpGet", "tcpSocket", "grpc");
+
+    /**
+     * What the agent saw of the container.
+     *
+     * @param listening the addresses of the whole pod; empty if they are not known
+     * @param isAlone true if the pod has no other container that could listen
+     */
+    public record Seen(
+            List<Problem> problems, boolean isIdle, boolean isMeasured, List<String> listening, boolean isAlone) {
+        public String listeners() {
+            return listening.isEmpty() ? "" : "The pod listens only on " + HumanUnits.listed(listening) + ".";
+        }
+    }
+
+    /** @param isAtStart true if a liveness probe has never succeeded */
+    public Problem.Builder addTo(Problem.Builder problem, boolean isAtStart) {
+        boolean timedOut = failure != null && Probe.timedOut(failure);
+        boolean wasRefused = failure != null && Probe.wasRefused(failure);
+        boolean isStarting = probe.times().isStartup() || (isAtStart && wasRefused);
+        Optional<String> mismatch = Optional.ofNullable(failure).flatMap(Probe::mismatch);
+        Optional<Problem> slow = ProbeFailed.slowness(seen.problems)
+                .filter(each -> timedOut
+                        || failure == null
+                        || ((isStarting || wasRefused) && each.has(Trait.STEADY_THROTTLING)));
+        if (wasRefused && listensOnlyOnLoopback()) {
+            return problem.evidence(seen.listeners())
+                    .fix("Let the program listen on 0.0.0.0. The kubelet and Services use the pod's address.");
+        }
+        if (slow.isPresent()) {
+            return ofSlowness(problem, slow.get(), isStarting);
+        }
+        if (wasRefused && !otherPorts().isEmpty()) {
+            return ofOtherPort(problem.evidence(seen.listeners()));
+        }
+        if (mismatch.isPresent()) {
+            return problem.fix(mismatch.get());
+        }
+        if (timedOut && (!isStarting || probe.spec().has("exec"))) {
+            return ofTimeout(problem);
+        }
+        if (isStarting) {
+            return problem.fix(
+                    "If it needs longer to start, " + moreTime()
+                            + (wasRefused
+                                    ? " Otherwise check the probe's port, and that the program listens on 0.0.0.0."
+                                    : ""),
+                    longerStart());
+        }
+        return problem.fix(
+                wasRefused
+                        ? "Nothing accepts the probe's connection. Check its port, and that the program listens on 0.0.0.0 and not only on 127.0.0.1."
+                        : "Read its log to see why it fails the probe, and check the probe's port, path or command.");
+    }
+
+    private Problem.Builder ofSlowness(Problem.Builder problem, Problem cause, boolean isStarting) {
+        String then = isStarting
+                ? " If it still starts too slowly, " + moreTime()
+                : " A higher timeoutSeconds of the probe also helps.";
+        return problem.fix(cause.fix() + then, cause.edits())
+                .fixedBy(cause.fixedBy())
+                .lacks(cause.resource())
+                .chart(cause.chart());
+    }
+
+    /** The command of an exec probe may be slow by itself. */
+    private Problem.Builder ofTimeout(Problem.Builder problem) {
+        if (seen.isIdle && !probe.spec().has("exec")) {
+            return problem.evidence("It used almost no CPU, so it hangs, or waits for something.")
+                    .fix("Take a dump of its threads, and check what its health check calls, such as a database.");
+        }
+        if (!probe.exists() || !(seen.isMeasured || probe.spec().has("exec"))) {
+            return problem.fix("Find out why the program answers late, or raise the probe's timeoutSeconds.");
+        }
+        long timeout = probe.times().timeoutSeconds();
+        Edit edit = Edit.of(
+                probe.type() + "Probe.timeoutSeconds", timeout, Math.max(LEAST_TIMEOUT_SECONDS, STEP * timeout));
+        return problem.fix(
+                "Raise " + edit.words() + ". If it still times out, find out why the program answers late.", edit);
+    }
+
+    private List<Edit> longerStart() {
+        int period = Math.max(1, probe.spec().path("periodSeconds").asInt(10));
+        long seconds = Math.max(
+                LEAST_START_SECONDS,
+                STEP * probe.times().earliestFailure().plusSeconds(period).toSeconds());
+        Integer now = probe.times().isStartup() ? probe.times().threshold() : null;
+        return probe.exists() ? List.of(Edit.of("startupProbe.failureThreshold", now, seconds / period)) : List.of();
+    }
+
+    private String moreTime() {
+        return longerStart().stream()
+                .map(edit -> edit.from() == null
+                        ? "copy the probe to a startupProbe with a failureThreshold of " + edit.to() + "."
+                        : "raise " + edit.words() + ".")
+                .findFirst()
+                .orElse("raise the startup probe's failureThreshold.");
+    }
+
+    /** A busy program may still be starting, and have opened only a port for metrics or a debugger. */
+    private Problem.Builder ofOtherPort(Problem.Builder problem) {
+        List<Edit> edits = new ArrayList<>();
+        for (String name : PROBES) {
+            handler(container.path(name))
+                    .filter(handler -> port(container.path(name)).equals(port(probe.spec())))
+                    .ifPresent(handler -> edits.add(Edit.of(
+                            name + "." + handler + ".port",
+                            port(probe.spec()),
+                            otherPorts().get(0))));
+        }
+        return otherPorts().size() == 1 && seen.isIdle
+                ? problem.fix(
+                        "Change the probe's port" + edits.get(0).range()
+                                + ", or the program's. Check the Service's targetPort too.",
+                        edits)
+                : problem.fix(
+                        "Give the probe a port on which the program listens. If it is still starting, " + moreTime());
+    }
+
+    private List<String> atProbesPort() {
+        return seen.listening.stream()
+                .filter(each -> each.endsWith(":" + port(probe.spec())))
+                .toList();
+    }
+
+    private boolean listensOnlyOnLoopback() {
+        return !atProbesPort().isEmpty() && atProbesPort().stream().allMatch(ProbeFix::isLoopback);
+    }
+
+    /** Is empty unless the container listens, but not on the probe's port. */
+    private List<String> otherPorts() {
+        if (!seen.isAlone || port(probe.spec()).isEmpty() || !atProbesPort().isEmpty()) {
+            return List.of();
+        }
+        return seen.listening.stream()
+                .filter(each -> !isLoopback(each))
+                .map(each -> each.substring(each.lastIndexOf(':') + 1))
+                .distinct()
+                .toList();
+    }
+
+    private static boolean isLoopback(String address) {
+        return address.startsWith("127.") || address.startsWith("[::1]");
+    }
+
+    /** Is empty also for a probe with a host of its own, which does not use the pod's address. */
+    private static Optional<String> handler(JsonNode probe) {
+        return HANDLERS.stream()
+                .filter(each -> probe.has(each) && !probe.path(each).has("host"))
+                .findFirst();
+    }
+
+    /** Resolves the name of a port. Returns "" without one. */
+    private String port(JsonNode anyProbe) {
+        return handler(anyProbe)
+                .map(handler -> text(anyProbe.path(handler), "port"))
+                .map(port -> find(container, "ports", "name", port)
+                        .path("containerPort")
+                        .asString(port))
+                .orElse("");
+    }
+}

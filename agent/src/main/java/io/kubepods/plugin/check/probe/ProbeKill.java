@@ -1,0 +1,141 @@
+package io.kubepods.plugin.check.probe;
+
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.ends.ProbeFailed;
+import io.kubepods.plugin.objects.Event;
+import io.kubepods.plugin.objects.Events;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Decides from Events whether the kubelet killed an instance of a container because of a probe.
+ *
+ * @param spec of the container; a missing node if the pod no longer exists
+ * @param events of the pod
+ * @param endedAt now, if it still runs
+ */
+public record ProbeKill(String container, JsonNode spec, Events events, Instant startedAt, Instant endedAt) {
+    public static final String ID = ProbeFailed.ID;
+    public static final int SEVERITY = 80;
+
+    /** "Container c failed liveness probe, will be restarted", or "Init container …" for a sidecar (kuberuntime_manager.go). */
+    private static final Pattern KILLING = Pattern.compile("ontainer \\S+ failed (liveness|startup) probe");
+
+    /** The kubelet sends its Events from a queue, so they can arrive after the status. */
+    public static final Duration LATE_EVENTS = Duration.ofSeconds(15);
+
+    private static final Duration TIME_TO_STOP = Duration.ofMinutes(2);
+
+    /** At its rate limit, the kubelet sends one Event every five minutes, which may be about something else. */
+    private static final Duration RARE_EVENTS = Duration.ofMinutes(15);
+
+    /** So many failures point to the probe, whatever the other Events say. */
+    private static final int COUNTLESS = 100;
+
+    private Events kills() {
+        return events.ofContainer(container)
+                .withReason("Killing")
+                .where(event -> KILLING.matcher(event.message()).find());
+    }
+
+    /** Times are whole seconds, and the kill of the previous instance can be in the second of this one's start. */
+    public Optional<Event> proof() {
+        return kills().where(event -> event.occurred(startedAt.plusSeconds(1), endedAt.plusSeconds(1)))
+                .newest();
+    }
+
+    /** Returns the kill of other instances, if that of this one may be hidden in its count or was dropped by the rate limit. */
+    public Optional<Event> precedent() {
+        return kills().where(event -> event.first().isBefore(endedAt))
+                .where(event -> (event.last().isAfter(endedAt) && event.count() > 2) || events.mayLackNormal(endedAt))
+                .where(event -> canHaveEnded(probe(event)))
+                .newest();
+    }
+
+    /** Returns the failures of a probe during this run, if they are enough for a kill whose own Event may be lost. */
+    public Optional<Event> failuresWithoutKill(Instant now) {
+        boolean mayBeLost = events.mayLackNormal(endedAt) || events.mayHaveExpired(endedAt, now);
+        return killingProbes()
+                .filter(probe -> probe.exists()
+                        && canHaveEnded(probe)
+                        && probe.failures().occurrences() >= probe.times().threshold())
+                .flatMap(
+                        probe -> probe
+                                .failures()
+                                .since(endedAt.minus(events.mayBeRateLimited() ? RARE_EVENTS : TIME_TO_STOP))
+                                .all()
+                                .stream())
+                .filter(event -> !event.first().isAfter(endedAt) && (mayBeLost || event.count() >= COUNTLESS))
+                .findFirst();
+    }
+
+    private Stream<Probe> killingProbes() {
+        return Stream.of("liveness", "startup").map(type -> Probe.of(type, spec, events.ofContainer(container)));
+    }
+
+    public boolean isPossible() {
+        return killingProbes().anyMatch(probe -> probe.exists() && canHaveEnded(probe));
+    }
+
+    /** Both times of the age are rounded down, so it may be a second too low. */
+    private boolean canHaveEnded(Probe probe) {
+        Duration age = Duration.between(startedAt, endedAt).plusSeconds(1);
+        boolean isOver = probe.type().equals("startup")
+                && age.minus(TIME_TO_STOP).compareTo(probe.times().latestFirstFailure()) > 0;
+        return !probe.exists() || (age.compareTo(probe.times().earliestFailure()) >= 0 && !isOver);
+    }
+
+    /** Returns why Events cannot refute a kill; null if they can. */
+    public @Nullable String doubt(Instant now) {
+        if (!events.isReadable()) {
+            return "Events cannot be listed";
+        }
+        if (events.mayHaveExpired(endedAt, now)) {
+            return "the Events of that time may have expired";
+        }
+        if (endedAt.plus(LATE_EVENTS).isAfter(now)) {
+            return "its Events may not have arrived yet";
+        }
+        // A crash loop reaches the rate limit by itself, but its first rounds would show a failed probe.
+        boolean isPlainCrashLoop = events.withReason("Unhealthy")
+                        .where(event -> !event.message().startsWith("Readiness"))
+                        .isEmpty()
+                && !events.ofContainer(container).withReason("BackOff").isEmpty();
+        return events.mayLackNormal(endedAt) && !isPlainCrashLoop
+                ? "the kubelet may have dropped Events, because the pod had many"
+                : null;
+    }
+
+    private Probe probe(Event kill) {
+        return Probe.of(
+                kill.message().contains("failed startup") || kill.message().startsWith("Startup")
+                        ? "startup"
+                        : "liveness",
+                spec,
+                events.ofContainer(container));
+    }
+
+    /**
+     * @param verb such as "killed"
+     * @param seen what the agent saw at that time
+     */
+    public Problem.Builder problem(Event kill, String verb, ProbeFix.Seen seen, Instant now) {
+        Probe probe = probe(kill);
+        Events earlier = probe.failures().where(event -> !event.first().isAfter(endedAt));
+        Events own = earlier.where(event -> event.occurred(startedAt, endedAt));
+        Event failure = (own.isEmpty() ? earlier : own).newest().orElse(null);
+        Problem.Builder problem = Problem.titled(verb + " because its " + probe.type() + " probe failed")
+                .id(ID)
+                .evidence(failure == null ? kill.sentence(now) : failure.sentence(now))
+                .evidence(probe.settings());
+        boolean isAtStart = probe.exists()
+                && !spec.has("startupProbe")
+                && kill.last().isBefore(startedAt.plus(probe.times().latestFirstFailure()));
+        return new ProbeFix(probe, spec, failure, seen).addTo(problem, isAtStart);
+    }
+}

@@ -1,0 +1,202 @@
+package io.kubepods.plugin.check.workload;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+import static io.kubepods.diagnosis.HumanUnits.count;
+
+import io.kubepods.model.kubelet.Unready;
+import io.kubepods.plugin.check.probe.Probe;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Event;
+import io.kubepods.plugin.objects.Events;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** The state of a rollout for {@code explain --wait}. It needs no agent. The components are fields of the JSON. */
+public record Gate(State state, String reason) {
+    private static final Duration LEAST_RUN = Duration.ofSeconds(30);
+
+    /** Such a container is ready before it crashes, and a busy kubelet can report the crash 20 s late. */
+    private static final Duration LEAST_RUN_WITHOUT_PROBE = Duration.ofMinutes(1);
+
+    private static final Duration LONGEST_WATCH = Duration.ofMinutes(3);
+
+    /** A run of this length ends the kubelet's back-off. */
+    private static final Duration LONG_RUN = Duration.ofMinutes(10);
+
+    /** A program that waits for its database often fails twice. So the third instance has this long after the second crash to get further. */
+    private static final Duration THIRD_TRY = Duration.ofSeconds(45);
+
+    /** A registry may fail for a moment, and a Secret may be created just after its pod. */
+    private static final Duration RETRIES = Duration.ofSeconds(45);
+
+    private static final Set<String> HOPELESS = Set.of("InvalidImageName", "ErrImageNeverPull");
+    private static final Set<String> RETRIED =
+            Set.of("ErrImagePull", "ImagePullBackOff", "CreateContainerConfigError", "CreateContainerError");
+
+    public enum State {
+        WAITING,
+        PASSED,
+        FAILED
+    }
+
+    /** @throws IllegalArgumentException if the workload does not roll out by itself */
+    public static Gate of(Rollout rollout, Instant now) {
+        if (rollout.workload().updatesOnlyDeletedPods()) {
+            throw new IllegalArgumentException(
+                    rollout + " has the strategy OnDelete, so there is no rollout to wait for. Leave out --wait.");
+        }
+        Revision current = rollout.current().orElse(null);
+        if (current == null || rollout.isPaused()) {
+            return new Gate(
+                    State.WAITING,
+                    rollout.isPaused() ? "the rollout is paused" : "the controller has not seen the change yet");
+        }
+        List<ApiPod> pods = rollout.podsOf(current);
+        return pods.stream()
+                .flatMap(pod ->
+                        failure(rollout, pod).map(why -> "pod " + pod.parsed().name() + ": " + why).stream())
+                .findFirst()
+                .or(() -> failure(rollout, pods, now))
+                .map(why -> new Gate(State.FAILED, current + " cannot become healthy (" + why + ")"))
+                .orElseGet(() -> progress(rollout, current, pods));
+    }
+
+    private static Gate progress(Rollout rollout, Revision current, List<ApiPod> pods) {
+        JsonNode spec = rollout.workload().json().path("spec");
+        int kept = spec.at("/updateStrategy/rollingUpdate/partition").asInt(0);
+        int wanted = Math.max(0, rollout.wantedPods() - kept);
+        Duration minReady = Duration.ofSeconds(spec.path("minReadySeconds").asInt(0));
+        long ready = pods.stream().filter(ApiPod::isReady).count();
+        String state = current + " has " + ready + " of " + count(wanted, "pod") + " ready";
+        if (ready < wanted) {
+            return new Gate(State.WAITING, state);
+        }
+        if (rollout.oldPods().size() > kept) {
+            return new Gate(State.WAITING, state + ", and old pods are left");
+        }
+        return pods.stream().filter(pod -> isStable(pod, minReady)).count() < wanted
+                ? new Gate(State.WAITING, state + "; checking that they stay up")
+                : new Gate(State.PASSED, state);
+    }
+
+    private static boolean isStable(ApiPod pod, Duration minReady) {
+        Instant readySince = Api.time(Api.condition(pod.json(), "Ready", "True"), "lastTransitionTime", pod.now());
+        return pod.isReady()
+                && pod.isOlder(readySince, minReady)
+                && pod.statuses().stream().allMatch(each -> hasLasted(pod, each) && passesLiveness(pod, each));
+    }
+
+    /** A container stays ready while its liveness probe fails, and during the grace period of the kill. */
+    private static boolean passesLiveness(ApiPod pod, JsonNode status) {
+        String name = text(status, "name");
+        Probe probe = Probe.of("liveness", pod.specOf(name), pod.events().ofContainer(name));
+        Duration twoTries =
+                Duration.ofSeconds(2L * probe.spec().path("periodSeconds").asInt(10));
+        Duration firstTries =
+                twoTries.plusSeconds(probe.spec().path("initialDelaySeconds").asInt(0));
+        return !probe.exists()
+                || (pod.isOlder(
+                                Api.time(status.at("/state/running"), "startedAt", Instant.EPOCH),
+                                Collections.min(List.of(firstTries, LONGEST_WATCH)))
+                        && probe.failures()
+                                .since(pod.now().minus(twoTries).minus(LEAST_RUN))
+                                .isEmpty());
+    }
+
+    /** After a crash, a container must run twice as long as it did before. */
+    private static boolean hasLasted(ApiPod pod, JsonNode status) {
+        Instant startedAt = Api.time(status.at("/state/running"), "startedAt");
+        Duration lastRun = lastRun(status);
+        boolean hasProbe = pod.specOf(text(status, "name")).has("readinessProbe");
+        return startedAt == null
+                || (pod.isOlder(startedAt, hasProbe ? LEAST_RUN : LEAST_RUN_WITHOUT_PROBE)
+                        && (lastRun.compareTo(LONG_RUN) >= 0 || pod.isOlder(startedAt, lastRun.multipliedBy(2))));
+    }
+
+    private static Duration lastRun(JsonNode status) {
+        JsonNode exit = ApiPod.lastExit(status);
+        Instant finishedAt = Api.time(exit, "finishedAt", Instant.EPOCH);
+        return Duration.between(Api.time(exit, "startedAt", finishedAt), finishedAt);
+    }
+
+    /** A pod without a node is not among these, because an autoscaler may add one. */
+    private static Optional<String> failure(Rollout rollout, ApiPod pod) {
+        if (VolumeDeadlock.of(rollout, pod).isPresent()) {
+            return Optional.of("it waits for the volume of an old pod");
+        }
+        if (text(pod.status(), "phase").equals("Pending")
+                && pod.events()
+                        .newest()
+                        .filter(last -> last.reason().equals("FailedMount")
+                                && last.message().matches(".*(secret|configmap) \\S+ not found")
+                                && last.last().isAfter(last.first().plus(RETRIES)))
+                        .isPresent()) {
+            return Optional.of("the Secret or ConfigMap of a volume does not exist");
+        }
+        Stream<String> crashes = pod.statuses().stream()
+                .filter(status -> keepsCrashing(pod, status))
+                .map(status -> "container " + text(status, "name") + " keeps crashing");
+        Stream<String> waits = pod.parsed().lifecycle().unready().stream()
+                .filter(each -> cannotStart(pod, each))
+                .map(each -> "container " + each.container() + " has " + each.waiting());
+        return Stream.concat(crashes, waits).findFirst();
+    }
+
+    private static boolean keepsCrashing(ApiPod pod, JsonNode status) {
+        JsonNode exit = ApiPod.lastExit(status);
+        boolean runs = status.path("state").has("running");
+        int crashes = status.path("restartCount").asInt(0) + (runs ? 0 : 1);
+        Instant endedAt = Api.time(exit, "finishedAt");
+        if (crashes < 2 || endedAt == null || lastRun(status).compareTo(LONG_RUN) >= 0) {
+            return false;
+        }
+        if (text(exit, "reason").equals("OOMKilled") && !(runs && hasLasted(pod, status))) {
+            return true;
+        }
+        // An init container is ready when it has completed.
+        boolean isDown = !status.path("ready").asBoolean(false) && !pod.isOlder(endedAt, LONG_RUN);
+        boolean hasGotFurther = runs
+                && pod.isOlder(
+                        Api.time(status.at("/state/running"), "startedAt", pod.now()),
+                        lastRun(status).multipliedBy(2));
+        return isDown && !hasGotFurther && ((crashes > 2 && !runs) || pod.isOlder(endedAt, THIRD_TRY));
+    }
+
+    /** The status keeps its error while the next pull runs, which may succeed. */
+    private static boolean cannotStart(ApiPod pod, Unready container) {
+        String reason = String.valueOf(container.waiting());
+        Events events = pod.events().ofContainer(container.container());
+        Events errors = events.withReason("Failed");
+        Instant since = errors.all().stream()
+                .map(Event::first)
+                .min(Comparator.naturalOrder())
+                .orElse(container.since());
+        boolean isPulling = events.withReason("Pulling")
+                .newest()
+                .filter(pull -> errors.since(pull.last()).isEmpty())
+                .isPresent();
+        return HOPELESS.contains(reason) || (RETRIED.contains(reason) && pod.isOlder(since, RETRIES) && !isPulling);
+    }
+
+    private static Optional<String> failure(Rollout rollout, List<ApiPod> newPods, Instant now) {
+        JsonNode json = rollout.workload().json();
+        if (text(Api.condition(json, "Progressing", "False"), "reason").equals("ProgressDeadlineExceeded")) {
+            return Optional.of("its progress deadline has passed");
+        }
+        // A terminating pod still counts against a quota.
+        boolean isRefused = Api.time(Api.condition(json, "ReplicaFailure", "True"), "lastTransitionTime", now)
+                        .plus(RETRIES)
+                        .isBefore(now)
+                && newPods.isEmpty()
+                && rollout.pods().stream().noneMatch(ApiPod::isDeleted);
+        return isRefused ? Optional.of("the API server refuses its pods") : Optional.empty();
+    }
+}

@@ -1,0 +1,95 @@
+package io.kubepods.plugin.check.workload;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+import static io.kubepods.diagnosis.HumanUnits.ago;
+import static io.kubepods.diagnosis.HumanUnits.count;
+import static io.kubepods.diagnosis.HumanUnits.duration;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Check.Kind;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.Controller;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Reports a CronJob whose Job does not end. */
+public final class HangingJob {
+    public static final Kind JOB_HANGS = new Kind(
+            "job_hangs",
+            Check.Scope.POD,
+            "A CronJob's Job still runs after three more runs were due, or an hour after one was. It has also taken three times as long as each earlier Job.",
+            "Delete the Job, and set `activeDeadlineSeconds` in the `jobTemplate`.");
+
+    private static final int SEVERITY = 60;
+    private static final int MANY_RUNS = 3;
+    private static final Duration LONG_OVERDUE = Duration.ofHours(1);
+
+    /** Some CronJobs always take longer than their interval, and rely on Forbid. */
+    private static final int TIMES_USUAL = 3;
+
+    private HangingJob() {}
+
+    public static Optional<Problem> of(Controller cronJob, List<Controller> jobs, Instant now) {
+        Set<String> active = objects(cronJob.json().path("status"), "active")
+                .map(each -> text(each, "name"))
+                .collect(Collectors.toSet());
+        Duration usual = jobs.stream()
+                .flatMap(job -> Stream.ofNullable(Api.time(job.json().path("status"), "completionTime"))
+                        .map(end -> Duration.between(created(job), end)))
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+        return jobs.stream()
+                .filter(job -> active.contains(job.name())
+                        && !job.json().at("/spec/suspend").asBoolean(false))
+                .min(Comparator.comparing(HangingJob::created))
+                .filter(job ->
+                        created(job).plus(usual.multipliedBy(TIMES_USUAL)).isBefore(now))
+                .filter(job -> runsSince(cronJob, job, now) >= MANY_RUNS
+                        || runsSince(cronJob, job, now.minus(LONG_OVERDUE)) > 0)
+                .filter(job -> !usual.isZero()
+                        || (forbidsOverlap(cronJob) && !job.json().path("spec").has("activeDeadlineSeconds")))
+                .map(job -> problem(cronJob, job, usual, now));
+    }
+
+    private static Problem problem(Controller cronJob, Controller job, Duration usual, Instant now) {
+        String title = forbidsOverlap(cronJob)
+                ? " has skipped " + count(runsSince(cronJob, job, now), "run") + ", because its Job does not end"
+                : " has a Job that does not end";
+        return JOB_HANGS
+                .problem(SEVERITY, cronJob + title)
+                .evidence(job + " was created " + ago(created(job), now) + ".")
+                .evidence(usual.isZero() ? "" : "Earlier Jobs took at most " + duration(usual) + ".")
+                .evidence(
+                        forbidsOverlap(cronJob)
+                                ? "With concurrencyPolicy: Forbid, no other Job starts until it has ended."
+                                : "")
+                .fix(
+                        (job.json().path("spec").has("activeDeadlineSeconds") ? "Lower" : "Set")
+                                + " activeDeadlineSeconds in its jobTemplate, so that such a Job is stopped. If this one hangs, delete it:")
+                .commands(List.of(job.kubectl("delete")))
+                .build();
+    }
+
+    private static boolean forbidsOverlap(Controller cronJob) {
+        return text(cronJob.json().path("spec"), "concurrencyPolicy").equals("Forbid");
+    }
+
+    private static long runsSince(Controller cronJob, Controller job, Instant until) {
+        JsonNode spec = cronJob.json().path("spec");
+        return CronSchedule.runs(text(spec, "schedule"), text(spec, "timeZone"), created(job), until)
+                .orElse(0);
+    }
+
+    private static Instant created(Controller job) {
+        return Api.time(job.json().path("metadata"), "creationTimestamp", Instant.EPOCH);
+    }
+}

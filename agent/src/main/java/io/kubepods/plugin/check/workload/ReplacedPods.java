@@ -1,0 +1,76 @@
+package io.kubepods.plugin.check.workload;
+
+import io.kubepods.agent.kubernetes.pods.PodSpecReader;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.ends.Ended;
+import io.kubepods.diagnosis.checks.ends.Evicted;
+import io.kubepods.diagnosis.checks.ends.Exited;
+import io.kubepods.diagnosis.checks.ends.Failed;
+import io.kubepods.diagnosis.checks.ends.GracePeriodExceeded;
+import io.kubepods.diagnosis.checks.ends.OomKilled;
+import io.kubepods.diagnosis.checks.ends.ProbeFailed;
+import io.kubepods.diagnosis.checks.ends.StartFailed;
+import io.kubepods.measure.needs.Resource;
+import io.kubepods.model.kubelet.PodSpec;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Turns the problems of a pod that is gone or has ended into notes, if the workload's template no longer has their cause. */
+public final class ReplacedPods {
+    /** Any change may have fixed these. If it has not, the new pods show that. */
+    private static final Set<String> OF_PROGRAM =
+            Set.of(Failed.ID, StartFailed.ID, Exited.ID, Ended.ID, ProbeFailed.ID);
+
+    private ReplacedPods() {}
+
+    /**
+     * @param before the spec from which the pod was created
+     * @param now that of the workload's next pod
+     */
+    public static Problem settle(Problem problem, JsonNode before, JsonNode now) {
+        boolean isOver = switch (problem.id()) {
+            case OomKilled.ID -> hasMoreMemory(before, now, String.valueOf(problem.container()));
+            // A program that is throttled also stops slowly.
+            case GracePeriodExceeded.ID ->
+                ProbeFailed.slowness(problem.before()).isPresent()
+                        && !before.findValues("limits").equals(now.findValues("limits"));
+            case Evicted.ID ->
+                Evicted.isForOwnStorage(problem)
+                        && Stream.of("ephemeral-storage", "sizeLimit")
+                                .anyMatch(field -> !before.findValues(field).equals(now.findValues(field)));
+            default -> OF_PROGRAM.contains(problem.id()) && !before.equals(now);
+        };
+        return isOver && !problem.isNote()
+                ? problem.toBuilder()
+                        .severity(0)
+                        .fix("Nothing, unless it repeats. The template has changed since.")
+                        .build()
+                : problem;
+    }
+
+    /** For a pod of a DaemonSet, whose name does not show its revision. */
+    public static Problem settleBySuccessor(Problem problem) {
+        return OF_PROGRAM.contains(problem.id())
+                ? problem.toBuilder()
+                        .severity(0)
+                        .fix("Nothing, unless it repeats. A healthy pod has replaced this one.")
+                        .build()
+                : problem;
+    }
+
+    /** A limit that the old template lacks was a LimitRange's. */
+    private static boolean hasMoreMemory(JsonNode before, JsonNode now, String name) {
+        PodSpec old = spec(before);
+        PodSpec next = spec(now);
+        return Resource.MEMORY.limit(next.podLevel()) > Resource.MEMORY.limit(old.podLevel())
+                || next.container(name).limits().memoryBytes()
+                        > old.container(name).limits().memoryBytes()
+                || !next.container(name).runtime().equals(old.container(name).runtime());
+    }
+
+    private static PodSpec spec(JsonNode json) {
+        return PodSpecReader.read(JsonMapper.shared().createObjectNode().set("spec", json), false);
+    }
+}

@@ -1,0 +1,61 @@
+package io.kubepods.plugin.check.workload;
+
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Controller;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A Deployment, StatefulSet or DaemonSet with its history.
+ *
+ * @param revisions the newest first
+ * @param pods all of them, also if the user has asked about one
+ */
+public record Rollout(Controller workload, List<Revision> revisions, List<ApiPod> pods) {
+    public static final Set<String> KINDS = Set.of("Deployment", "StatefulSet", "DaemonSet");
+
+    /** Is empty until the controller has seen the last change. */
+    public Optional<Revision> current() {
+        JsonNode json = workload.json();
+        boolean isSeen = json.at("/status/observedGeneration").asLong(0)
+                >= json.at("/metadata/generation").asLong(0);
+        return revisions.stream().findFirst().filter(newest -> isSeen);
+    }
+
+    /** Leaves out pods that were deleted or have ended. */
+    List<ApiPod> activePods() {
+        return pods.stream().filter(pod -> !pod.isDeleted() && !pod.hasEnded()).toList();
+    }
+
+    List<ApiPod> podsOf(Revision revision) {
+        return activePods().stream().filter(revision::includes).toList();
+    }
+
+    List<ApiPod> oldPods() {
+        return current().stream()
+                .flatMap(current -> activePods().stream().filter(pod -> !current.includes(pod)))
+                .toList();
+    }
+
+    boolean isNewInDeployment(ApiPod pod) {
+        return workload.kind().equals("Deployment")
+                && current().filter(current -> current.includes(pod)).isPresent();
+    }
+
+    int wantedPods() {
+        return workload.kind().equals("DaemonSet")
+                ? workload.json().at("/status/desiredNumberScheduled").asInt(0)
+                : workload.json().at("/spec/replicas").asInt(1);
+    }
+
+    boolean isPaused() {
+        return workload.json().at("/spec/paused").asBoolean(false);
+    }
+
+    @Override
+    public String toString() {
+        return workload.kind() + " " + workload.namespace() + "/" + workload.name();
+    }
+}

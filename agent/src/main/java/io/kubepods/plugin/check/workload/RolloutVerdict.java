@@ -1,0 +1,210 @@
+package io.kubepods.plugin.check.workload;
+
+import static io.kubepods.diagnosis.HumanUnits.ago;
+import static io.kubepods.diagnosis.HumanUnits.count;
+
+import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.NotReady;
+import io.kubepods.diagnosis.checks.NotRunning;
+import io.kubepods.diagnosis.checks.ends.Killed;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Controller;
+import io.kubepods.plugin.objects.Kubectl;
+import io.kubepods.report.OngoingProblem;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether the newest revision is why pods fail, and adds what it has changed to their problems. */
+public final class RolloutVerdict {
+    /** Without an old pod to compare with, only a recent rollout is a likely cause. */
+    private static final Duration RECENT = Duration.ofDays(1);
+
+    /** A revision has worked if a pod was ready at this age, and has not restarted this often. */
+    private static final Duration LONG_RUN = Duration.ofMinutes(15);
+
+    private final Rollout rollout;
+    private final Revision current;
+    private final Instant now;
+
+    /** The worst problem of each pod that fails, by the pod's name. */
+    private final Map<String, Problem> failures = new HashMap<>();
+
+    /**
+     * The field {@code rollout} of the JSON.
+     *
+     * @param revision the one that fails
+     * @param healthyRevision the newest one whose pods are healthy; null if there is none
+     */
+    public record Summary(long revision, @Nullable Long healthyRevision, String sentence) {}
+
+    private RolloutVerdict(Rollout rollout, Revision current, Function<ApiPod, List<Problem>> problems, Instant now) {
+        this.rollout = rollout;
+        this.current = current;
+        this.now = now;
+        for (ApiPod pod : rollout.activePods()) {
+            problems.apply(pod).stream()
+                    .filter(each -> isFailure(each, pod))
+                    .findFirst()
+                    .ifPresent(worst -> failures.put(pod.parsed().name(), worst));
+        }
+    }
+
+    /** Is empty unless the newest revision fails, and there is an older one to compare it with. */
+    public static Optional<RolloutVerdict> of(Rollout rollout, Function<ApiPod, List<Problem>> problems, Instant now) {
+        return rollout.current()
+                .map(current -> new RolloutVerdict(rollout, current, problems, now))
+                .filter(verdict -> verdict.isFailing(verdict.current))
+                .filter(verdict ->
+                        verdict.failsEverywhere() || verdict.baseline().isPresent());
+    }
+
+    /** A pod in a crash loop can be ready for a moment. An earlier pod of its name may have had another revision. */
+    private static boolean isFailure(Problem problem, ApiPod pod) {
+        boolean isCritical = OngoingProblem.Level.of(problem.severity()) == OngoingProblem.Level.CRITICAL;
+        boolean keepsItDown = problem.time() != null
+                || problem.id().equals(NotReady.ID)
+                || problem.id().equals(NotRunning.NOT_STARTED);
+        boolean isOwn = problem.time() == null || !problem.time().isBefore(pod.created());
+        return problem.fixedBy().equals(Problem.OWNER) && isOwn && (isCritical || (keepsItDown && !pod.isReady()));
+    }
+
+    private List<ApiPod> failingPods(Revision revision) {
+        return rollout.podsOf(revision).stream()
+                .filter(pod -> failures.containsKey(pod.parsed().name()))
+                .toList();
+    }
+
+    private long healthyPods(Revision revision) {
+        return rollout.podsOf(revision).stream()
+                .filter(pod ->
+                        pod.isReady() && !failures.containsKey(pod.parsed().name()))
+                .count();
+    }
+
+    private boolean isFailing(Revision revision) {
+        return failingPods(revision).size() > healthyPods(revision);
+    }
+
+    private Stream<Revision> older() {
+        return rollout.revisions().stream().skip(1);
+    }
+
+    private Optional<Revision> lastHealthy() {
+        return older().filter(each -> healthyPods(each) > 0 && !isFailing(each)).findFirst();
+    }
+
+    private boolean failsEverywhere() {
+        return lastHealthy().isEmpty() && older().anyMatch(this::isFailing);
+    }
+
+    /** Without a readiness probe, or with the strategy Recreate, a bad rollout replaces all old pods. */
+    private Optional<Revision> baseline() {
+        boolean mayBeCause = !failsEverywhere()
+                && current.created().plus(RECENT).isAfter(now)
+                && rollout.podsOf(current).stream().noneMatch(RolloutVerdict::hasRunLong);
+        return lastHealthy()
+                .or(() -> older().findFirst()
+                        .filter(each -> mayBeCause && rollout.podsOf(each).isEmpty()));
+    }
+
+    private static boolean hasRunLong(ApiPod pod) {
+        Instant readyUntil = pod.isReady()
+                ? pod.now()
+                : Api.time(Api.condition(pod.json(), "Ready", "False"), "lastTransitionTime", pod.created());
+        long restartsOfLoop = Duration.between(pod.created(), pod.now()).dividedBy(LONG_RUN);
+        boolean isLooping = pod.statuses().stream()
+                .anyMatch(each -> each.path("restartCount").asInt(0) >= restartsOfLoop);
+        return !isLooping && readyUntil.isAfter(pod.created().plus(LONG_RUN));
+    }
+
+    public Summary summary() {
+        return new Summary(
+                current.number(), lastHealthy().map(Revision::number).orElse(null), rollout + ": " + sentence());
+    }
+
+    private String sentence() {
+        Revision baseline = baseline().orElse(null);
+        if (baseline == null) {
+            List<String> numbers = rollout.revisions().stream()
+                    .filter(this::isFailing)
+                    .map(each -> String.valueOf(each.number()))
+                    .toList();
+            return "all revisions with pods are failing (" + HumanUnits.listed(numbers)
+                    + "), so the last rollout is not the "
+                    + (failures.values().stream().map(Problem::id).distinct().count() == 1 ? "cause" : "only cause");
+        }
+        if (lastHealthy().isEmpty()) {
+            return current + " is failing. It was created " + ago(current.created(), now) + ", and " + baseline
+                    + " has no pods left";
+        }
+        return current + " is failing, " + baseline + " is healthy (" + healthyPods(baseline) + " of "
+                + count(rollout.activePods().size(), "pod") + ")";
+    }
+
+    /** Returns the problem unchanged, unless it is the worst one of a pod of the failing revision. */
+    public Problem addTo(Problem problem, String pod) {
+        Revision baseline = baseline().orElse(null);
+        if (baseline == null
+                || !problem.equals(failures.get(pod))
+                || failingPods(current).stream()
+                        .noneMatch(each -> each.parsed().name().equals(pod))) {
+            return problem;
+        }
+        List<String> changes = TemplateChanges.between(baseline.template(), current.template(), problem.container());
+        Problem.Builder result = problem.toBuilder().changed(changes);
+        if (changes.stream().allMatch(each -> each.startsWith("annotation "))) {
+            String what = changes.equals(List.of(TemplateChanges.RESTART))
+                    ? "The rollout was only a restart, so"
+                    : "Only annotations have changed. If they just trigger a rollout, as a checksum does,";
+            result.evidence(what
+                    + " going back will not help. A ConfigMap, a Secret or the image behind its tag may have changed.");
+        } else if (canUndo(problem, changes)) {
+            String fix = lastHealthy().isPresent()
+                    ? "Go back to " + baseline + " with the command below. Before the next rollout: " + problem.fix()
+                    : problem.fix() + " If " + baseline + " was healthy, go back to it:";
+            result.fix(fix).commands(undo(baseline));
+        }
+        return result.build();
+    }
+
+    /** A problem of the whole pod, such as no room on any node, can also keep a pod of the old revision waiting. */
+    private boolean canUndo(Problem problem, List<String> changes) {
+        boolean mayFollow = problem.container() != null
+                || changes.stream()
+                        .anyMatch(Pattern.compile(
+                                        "requests\\.|limits\\.|^(volume|node|affinity|toleration|topology|runtimeClass)")
+                                .asPredicate());
+        // The last revision may have had an even lower limit.
+        boolean hasSaferFix = lastHealthy().isEmpty()
+                && (problem.resource() != null
+                        || problem.id().equals(Killed.ID)
+                        || !problem.edits().isEmpty());
+        return mayFollow
+                && !hasSaferFix
+                && problem.commands().isEmpty()
+                && !rollout.isPaused()
+                && !rollout.workload().hasOwner();
+    }
+
+    private List<String> undo(Revision baseline) {
+        Controller workload = rollout.workload();
+        boolean keepsPods = workload.keepsUnreadyPods();
+        return Stream.concat(
+                        Stream.of(workload.kubectl("rollout undo", "--to-revision=" + baseline.number())),
+                        failingPods(current).stream()
+                                .filter(pod -> keepsPods)
+                                .map(pod -> Kubectl.command(
+                                        "delete", "pod/" + pod.parsed().name(), workload.namespace())))
+                .toList();
+    }
+}

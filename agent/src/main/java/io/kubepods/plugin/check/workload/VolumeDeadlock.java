@@ -1,0 +1,61 @@
+package io.kubepods.plugin.check.workload;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A new pod of a Deployment waits for a volume that only one node or pod can have. An old pod has it, and stays until the new one is ready.
+ *
+ * @param holder the old pod
+ */
+record VolumeDeadlock(Rollout rollout, String holder) {
+    private static final String RECREATE = "{\"spec\":{\"strategy\":{\"type\":\"Recreate\",\"rollingUpdate\":null}}}";
+
+    /** With maxUnavailable, the controller deletes an old pod just after it has created the new one. */
+    private static final Duration SCALE_DOWN = Duration.ofSeconds(10);
+
+    static Optional<VolumeDeadlock> of(Rollout rollout, ApiPod pod) {
+        boolean isWaiting = rollout.isNewInDeployment(pod)
+                && text(pod.status(), "phase").equals("Pending")
+                && pod.isOlder(pod.created(), SCALE_DOWN);
+        return rollout.oldPods().stream()
+                .filter(old -> isWaiting
+                        && !old.node().isEmpty()
+                        && !Collections.disjoint(old.claims(), pod.claims())
+                        && waitsFor(pod, old))
+                .findFirst()
+                .map(old -> new VolumeDeadlock(rollout, old.parsed().name()));
+    }
+
+    /** The words are those of the scheduler's plugin VolumeRestrictions, and of the attach controller's reportMultiAttachError (1.34). */
+    private static boolean waitsFor(ApiPod pod, ApiPod old) {
+        return text(Api.condition(pod.json(), "PodScheduled", "False"), "message")
+                        .contains("ReadWriteOncePod")
+                || pod.events().withReason("FailedAttachVolume").all().stream()
+                        .anyMatch(event -> event.message().contains("Multi-Attach")
+                                && event.message().contains(old.parsed().name()));
+    }
+
+    Problem addTo(Problem problem) {
+        Problem.Builder result = problem.toBuilder()
+                .title("its rollout never ends: it waits for the volume of its own old pod")
+                .evidence("The pod " + holder
+                        + " has the volume. A rolling update keeps that pod until this one is ready.");
+        if (rollout.wantedPods() > 1) {
+            return result.fix(
+                            "Replicas cannot share this volume. Use a StatefulSet or ReadWriteMany, or one replica with the strategy Recreate.")
+                    .build();
+        }
+        return result.fix(
+                        "Use the strategy Recreate. It stops the old pod first, so each rollout has a short downtime:")
+                .commands(List.of(rollout.workload().kubectl("patch", "-p", RECREATE)))
+                .build();
+    }
+}
