@@ -1,7 +1,6 @@
 package io.kubepods.plugin;
 
 import io.kubepods.plugin.answers.Explanation;
-import io.kubepods.plugin.check.PodDiagnosis;
 import io.kubepods.plugin.check.workload.Gate;
 import io.kubepods.plugin.fetch.Cluster;
 import io.kubepods.plugin.fetch.Collector;
@@ -53,11 +52,8 @@ record ExplainCommand(
     }
 
     static void printText(Output output, Explanation report, int columns, String container, Instant now) {
-        // Without agents, the last line says for all pods what is not checked.
-        Explanation shown = report.coverage().lacksAllAgents()
-                ? report.withPods(pod -> pod.withoutNotChecked(PodDiagnosis.NO_REPORT))
-                : report;
-        new ExplanationText(output.terminal, output.isWide(), columns, container, now).print(shown);
+
+        new ExplanationText(output.terminal, output.isWide(), columns, container, now).print(report);
         output.text().coverage(report.coverage());
     }
 }

@@ -12,6 +12,7 @@ import io.kubepods.diagnosis.checks.NotReady;
 import io.kubepods.diagnosis.checks.ends.Ended;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.Explanation.Replica;
+import io.kubepods.plugin.check.PodDiagnosis;
 import io.kubepods.plugin.check.TemplateDifference;
 import io.kubepods.plugin.check.WorkloadProblems;
 import io.kubepods.plugin.check.workload.AutoscalerProblems;
@@ -44,7 +45,11 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
 
     public void print(Explanation explanation) {
         ProblemText text = new ProblemText(columns, now, List.of());
-        List<Replica> pods = explanation.pods();
+        // Without agents, the last line says for all pods what is not checked.
+        List<Replica> pods = explanation.pods().stream()
+                .map(pod ->
+                        explanation.coverage().lacksAllAgents() ? pod.withoutNotChecked(PodDiagnosis.NO_REPORT) : pod)
+                .toList();
         RolloutVerdict.Summary rollout = explanation.rollout();
         if (rollout != null) {
             text.wrapped("", rollout.sentence()).forEach(terminal::heading);

@@ -75,10 +75,10 @@ class ReadmeTest {
                 + family.help() + " |\n";
     }
 
-    /** The replay keeps answers.txt equal to what the plugin prints for the recordings of a real cluster. */
+    /** The replay keeps this file equal to what the plugin prints for the recordings of a real cluster. */
     @Test
     void thePluginsAnswerIsThatOfTheExam() throws IOException {
-        String answers = Files.readString(Path.of("lab/exam/answers.txt"));
+        String answers = Files.readString(Path.of("lab/exam/answers-without-agents.txt"));
         String answer = Page.find("(?s)=== hardened-by-rollout\n(.*?kubectl rollout undo .*?\n)", answers)
                 .findFirst()
                 .orElseThrow();

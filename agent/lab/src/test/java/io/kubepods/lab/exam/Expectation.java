@@ -108,6 +108,17 @@ public record Expectation(
         return new Grade(missing.isEmpty() ? Grade.Mark.RIGHT : Grade.Mark.SILENT, missing);
     }
 
+    /** Only the kernel shows who has sent a SIGKILL that the status does not explain. */
+    public boolean allowsWithoutAgent(Problem found) {
+        boolean isLessExact =
+                found.id().matches("killed|oom_killed") && problem.matches("(node_)?oom_(handler_)?killed");
+        return found.isNote()
+                || isExpected(found)
+                || isEarly(found)
+                || isLessExact
+                || also.stream().anyMatch(found.id()::matches);
+    }
+
     public boolean isMissedBy(Answer answer) {
         return answer.problems == null
                 || (problem.isEmpty()

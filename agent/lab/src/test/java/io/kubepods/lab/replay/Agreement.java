@@ -1,112 +1,73 @@
 package io.kubepods.lab.replay;
 
-import static io.kubepods.report.ContainerOrder.TROUBLE;
-
-import io.kubepods.agent.kubernetes.pods.PodEvents.PodEvent;
-import io.kubepods.diagnosis.Catalogue;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Trait;
 import io.kubepods.lab.exam.Expectation;
-import io.kubepods.lab.exam.Trouble;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.Explanation.Replica;
 import io.kubepods.plugin.answers.Incidents;
 import io.kubepods.plugin.answers.TopReport;
-import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.OngoingProblem;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Compares {@code top}, {@code incidents}, the problem metric and the agent's Events with {@code explain}, for one namespace. Each may say less.
+ * Compares {@code top} and {@code incidents} with {@code explain}, for one namespace. Each may say less.
  * None may report a problem that explain does not know, or another cause for the same termination.
  */
 final class Agreement {
-    /** The metric keeps a problem for two minutes, and finds its end up to a minute later. */
-    private static final Duration HELD = Duration.ofMinutes(3);
 
     /** top and incidents take most of the replay's time. They are asked after each change of explain or the metric, and otherwise so often. */
     private static final Duration UNCHANGED = Duration.ofSeconds(30);
 
-    private static final int ALL_ROWS = Integer.MAX_VALUE;
-
-    /** The plugin has Events and messages, so it can name the cause of what the agent sees. */
-    private static final Map<String, List<String>> MORE_EXACT = Map.of(
-            "not_running", List.of("not_started"),
-            "error", List.of("probe_failed", "hook_failed"),
-            "stopped", List.of("deadline_exceeded", "hook_failed"));
-
-    private static final Map<String, String> PROBLEM_OF_EVENT = Map.of(
-            "OOMKill", "oom_killed|node_oom_killed",
-            "OOMHandlerKill", "oom_handler_killed",
-            "CgroupDriversDiffer", "stopped_for_cgroup_drivers",
-            "KilledAfterGracePeriod", "grace_period_exceeded",
-            "EvictionCause", "evicted",
-            "ExitCause", "probe_failed|error|killed|exited",
-            "MemoryGrows", "memory_grows");
-
-    private final Expectation expected;
-    private final Selection selection;
-    private final Variant variant;
-    /** When explain has last reported each problem of each pod. */
-    private final Map<List<String>, Instant> explained = new HashMap<>();
-
-    private int checkedEvents;
+    private final String namespace;
+    private final Commands commands;
     private String summary = "";
     private List<Object> lastState = List.of();
     private Instant lastAskedAt = Instant.EPOCH;
 
-    Agreement(Trouble trouble, Variant variant) {
-        expected = trouble.expected();
-        selection = new Selection(trouble.name(), "", "");
-        this.variant = variant;
+    Agreement(String namespace, Commands commands) {
+        this.namespace = namespace;
+        this.commands = commands;
     }
 
-    List<String> contradictions(Explanation explanation, Instant now) throws IOException, InterruptedException {
-        List<String> found = new ArrayList<>();
-        List<OngoingProblem> series = variant.problems().stream()
-                .filter(each -> each.namespace().equals(selection.namespace()))
-                .toList();
-        // A new pod without a node may have the name of an earlier one.
-        List<Replica> pods = explanation.pods().stream()
-                .filter(pod -> !pod.node().isEmpty() || explanation.pods().size() == 1)
-                .toList();
-        for (Replica pod : pods) {
-            possibleInAgent(pod).forEach(each -> explained.put(List.of(pod.pod(), each.id()), now));
-            compareMetric(pod, series, now, found);
-            compareEvents(pod, found);
+    List<String> contradictions(Explanation explanation, List<OngoingProblem> series, Instant now)
+            throws IOException, InterruptedException {
+        List<Object> state = List.of(
+                series,
+                explanation.problems().size(),
+                explanation.pods().stream().map(Agreement::ids).toList());
+        if (state.equals(lastState) && now.isBefore(lastAskedAt.plus(UNCHANGED))) {
+            return List.of();
         }
-        checkedEvents = variant.agent.events.size();
-
-        List<Object> state =
-                List.of(series, explanation.pods().stream().map(Agreement::ids).toList());
-        if (!state.equals(lastState) || !now.isBefore(lastAskedAt.plus(UNCHANGED))) {
-            lastState = state;
-            lastAskedAt = now;
-            TopReport top = TopReport.of(variant.collector.collect(selection, TROUBLE, ALL_ROWS), TROUBLE, ALL_ROWS);
-            Incidents incidents = Incidents.of(variant.collector.collect(selection, Instant.EPOCH), Instant.EPOCH);
-            summary = "top: "
-                    + distinct(top.containers().stream()
-                            .flatMap(row -> row.container().problems().stream())
-                            .map(Problem::id))
-                    + ", incidents: "
-                    + distinct(incidents.incidents().stream()
-                            .map(each -> each.problems().get(0).id()))
-                    + ", metric: " + distinct(series.stream().map(OngoingProblem::id)) + "\n";
-            for (Replica pod : pods) {
-                compareTop(pod, top, found);
-                compareIncidents(pod, incidents, found);
-            }
+        lastState = state;
+        lastAskedAt = now;
+        TopReport top = commands.top(namespace);
+        Incidents incidents = commands.incidents(namespace);
+        summary = "top: "
+                + distinct(top.containers().stream()
+                        .flatMap(row -> row.container().problems().stream())
+                        .map(Problem::id))
+                + ", incidents: "
+                + distinct(incidents.incidents().stream()
+                        .map(each -> each.problems().get(0).id()));
+        List<String> found = new ArrayList<>();
+        for (Replica pod : pods(explanation)) {
+            compareTop(pod, top, found);
+            compareIncidents(pod, incidents, found);
         }
         return found;
+    }
+
+    /** A new pod without a node may have the name of an earlier one. */
+    static List<Replica> pods(Explanation explanation) {
+        return explanation.pods().stream()
+                .filter(pod -> !pod.node().isEmpty() || explanation.pods().size() == 1)
+                .toList();
     }
 
     /** For the golden file, because a source that says nothing contradicts nothing. */
@@ -114,11 +75,11 @@ final class Agreement {
         return summary;
     }
 
-    private static List<String> distinct(Stream<String> ids) {
+    static List<String> distinct(Stream<String> ids) {
         return ids.distinct().sorted().toList();
     }
 
-    private static Stream<Problem> verdicts(Replica pod) {
+    static Stream<Problem> verdicts(Replica pod) {
         return Stream.concat(pod.problems().stream(), pod.notes().stream());
     }
 
@@ -127,7 +88,7 @@ final class Agreement {
         return pod.status().equals("Running") ? pod.problems().stream() : verdicts(pod);
     }
 
-    private static String ids(Replica pod) {
+    static String ids(Replica pod) {
         return pod.problems().stream().map(Problem::id).toList().toString();
     }
 
@@ -161,39 +122,6 @@ final class Agreement {
             if (incident.podPath().equals(pod.podPath())
                     && verdicts(pod).noneMatch(each -> each.id().equals(problem.id()))) {
                 found.add("incidents has " + problem.id() + ", but explain has " + ids(pod));
-            }
-        }
-    }
-
-    private void compareMetric(Replica pod, List<OngoingProblem> series, Instant now, List<String> found) {
-        for (OngoingProblem each : series) {
-            boolean isExplained = Stream.concat(
-                            Stream.of(each.id()), MORE_EXACT.getOrDefault(each.id(), List.of()).stream())
-                    .anyMatch(id -> explained
-                            .getOrDefault(List.of(pod.pod(), id), Instant.MIN)
-                            .plus(HELD)
-                            .isAfter(now));
-            if (each.pod().equals(pod.pod()) && !each.isSuspected() && !isExplained && !isOfLateStatus(each)) {
-                found.add("the metric has " + each.id() + ", but explain has " + ids(pod));
-            }
-        }
-    }
-
-    /** With a delayed watch, a true problem of the status lasts longer for the agent, and may reach its threshold only there. */
-    private boolean isOfLateStatus(OngoingProblem problem) {
-        return !variant.isPlain()
-                && Catalogue.has(problem.id(), Trait.OF_STATUS)
-                && expected.also().contains(problem.id());
-    }
-
-    private void compareEvents(Replica pod, List<String> found) {
-        List<PodEvent> events = variant.agent.events;
-        for (PodEvent event : events.subList(checkedEvents, events.size())) {
-            String ids = Objects.requireNonNull(PROBLEM_OF_EVENT.get(event.reason()), event.reason());
-            if (event.namespace().equals(pod.namespace())
-                    && event.pod().equals(pod.pod())
-                    && verdicts(pod).noneMatch(each -> each.id().matches(ids))) {
-                found.add("an Event has " + event.reason() + ", but explain has " + ids(pod));
             }
         }
     }

@@ -7,12 +7,10 @@ import io.kubepods.lab.exam.Grade;
 import io.kubepods.lab.exam.Trouble;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.check.workload.Gate;
-import io.kubepods.plugin.fetch.Collector;
 import io.kubepods.plugin.fetch.RolloutCollector;
-import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Target;
-import io.kubepods.plugin.fix.FixCollector;
 import io.kubepods.plugin.print.PluginTexts;
+import io.kubepods.report.OngoingProblem;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +34,10 @@ final class Observer {
     private final InstantSource clock;
     private final Instant stagedAt;
     private final Target target;
+    private final Commands commands;
     private final Agreement agreement;
+    private final AgentAgreement agentAgreement;
+    final ObserverWithoutAgents withoutAgents;
     private final Records records = new Records();
     /** The first time of each fault. */
     private final Map<String, Instant> faults = new LinkedHashMap<>();
@@ -55,7 +56,10 @@ final class Observer {
         this.clock = clock;
         stagedAt = clock.instant();
         target = Target.parse(trouble.target(), trouble.name());
-        agreement = new Agreement(trouble, variant);
+        commands = new Commands(variant.collector, variant.cluster);
+        agreement = new Agreement(trouble.name(), commands);
+        agentAgreement = new AgentAgreement(trouble, variant);
+        withoutAgents = new ObserverWithoutAgents(trouble, new Commands(variant.withoutAgents, variant.cluster));
     }
 
     void hasHappened() {
@@ -75,29 +79,40 @@ final class Observer {
             return;
         }
         Instant now = clock.instant();
-        Explanation explanation;
+        Commands.Explained answer;
         try {
-            Snapshot snapshot = variant.collector.collect(target, new Collector.Extras(variant.cluster, "", null));
-            explanation = FixCollector.addFixes(Explanation.of(snapshot, target, ""), snapshot, variant.collector);
+            answer = commands.explain(target);
         } catch (IllegalArgumentException | IOException e) {
             grade(new Expectation.Answer(null, e::getMessage));
             return;
         }
-        List<Problem> problems = Stream.concat(
-                        Stream.of(explanation.problems(), explanation.notes()),
-                        explanation.pods().stream().flatMap(pod -> Stream.of(pod.problems(), pod.notes())))
-                .flatMap(List::stream)
-                .toList();
-        grade(new Expectation.Answer(problems, () -> PluginTexts.of(explanation, now)));
+        grade(new Expectation.Answer(problems(answer.printed()), () -> PluginTexts.of(answer.printed(), now)));
+        if (variant.isPlain()) {
+            withoutAgents
+                    .ask(now, lastGrade.mark() == Grade.Mark.RIGHT)
+                    .forEach(fault -> add("without agents, " + fault));
+        }
         if (trouble.gate() != null && happenedAt != null && gate == Gate.State.WAITING) {
             gate = Gate.of(new RolloutCollector(variant.cluster, clock).collect(target), now)
                     .state();
         }
         if (variant.agent.isRunning()) {
             answers++;
-            agreement.contradictions(explanation, now).forEach(this::add);
+            agentAgreement.contradictions(answer.judged(), now).forEach(this::add);
+            agreement
+                    .contradictions(answer.judged(), agentAgreement.series(), now)
+                    .forEach(this::add);
             records.update(variant, trouble.name(), now).forEach(this::add);
         }
+    }
+
+    /** Includes the notes. */
+    static List<Problem> problems(Explanation explanation) {
+        return Stream.concat(
+                        Stream.of(explanation.problems(), explanation.notes()),
+                        explanation.pods().stream().flatMap(pod -> Stream.of(pod.problems(), pod.notes())))
+                .flatMap(List::stream)
+                .toList();
     }
 
     private void grade(Expectation.Answer answer) {
@@ -168,6 +183,7 @@ final class Observer {
         String events = events().map(event -> "Event " + event.reason() + ": " + event.message() + "\n")
                 .findFirst()
                 .orElse("");
-        return "=== " + trouble.name() + "\n" + lastText.get().strip() + "\n" + agreement.summary() + events + "\n";
+        return "=== " + trouble.name() + "\n" + lastText.get().strip() + "\n" + agreement.summary() + ", metric: "
+                + Agreement.distinct(agentAgreement.series().stream().map(OngoingProblem::id)) + "\n" + events + "\n";
     }
 }

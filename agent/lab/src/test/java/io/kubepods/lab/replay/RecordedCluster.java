@@ -3,12 +3,17 @@ package io.kubepods.lab.replay;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.elements;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.kubepods.agent.server.http.Request;
+import io.kubepods.plugin.fetch.AgentFinder;
+import io.kubepods.plugin.fetch.Agents;
+import io.kubepods.plugin.fetch.Collector;
 import io.kubepods.plugin.fetch.LogSource;
 import io.kubepods.plugin.fetch.ObjectSource;
 import io.kubepods.plugin.objects.ApiPod;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import picocli.CommandLine;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
 
@@ -32,13 +38,23 @@ final class RecordedCluster implements ObjectSource, LogSource {
     void apply(Change change) {
         JsonNode metadata = change.object().path("metadata");
         Map<String, JsonNode> byName = objects.computeIfAbsent(
-                        change.kind().toLowerCase(Locale.ROOT) + "s", each -> new TreeMap<>())
+                        change.kind().toLowerCase(Locale.ROOT).replaceFirst("ss$", "sse") + "s",
+                        each -> new TreeMap<>())
                 .computeIfAbsent(text(metadata, "namespace"), each -> new TreeMap<>());
         if (change.isDeletion()) {
             byName.remove(text(metadata, "name"));
         } else {
             byName.put(text(metadata, "name"), change.object());
         }
+    }
+
+    /** As with {@code --no-agents}. */
+    Collector withoutAgents(InstantSource clock) {
+        AgentFinder off = CommandLine.populateCommand(new AgentFinder(), "--no-agents");
+        return new Collector(
+                this,
+                new Agents(this, off, (agent, path) -> fail("asked an agent for " + path), (done, all) -> {}),
+                clock);
     }
 
     List<JsonNode> all(String plural) {

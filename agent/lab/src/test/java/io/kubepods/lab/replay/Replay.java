@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -28,7 +29,7 @@ final class Replay implements AutoCloseable {
     private final int askInterval;
 
     /** @param texts the last answers of the plain variant */
-    record Result(List<String> faults, String texts) {}
+    record Result(List<String> faults, String texts, String textsWithoutAgents) {}
 
     interface Watcher {
         void look(NodeSampler agent, Instant now) throws IOException;
@@ -63,7 +64,8 @@ final class Replay implements AutoCloseable {
             Recording recording, Map<String, Trouble> troubles, List<Long> seeds, int askInterval, Path directory) {
         try (Replay replay = new Replay(recording, troubles, seeds, askInterval, directory)) {
             replay.run((agent, now) -> {});
-            return new Result(replay.faults, replay.texts());
+            return new Result(
+                    replay.faults, replay.texts(Observer::text), replay.texts(each -> each.withoutAgents.text()));
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException("Cannot replay " + recording.file(), e);
         }
@@ -143,8 +145,8 @@ final class Replay implements AutoCloseable {
         }
     }
 
-    private String texts() {
-        return observers.values().stream().map(each -> each.get(0).text()).collect(Collectors.joining());
+    private String texts(Function<Observer, String> text) {
+        return observers.values().stream().map(each -> text.apply(each.get(0))).collect(Collectors.joining());
     }
 
     @Override

@@ -43,9 +43,14 @@ class ReplayTest {
     /** The seeds are fixed, so that a commit always gets the same result. */
     @Test
     void everyAnswerIsRight() throws IOException {
-        String texts = replay(List.of(1L), true);
+        List<Replay.Result> results = replay(List.of(1L), true);
         if (ONLY.isEmpty()) {
-            GoldenFile.check(Lab.DIRECTORY.resolve("exam/answers.txt"), texts);
+            GoldenFile.check(
+                    Lab.DIRECTORY.resolve("exam/answers.txt"),
+                    results.stream().map(Replay.Result::texts).collect(Collectors.joining()));
+            GoldenFile.check(
+                    Lab.DIRECTORY.resolve("exam/answers-without-agents.txt"),
+                    results.stream().map(Replay.Result::textsWithoutAgents).collect(Collectors.joining()));
         }
     }
 
@@ -85,8 +90,7 @@ class ReplayTest {
                 : Replay.of(recording, troubles, seeds.subList(0, 1), Replay.ASK_INTERVAL, own);
     }
 
-    /** Returns the texts of the plain variant. */
-    private String replay(List<Long> seeds, boolean isQuick) throws IOException {
+    private List<Replay.Result> replay(List<Long> seeds, boolean isQuick) throws IOException {
         List<Replay.Result> results = Recording.all().parallelStream()
                 .filter(recording -> ONLY.isEmpty() || recording.name().matches(ONLY))
                 .map(recording -> replay(recording, seeds, isQuick))
@@ -95,6 +99,6 @@ class ReplayTest {
         List<String> faults =
                 results.stream().flatMap(each -> each.faults().stream()).toList();
         assertTrue(faults.isEmpty(), () -> "\n" + String.join("\n", faults) + "\n");
-        return results.stream().map(Replay.Result::texts).collect(Collectors.joining());
+        return results;
     }
 }

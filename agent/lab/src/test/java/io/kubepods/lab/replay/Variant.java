@@ -58,6 +58,8 @@ final class Variant implements AutoCloseable {
     final RecordedCluster cluster = new RecordedCluster();
     /** The plugin's way to this variant. */
     final Collector collector;
+
+    final Collector withoutAgents;
     /** The times at which the agent has stopped and started again. */
     final List<Downtime> downtimes = new ArrayList<>();
 
@@ -115,6 +117,7 @@ final class Variant implements AutoCloseable {
                         .room(new HeapCapacity(Long.MAX_VALUE))
                         .build(pods.source()));
         agent.useDiskSpace(() -> diskSpace);
+        withoutAgents = cluster.withoutAgents(node.clock);
         collector = new Collector(
                 cluster,
                 new Agents(cluster, new AgentFinder(), (pod, path) -> get(path), (done, all) -> {}),

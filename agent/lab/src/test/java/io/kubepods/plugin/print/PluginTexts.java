@@ -3,6 +3,8 @@ package io.kubepods.plugin.print;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kubepods.plugin.answers.Explanation;
+import io.kubepods.plugin.answers.Incidents;
+import io.kubepods.plugin.answers.TopReport;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Instant;
@@ -20,6 +22,15 @@ public final class PluginTexts {
             new ExplanationText(terminal, false, COLUMNS, "", now).print(explanation);
             new ClusterText(terminal, false).coverage(explanation.coverage());
         });
+    }
+
+    public static String of(TopReport top) {
+        return printed(terminal ->
+                new ClusterText(terminal, false).top(top, "", new Terminal.Size(Integer.MAX_VALUE, COLUMNS)));
+    }
+
+    public static String of(Incidents incidents, Instant now) {
+        return printed(terminal -> new ClusterText(terminal, false).incidents(incidents, "", COLUMNS, now));
     }
 
     private static String printed(Consumer<Terminal> print) {
