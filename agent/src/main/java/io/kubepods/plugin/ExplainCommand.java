@@ -1,7 +1,7 @@
 package io.kubepods.plugin;
 
 import io.kubepods.plugin.answers.Explanation;
-import io.kubepods.plugin.check.workload.Gate;
+import io.kubepods.plugin.answers.Gate;
 import io.kubepods.plugin.fetch.Cluster;
 import io.kubepods.plugin.fetch.Collector;
 import io.kubepods.plugin.fetch.RolloutCollector;

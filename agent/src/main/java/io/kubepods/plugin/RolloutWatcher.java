@@ -1,9 +1,9 @@
 package io.kubepods.plugin;
 
-import io.kubepods.plugin.check.workload.Gate;
+import io.kubepods.plugin.answers.Gate;
 import io.kubepods.plugin.check.workload.Revision;
-import io.kubepods.plugin.check.workload.Rollout;
 import io.kubepods.plugin.fetch.RolloutCollector;
+import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Target;
 import io.kubepods.plugin.print.Terminal;
 import java.io.IOException;
@@ -20,21 +20,21 @@ record RolloutWatcher(RolloutCollector collector, Terminal terminal) {
     /** Returns a gate that still waits if the time is over. */
     Gate await(Target target, Duration timeout) throws IOException, InterruptedException {
         Instant deadline = now().plus(timeout);
-        Gate last = Gate.of(collector.collect(target), now());
+        Gate last = Gate.of(collector.collect(target));
         Instant answeredAt = now();
         Revision followed = null;
         show(last);
         while (true) {
             Thread.sleep(INTERVAL.toMillis());
             try {
-                Rollout rollout = collector.collect(target);
-                Revision current = rollout.current().orElse(followed);
+                Snapshot snapshot = collector.collect(target);
+                Revision current = snapshot.rollout().current().orElse(followed);
                 if (followed != null && current != null && current.number() > followed.number()) {
                     return new Gate(
                             Gate.State.FAILED, followed + " was replaced by " + current + " before it was healthy");
                 }
                 followed = current;
-                Gate gate = Gate.of(rollout, now());
+                Gate gate = Gate.of(snapshot);
                 // A verdict counts the second time, because the API server's cache may not have had the last change
                 // yet.
                 if ((gate.state() != Gate.State.WAITING && gate.state() == last.state()) || now().isAfter(deadline)) {

@@ -3,6 +3,7 @@ package io.kubepods.agent;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.core.domain.properties.HasReturnType.Predicates.rawReturnType;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -49,12 +50,14 @@ class ArchitectureTest {
 
     private static final List<String> PLUGIN = List.of(
             "plugin.objects..",
+            "plugin.command..",
             "plugin.check.log",
             "plugin.check.probe",
             "plugin.check.scheduling",
             "plugin.check.workload",
             "plugin.check",
             "plugin.fetch..",
+            "plugin.judge..",
             "plugin.answers..",
             "plugin.advise..",
             "plugin.fix..",
@@ -102,7 +105,12 @@ class ArchitectureTest {
     void thePluginJudgesWithoutRequestsAndClocks() {
         noClasses()
                 .that()
-                .resideInAnyPackage("..plugin.answers", "..plugin.check..", "..plugin.objects")
+                .resideInAnyPackage(
+                        "..plugin.answers",
+                        "..plugin.judge",
+                        "..plugin.command",
+                        "..plugin.check..",
+                        "..plugin.objects")
                 .should()
                 .dependOnClassesThat(nameMatching(
                         "(io.kubepods|java.time).*\\.(Cluster|ObjectSource|LogSource|Agents|Collector|InstantSource)"))
@@ -113,6 +121,59 @@ class ArchitectureTest {
                 .should()
                 .callMethod(Instant.class, "now")
                 .check(OURS);
+    }
+
+    /** A reworded sentence must change no decision. */
+    @Test
+    void onlyPrintersAndOneAdapterReadSentences() {
+        String allowed =
+                ".*\\.(Problem|Step|Raise|FixWords|ProblemLine|ProblemText|ProblemJson|EventText|ExplanationText|ClusterText|ReleasedSentences)(\\$.*)?";
+        String sentences =
+                "io\\.kubepods\\.diagnosis\\.(Problem\\.(title|evidence|suspicion|fix)|Step\\$\\w+\\.text|Raise\\.(lead|rest)|FixWords\\.of)\\(.*";
+        List<String> readers = OURS.stream()
+                .filter(type -> type.getAccessesFromSelf().stream()
+                        .anyMatch(access -> access.getTarget().getFullName().matches(sentences)))
+                .map(type -> type.getName())
+                .toList();
+        assertTrue(readers.contains("io.kubepods.agent.view.ReleasedSentences"));
+        assertEquals(
+                List.of(),
+                readers.stream().filter(name -> !name.matches(allowed)).toList());
+    }
+
+    @Test
+    void answersTakeTheirVerdictsFromTheJudge() {
+        noClasses()
+                .that()
+                .resideInAnyPackage("..plugin", "..plugin.answers", "..plugin.fix", "..plugin.print")
+                .should()
+                .callCodeUnitWhere(target(owner(nameMatching(".*\\.(PodDiagnosis|WorkloadProblems|RolloutVerdict)"))))
+                .check(OURS);
+    }
+
+    @Test
+    void thePluginUsesOnlyThisOfTheAgent() {
+        List<String> shared = List.of(
+                "text\\..*",
+                "client\\..*",
+                "cli.Version",
+                "logging.Logging",
+                "kubernetes\\.kube\\..*",
+                "kubernetes.pods.(Disruption|Lifecycle|Pod|PodSpec|Quantity)Reader",
+                "view.(Advice|Explain|Problem|Spec|Top)Text",
+                "view.(AgentVersion|FirstRows|NearestNames|ReportJson|ReportedProblems)");
+        assertEquals(
+                List.of(),
+                OURS.stream()
+                        .filter(type -> type.getPackageName().startsWith("io.kubepods.plugin"))
+                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                        .map(use -> use.getTargetClass().getName())
+                        .filter(name -> name.startsWith("io.kubepods.agent."))
+                        .map(name -> name.replaceAll("^io.kubepods.agent.|\\$.*", ""))
+                        .filter(name -> shared.stream().noneMatch(name::matches))
+                        .distinct()
+                        .sorted()
+                        .toList());
     }
 
     /** The launcher decides by these classes what to archive. */

@@ -193,13 +193,13 @@ class PluginTest {
 
                 1 of 4 pods (Running): web-0
 
-                No problem found.
+                Nothing found here. The problem is the one above.
 
                 Not checked: what only a newer agent checks (upgrade the agent).
 
                 1 of 4 pods (Running): web-3
 
-                No problem found.
+                Nothing found here. The problem is the one above.
 
                 Not checked: CPU, memory and the kernel's OOM kills (no report from the agent of its node).
 

@@ -136,8 +136,8 @@ public final class Catalogue {
 
     /** False for the id of a newer agent. */
     public static boolean has(String id, Trait trait) {
-        Check.Kind kind = KINDS.get(id);
-        return kind != null && kind.traits().contains(trait);
+        Check check = find(id);
+        return check != null && kind(check).traits().contains(trait);
     }
 
     static boolean explains(Problem cause, Problem effect) {

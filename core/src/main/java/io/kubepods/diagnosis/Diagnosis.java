@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +26,7 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
     private static final String FAILURE = "please report this bug: ";
 
     public static boolean isSuspected(Problem problem) {
-        return problem.suspicion() != null && problem.has(Trait.MAY_BE_UNPROVEN);
+        return problem.hasSuspicion() && problem.has(Trait.MAY_BE_UNPROVEN);
     }
 
     /**
@@ -141,10 +140,7 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
         int worst = effects.stream().mapToInt(Problem::severity).max().orElse(0);
         return cause.toBuilder()
                 .severity(Math.max(worst, cause.severity()))
-                .evidence(effects.stream()
-                        .map(Problem::title)
-                        .distinct()
-                        .collect(Collectors.joining("; ", "Likely consequences: ", ".")))
+                .evidence(ProblemLine.quote("Likely consequences:", effects))
                 .build();
     }
 

@@ -6,6 +6,7 @@ import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.Recovery;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.Known;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Pod;
@@ -119,10 +120,22 @@ public final class EndProblems {
                 .container(container, only == null ? null : only.containerId())
                 .time(end.time())
                 .build();
+        Cause cause = problem.cause().is(Cause.Kind.UNKNOWN) ? cause(end, only) : problem.cause();
         List<Problem> before = before(end).stream()
                 .filter(each -> !Catalogue.explains(problem, each))
                 .toList();
-        return Acceptance.apply(problem.toBuilder().before(before).build(), end.acceptedIds());
+        return Acceptance.apply(problem.toBuilder().cause(cause).before(before).build(), end.acceptedIds());
+    }
+
+    private static Cause cause(Termination end, @Nullable EndedContainer container) {
+        OomIncident oom = end.cause() == TerminationCause.OOM ? end.oom() : null;
+        if (oom != null) {
+            return new Cause(
+                    Cause.Kind.MEMORY_LIMIT,
+                    oom.cause().label() + (Value.isNumber(oom.limitBytes()) ? " " + oom.limitBytes() : ""));
+        }
+        ContainerExit exit = container == null ? null : container.exit();
+        return exit == null ? Cause.UNKNOWN : new Cause(Cause.Kind.EXIT_CODE, Integer.toString(exit.code()));
     }
 
     /** Runs the checks on the facts from just before the end. */
@@ -182,7 +195,7 @@ public final class EndProblems {
                 .flatMap(each -> Stream.ofNullable(each.exit()))
                 .map(ContainerExit::code)
                 .toList();
-        return Arrays.asList(problem.id(), problem.container(), oom == null ? codes : oom.cause());
+        return Arrays.asList(problem.id(), problem.container(), oom == null ? codes : problem.cause());
     }
 
     private static double aged(int severity, Duration age, Since since) {

@@ -3,10 +3,11 @@ package io.kubepods.diagnosis;
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 
 import io.kubepods.measure.growth.Trend;
+import io.kubepods.measure.needs.Resource;
 
 /** The words for steady growth, before a kill and after it. */
 public final class GrowthWords {
-    public static final String GAIN_TIME = " To gain time, raise its limits.memory.";
+    public static final Raise GAIN_TIME = Raise.limit(Resource.MEMORY).between("To gain time, raise", ".");
 
     public static final String UNCLEAR = "It may stop by itself. It is too early to tell, so nobody is alerted.";
 

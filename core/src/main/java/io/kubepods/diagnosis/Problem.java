@@ -4,11 +4,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that is wrong with a pod. The components are fields of the JSON API. None is an enum, so that a client can show the problems of a
- * newer agent.
+ * One thing that is wrong with a pod. Its title, evidence and suspicion are for people. Code decides by its id, its cause and its steps.
  *
  * @param id the stable name of its kind, as in core/PROBLEMS.md
  * @param severity from 1 to 100; 0 for a note, which is no trouble
@@ -17,14 +18,13 @@ import org.jspecify.annotations.Nullable;
  * @param title a few words without the container's name and the time: "throttled by its CPU limit of 200m"
  * @param evidence sentences with the facts
  * @param suspicion a sentence with the likely cause; null if the facts prove the cause
- * @param fix sentences that say what to do
+ * @param steps the fix
  * @param fixedBy {@link #OWNER} or {@link #OPERATOR}
  * @param resource {@link #CPU} or {@link #MEMORY} if the container lacks it
  * @param chart the series of the container's history that shows the course: {@link #MEMORY} or {@link #THROTTLED}
  * @param time when the container or pod ended; null for a problem that lasts now
  * @param count the number of such ends that are known, of which this is the last; 1 for other problems
  * @param before the problems just before the end
- * @param edits the fix as data; empty if no value is known
  * @param changed what a rollout has changed. Only the plugin sets this and the following components
  * @param log the lines of the container's log that hold the cause. They may have secrets
  * @param commands for a shell, which apply the fix
@@ -37,14 +37,14 @@ public record Problem(
         String title,
         List<String> evidence,
         @Nullable String suspicion,
-        String fix,
+        Cause cause,
+        List<Step> steps,
         String fixedBy,
         @Nullable String resource,
         @Nullable String chart,
         @Nullable Instant time,
         int count,
         List<Problem> before,
-        List<Edit> edits,
         List<String> changed,
         List<String> log,
         List<String> commands) {
@@ -69,6 +69,55 @@ public record Problem(
         return severity == 0;
     }
 
+    public boolean hasSuspicion() {
+        return suspicion != null;
+    }
+
+    /** Keeps a second check from quoting the same Event. */
+    public boolean hasEvidence(String sentence) {
+        return evidence.contains(sentence);
+    }
+
+    /** The sentences that say what to do. */
+    public String fix() {
+        return FixWords.of(steps);
+    }
+
+    /** The values that the fix changes first; empty if none is known. */
+    public List<Edit> edits() {
+        return step(Step.Change.class)
+                .map(Step.Change::edits)
+                .or(() -> step(Raise.class).map(Raise::edits))
+                .orElse(List.of());
+    }
+
+    /** The step that asks for more of the resource that the container lacks. */
+    public Optional<Raise> raise() {
+        return isNote() || resource == null ? Optional.empty() : step(Raise.class);
+    }
+
+    /** False also if the fix first changes something else, such as an option of the runtime. */
+    public boolean raisesFirst() {
+        return raise().isPresent() && step(Step.Change.class).isEmpty();
+    }
+
+    public boolean hasAction() {
+        return step(Step.Action.class).isPresent();
+    }
+
+    private <T extends Step> Optional<T> step(Class<T> type) {
+        return steps.stream().filter(type::isInstance).map(type::cast).findFirst();
+    }
+
+    /** Replaces its {@link #raise}. */
+    public Problem with(Raise raise) {
+        return toBuilder()
+                .fix(steps.stream()
+                        .map(each -> each instanceof Raise ? raise : each)
+                        .toList())
+                .build();
+    }
+
     /** True for a note about something that goes on, and cannot be judged yet. */
     public boolean isUnclearRisk() {
         return isNote() && suspicion != null && time == null;
@@ -91,7 +140,8 @@ public record Problem(
                 .severity(severity)
                 .container(container, containerId)
                 .suspicion(suspicion)
-                .fix(fix, edits)
+                .cause(cause)
+                .fix(steps)
                 .fixedBy(fixedBy)
                 .lacks(resource)
                 .chart(chart)
@@ -113,14 +163,15 @@ public record Problem(
         private String title = "";
         private final List<String> evidence = new ArrayList<>();
         private @Nullable String suspicion;
-        private String fix = "";
+        private Cause cause = Cause.UNKNOWN;
+        private List<Step> steps = List.of();
         private String fixedBy = OWNER;
         private @Nullable String resource;
         private @Nullable String chart;
         private @Nullable Instant time;
         private int count = 1;
         private List<Problem> before = List.of();
-        private List<Edit> edits = List.of();
+
         private List<String> changed = List.of();
         private List<String> log = List.of();
         private List<String> commands = List.of();
@@ -149,6 +200,35 @@ public record Problem(
             return this;
         }
 
+        public Builder addToTitle(String words) {
+            return title(title + words);
+        }
+
+        /** The old title, which must begin with a verb, becomes evidence. */
+        public Builder moreExactTitle(String value) {
+            return evidence("It " + title + ".").title(value);
+        }
+
+        /** The suspicion becomes evidence. */
+        public Builder proven() {
+            return evidence(Objects.toString(suspicion, "")).suspicion(null);
+        }
+
+        public Builder withoutEvidence() {
+            evidence.clear();
+            return this;
+        }
+
+        public Builder evidenceOf(Problem other) {
+            evidence.addAll(other.evidence);
+            return this;
+        }
+
+        public Builder cause(Cause value) {
+            cause = value;
+            return this;
+        }
+
         /** Adds a sentence, unless it is empty. */
         public Builder evidence(String sentence) {
             if (!sentence.isEmpty()) {
@@ -166,11 +246,34 @@ public record Problem(
             return fix(value, List.of(values));
         }
 
-        /** Also replaces the edits of an earlier fix. For the value of a request or limit, see {@link Raise}. */
-        public Builder fix(String value, List<Edit> values) {
-            fix = value;
-            edits = List.copyOf(values);
+        /** For the value of a request or limit, use a {@link Raise}. */
+        public Builder fix(String text, List<Edit> values) {
+            if (!values.isEmpty()) {
+                return fix(new Step.Change(text, List.copyOf(values)));
+            }
+            return fix(text.isEmpty() ? List.of() : List.of(new Step.Advice(text)));
+        }
+
+        public Builder fix(Step step) {
+            return fix(List.of(step));
+        }
+
+        /** Replaces the whole fix, like all methods of this name. */
+        public Builder fix(List<Step> all) {
+            steps = List.copyOf(all);
             return this;
+        }
+
+        public Builder firstStep(Step step) {
+            return fix(Stream.concat(Stream.of(step), steps.stream()).toList());
+        }
+
+        public Builder then(Step step) {
+            return fix(Stream.concat(steps.stream(), Stream.of(step)).toList());
+        }
+
+        public Builder then(String advice) {
+            return then(new Step.Advice(advice));
         }
 
         public Builder fixedBy(String value) {
@@ -227,14 +330,14 @@ public record Problem(
                     title,
                     List.copyOf(evidence),
                     suspicion,
-                    fix,
+                    cause,
+                    steps,
                     fixedBy,
                     resource,
                     chart,
                     time,
                     count,
                     before,
-                    edits,
                     changed,
                     log,
                     commands);

@@ -2,7 +2,9 @@ package io.kubepods.diagnosis;
 
 import io.kubepods.ends.termination.TerminationLog;
 import java.time.Instant;
+import java.util.List;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Puts a problem into one line, for the log, Events, tables, and the JSON fields that are older than {@code problems}. */
@@ -28,6 +30,16 @@ public final class ProblemLine {
      */
     public static String of(String pod, Problem problem) {
         return subject(pod, problem) + ": " + of(problem);
+    }
+
+    /** A sentence with the titles of other problems. */
+    public static String quote(String lead, List<Problem> others) {
+        return others.stream().map(Problem::title).distinct().collect(Collectors.joining("; ", lead + " ", "."));
+    }
+
+    /** Only the title and the evidence. */
+    public static String withoutFix(Problem problem) {
+        return (problem.title() + ". " + String.join(" ", problem.evidence())).strip();
     }
 
     /** Without the pod and the container. */

@@ -18,6 +18,14 @@ public enum Trait {
     KILLED_BY_KUBELET,
     /** Any termination explains it, if it is a note. */
     FOLLOWS_TERMINATION,
+    /** It is of a workload, and can follow from the problems of its pods. */
+    FOLLOWS_PODS,
+    /** Any change of the template may have fixed it. If not, the new pods show that. */
+    OF_PROGRAM,
+    /** The log of the instance that has ended may have the cause. */
+    IN_LAST_LOG,
+    /** The log of the running instance may have the cause. */
+    IN_CURRENT_LOG,
 
     /** As a note, it is a hint about the style of the spec, which only the wide output shows. */
     OF_STYLE,

@@ -1,7 +1,7 @@
 package io.kubepods.sampler;
 
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Raise;
+import io.kubepods.diagnosis.RaiseValues;
 import io.kubepods.ends.oom.OomHistory;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.oom.OomState;
@@ -303,14 +303,14 @@ public final class NodeSampler implements AutoCloseable {
         look.accept(node.model);
     }
 
-    /** Returns the problem of a new end with the values that the reports will have in its fix. */
+    /** Returns the problem of an end with the recommended values in its fix. */
     public synchronized Problem withValues(Problem problem, Termination end) {
-        if (Raise.of(problem).isEmpty()) {
+        if (problem.raise().isEmpty()) {
             return problem;
         }
         recentSample(UsageObserver.MINUTE_NANOS, model -> node.advisor.update(ooms(), true, clock.getAsLong()));
         Pod pod = pods.find(end.podUid());
-        return Raise.withValues(
+        return RaiseValues.addTo(
                 problem,
                 node.model.recommendation(end.namespace(), end.pod()),
                 pod == null ? PodSpec.NONE : pod.info().spec());

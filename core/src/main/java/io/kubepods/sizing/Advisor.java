@@ -1,48 +1,37 @@
 package io.kubepods.sizing;
 
-import static io.kubepods.model.kubelet.Quantities.ABSENT;
+import static io.kubepods.sizing.PodAdvisor.isSameWork;
+import static io.kubepods.sizing.PodAdvisor.names;
 
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupReader;
 import io.kubepods.linux.procfs.RuntimeFinder;
-import io.kubepods.measure.growth.Trend;
 import io.kubepods.measure.needs.AdviceSettings;
-import io.kubepods.measure.needs.Basis;
 import io.kubepods.measure.needs.Needs;
 import io.kubepods.measure.needs.PodRecommendation;
-import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.needs.UsageObserver;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
-import io.kubepods.measure.node.NodeState;
 import io.kubepods.measure.node.PodState;
-import io.kubepods.model.kubelet.ContainerSpec;
-import io.kubepods.model.kubelet.NodeStatus;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
-import io.kubepods.model.kubelet.PodSpec;
-import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.sizing.EndedInstances.Ended;
+import io.kubepods.sizing.PodAdvisor.Inputs;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the recommendations for this node's pods from their running containers, ended instances and OOM kills. */
+/** Keeps the recommendations for this node's pods, and decides when {@link PodAdvisor} computes one again. */
 public final class Advisor {
-    /** The restarts from which a replica keeps the others from being lowered. */
-    private static final int CRASH_LOOP = 3;
-
     /** How long a replica that ended early keeps its series: a few scrapes, because Prometheus remembers the highest value. */
     private static final long EXPORT_NANOS = 5 * UsageObserver.MINUTE_NANOS;
 
@@ -59,8 +48,7 @@ public final class Advisor {
     private final List<ContainerState> jobs = new ArrayList<>();
 
     private List<OomIncident> ooms = List.of();
-    private List<Pod> daemons = List.of();
-    private NodeStatus status = NodeStatus.UNKNOWN;
+    private NodeRoom room = NodeRoom.UNKNOWN;
     private List<PodRecommendation> recommendations = List.of();
 
     /** By the pod's uid. */
@@ -72,21 +60,6 @@ public final class Advisor {
     private long updatedAt;
     private long allUpdatedAt;
     private boolean isOutdated = true;
-
-    /**
-     * What a pod's recommendation is made of, besides its measurements and the node.
-     *
-     * @param observed the number of running containers that were observed long enough
-     * @param growing the number of those whose memory grows
-     * @param ended of its workload, like killedRuns
-     */
-    private record Inputs(
-            Pod pod,
-            List<ContainerState> running,
-            int observed,
-            int growing,
-            List<Ended> ended,
-            List<Pod> killedRuns) {}
 
     private record Result(Inputs inputs, @Nullable PodRecommendation recommendation) {}
 
@@ -179,17 +152,15 @@ public final class Advisor {
         growing = growingNow;
         generation = source.generation();
         ended.update(source, now);
-        List<Pod> newDaemons = findDaemons();
-        NodeStatus newStatus = model.node().get(0).status();
-        boolean isOfAll = areAllDue || results.isEmpty() || !newDaemons.equals(daemons) || !newStatus.equals(status);
+        NodeRoom newRoom = NodeRoom.find(model, source);
+        boolean isOfAll = areAllDue || results.isEmpty() || !newRoom.equals(room);
         Refresh refresh = isOfAll ? Refresh.ALL : isDue ? Refresh.UNSETTLED : Refresh.NONE;
         if (isOfAll) {
             allUpdatedAt = now;
         }
         if (refresh != Refresh.NONE) {
             ooms = incidents;
-            daemons = newDaemons;
-            status = newStatus;
+            room = newRoom;
             updatedAt = now;
             kills.update(incidents);
         }
@@ -223,28 +194,9 @@ public final class Advisor {
                 .toList();
     }
 
-    /** Pods that every node like this one has. */
-    private List<Pod> findDaemons() {
-        Stream<Pod> here = source.hasOtherNodes()
-                ? model.shownPods().stream().flatMap(each -> Stream.ofNullable(each.pod()))
-                : source.all().stream();
-        return here.filter(pod -> !pod.info().hasEnded()
-                        && (pod.info().isStatic() || pod.workload().kind().equals("DaemonSet")))
-                .toList();
-    }
-
-    private long room(Resource resource, Pod pod) {
-        long allocatable = resource.in(status.allocatable());
-        long taken = daemons.stream()
-                .filter(each -> !isSameWorkload(each, pod))
-                .mapToLong(
-                        each -> Math.max(0, resource.in(each.info().resources().requests())))
-                .sum();
-        return allocatable <= 0 ? allocatable : Math.max(1, allocatable - taken);
-    }
-
     /** One pass over all pods. */
     private final class Round {
+        private final PodAdvisor advisor = new PodAdvisor(model, reader, kills, room);
         private final Refresh refresh;
         private final long now;
         private final Map<String, Result> before = results;
@@ -322,7 +274,7 @@ public final class Advisor {
                     killedRunsOf.getOrDefault(workload, List.of()));
             Result result = before.get(pod.uid());
             if (result == null || isDue(running) || !result.inputs.equals(inputs)) {
-                Result computed = new Result(inputs, recommend(inputs, now));
+                Result computed = new Result(inputs, advisor.recommend(inputs, now));
                 result = result != null && result.equals(computed) ? result : computed; // the new one dies young
             }
             results.put(pod.uid(), result);
@@ -330,103 +282,5 @@ public final class Advisor {
             byName.putIfAbsent(pod.namespace() + "/" + pod.name(), result.recommendation);
             return result.recommendation;
         }
-    }
-
-    /** Pods of one job may differ, like Spark's driver and executors. */
-    private static List<String> names(Pod pod) {
-        return pod.info().spec().allContainers().map(ContainerSpec::name).toList();
-    }
-
-    private static boolean isSameWork(Pod one, Pod other) {
-        return one.uid().equals(other.uid()) || (isJob(one) && isSameWorkload(one, other));
-    }
-
-    private static boolean isSameWorkload(Pod one, Pod other) {
-        return WorkloadId.of(one).equals(WorkloadId.of(other));
-    }
-
-    private @Nullable PodRecommendation recommend(Inputs inputs, long now) {
-        Pod pod = inputs.pod;
-        List<ContainerState> running = inputs.running;
-        PodSpec spec = pod.info().spec();
-        if (spec.isTooLarge()) {
-            return null;
-        }
-        NodeState node = model.node().get(0);
-        PodSizer sizer = null;
-        boolean hasBusySidecar = running.stream()
-                .anyMatch(each -> each.isHeldByPod()
-                        && BusySidecar.is(spec, each.name(), each.history().coresLastMinute()));
-        // The spec has no ephemeral containers, for which the API forbids resources.
-        Stream<String> names = spec.containers().isEmpty()
-                ? running.stream().map(ContainerState::name)
-                : spec.allContainers().map(ContainerSpec::name);
-        for (String name : names.toList()) {
-            Set<Resource> heldByPod = EnumSet.noneOf(Resource.class);
-            ContainerState container = named(running, name);
-            Needs needs = Needs.UNKNOWN;
-            if (container != null && container.observer().isEnough()) {
-                needs = reader.ofRunning(container, now);
-                if (container.isHeldByPod() && !hasBusySidecar) {
-                    heldByPod.add(Resource.CPU);
-                }
-            }
-            needs = kills.addTo(withEnded(needs, inputs, name, container, now), spec, pod, name, container, heldByPod);
-            for (Pod run : inputs.killedRuns) {
-                if (!run.uid().equals(pod.uid()) && names(run).contains(name)) {
-                    needs = kills.addTo(needs, spec, run, name, null, heldByPod);
-                }
-            }
-            needs = RuntimeNeeds.afterKill(needs, container, spec.container(name));
-            Trend trend = container == null || container.forecast() == null ? null : container.trend();
-            needs = trend == null ? needs : needs.withGrowth(trend.bytesPerSecond());
-            boolean isNew = container != null && container.cgroup().isSeenFromBirth();
-            if (needs.equals(Needs.UNKNOWN) && isNew && pod.restarts(name) >= CRASH_LOOP) {
-                needs = reader.ofRunning(Objects.requireNonNull(container), now).inCrashLoop();
-            }
-            for (Ended each : inputs.ended) {
-                if (each.isLike(pod, name)
-                        && each.isShort()
-                        && each.needs().memoryLimit().amount() != ABSENT) {
-                    needs = needs.andShortRun(each.needs());
-                }
-            }
-            if (!needs.equals(Needs.UNKNOWN)) {
-                sizer = sizer != null
-                        ? sizer
-                        : new PodSizer(
-                                spec,
-                                new Quantities(room(Resource.CPU, pod), room(Resource.MEMORY, pod)),
-                                node.memory().total());
-                sizer.setKillBelowLimit(kills.hasKillBelowLimitOf(pod));
-                sizer.add(
-                        name,
-                        hasBusySidecar ? needs.withoutCpu(Basis.Kind.HAS_PROBLEM) : needs,
-                        heldByPod,
-                        container == null ? null : container.observer().runtime());
-            }
-        }
-        return sizer == null ? null : sizer.result(pod.namespace(), pod.name(), pod.workload());
-    }
-
-    private static @Nullable ContainerState named(List<ContainerState> containers, String name) {
-        return containers.stream()
-                .filter(each -> each.name().equals(name))
-                .findFirst()
-                .orElse(null);
-    }
-
-    /** Adds earlier instances with the same resources. Their page cache may still serve this one, without being charged to it. */
-    private Needs withEnded(Needs own, Inputs inputs, String name, @Nullable ContainerState container, long now) {
-        Needs needs = own;
-        for (Ended each : inputs.ended) {
-            if (each.isLike(inputs.pod, name) && isSameWork(inputs.pod, each.pod()) && !each.isShort()) {
-                needs = needs.and(each.needs());
-            }
-        }
-        if (container != null && !container.observer().isEnough() && !needs.equals(own)) {
-            return needs.and(reader.ofRunning(container, now)); // it may need more already
-        }
-        return needs;
     }
 }

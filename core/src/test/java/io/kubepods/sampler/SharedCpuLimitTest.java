@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.PlainNode;
 import io.kubepods.measure.needs.Basis;
 import io.kubepods.measure.needs.Recommendation;
 import io.kubepods.measure.needs.Resource;
@@ -15,6 +16,7 @@ import io.kubepods.measure.needs.ResourceSetting;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.model.kubelet.ContainerSpec;
 import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.PodText;
 import io.kubepods.model.kubelet.ResourceAmounts;
 import io.kubepods.model.kubelet.Resources;
 import java.math.BigDecimal;
@@ -262,5 +264,25 @@ class SharedCpuLimitTest extends NodeScenario {
         node.write(LOG, "cpu.max", "20000 100000\n");
         node.tick();
         assertTrue(container("api").pod().isCpuLimitShared());
+    }
+
+    @Test
+    void aShortRunBesideABusySidecarIsNoRecommendation() {
+        node.spec(uid(1), "shop-0", PodText.pod("pod cpu=/500m; api; log"), Map.of(id(1), "api", id(2), "log"));
+        cgroup(POD, "50000 100000");
+        cgroup(API, "max 100000");
+        cgroup(LOG, "max 100000");
+        node.write(API, "memory.current", "1048576\n");
+        node.write(API, "memory.stat", "anon 1048576\ninactive_file 0\nactive_file 0\n");
+        for (long i = 0; i < 20; i++) {
+            counts(POD, 50 * i, 50 * i, 2_500_000 * i, 2_500_000 * i);
+            counts(LOG, 0, 0, 0, 2_500_000 * i);
+            node.write(LOG, "cpu.stat", PlainNode.cpuStat(2_500_000 * i, 0, 0, 0));
+            afterFiveSeconds();
+        }
+        assertTrue(node.problems().toString().contains("although it is a sidecar"));
+        node.remove(API);
+        node.ticks(5);
+        assertEquals(List.of(), container("log").pod().recommendations());
     }
 }

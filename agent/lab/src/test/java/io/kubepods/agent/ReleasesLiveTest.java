@@ -42,7 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** This version with the jars of the released commits. {@code agent/lab/build-releases} builds them. */
 class ReleasesLiveTest {
-    private static final String PLUGIN = "io.kubepods.agent.plugin.Plugin";
+
     private static final List<String> FORMATS = List.of("text", "wide", "json", "yaml");
 
     @TempDir
@@ -87,7 +87,7 @@ class ReleasesLiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"493012cb", "91f658b8"})
+    @ValueSource(strings = {"493012cb", "91f658b8", "1ed7e784"})
     void aReleasedPluginReadsThisAgent(String commit) throws Exception {
 
         try (RunningJar agent = RunningJar.startWith("-XX:TieredStopAtLevel=1", "--demo");
@@ -111,14 +111,48 @@ class ReleasesLiveTest {
         }
     }
 
+    private static String mainClass(String commit) {
+        return commit.equals("1ed7e784") ? "io.kubepods.plugin.Plugin" : "io.kubepods.agent.plugin.Plugin";
+    }
+
+    /** The template is Guaranteed, so a plugin that finds the raise also raises the request. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void bothPluginsGiveTheSameFixes(boolean isAgentReleased) throws Exception {
+        try (RunningJar demo = isAgentReleased
+                        ? RunningJar.of(command("1ed7e784", "--demo"))
+                        : RunningJar.startWith("-XX:TieredStopAtLevel=1", "--demo");
+                SimulatedCluster cluster = new SimulatedCluster(directory);
+                URLClassLoader released = releasedPlugin("1ed7e784")) {
+            for (String name : List.of("cart", "search", "checkout")) {
+                String report = demo.get("/api/v1/explain?pod=shop/" + name);
+                String spec = "containers: [{name: " + name
+                        + ", resources: {requests: {cpu: 200m, memory: 256Mi}, limits: {cpu: 200m, memory: 256Mi}}}]";
+                cluster.addAgent(name, Map.of("/api/v1/explain", report, "/api/v1/advice", demo.get("/api/v1/advice")));
+                cluster.addPod(
+                        name, JsonMapper.shared().readTree(report).path("pod").asString(), name, spec);
+                cluster.addDeployment(name, spec);
+                String explain = "explain deploy/" + name + " -o json";
+                JsonNode expected = run(released, cluster, explain).json().at("/pods/0/problems/0");
+                JsonNode actual = cluster.run(explain)
+                        .has("set resources.*--requests")
+                        .json()
+                        .at("/pods/0/problems/0");
+                List.of("fix", "edits", "commands")
+                        .forEach(field -> assertEquals(expected.required(field), actual.path(field), name));
+            }
+        }
+    }
+
     /** In this JVM, because a process for each command would take minutes. */
     private static URLClassLoader releasedPlugin(String commit) throws IOException {
-        return new URLClassLoader(new URL[] {jar(commit).toUri().toURL()}, ClassLoader.getPlatformClassLoader());
+        return new URLClassLoader(
+                commit, new URL[] {jar(commit).toUri().toURL()}, ClassLoader.getPlatformClassLoader());
     }
 
     private static Result run(ClassLoader plugin, SimulatedCluster cluster, String commandLine)
             throws ReflectiveOperationException {
-        Method run = plugin.loadClass(PLUGIN)
+        Method run = plugin.loadClass(mainClass(plugin.getName()))
                 .getMethod("run", List.class, Map.class, PrintStream.class, PrintStream.class, boolean.class);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(bytes, true, UTF_8);
@@ -135,8 +169,8 @@ class ReleasesLiveTest {
 
     private static String pageOfReleasedPlugin(String commit, SimulatedCluster cluster, String pod) throws IOException {
         String java = RunningJar.command().get(0);
-        ProcessBuilder builder =
-                new ProcessBuilder(java, "-cp", jar(commit).toString(), PLUGIN, "open", pod, "--request-timeout=10m");
+        ProcessBuilder builder = new ProcessBuilder(
+                java, "-cp", jar(commit).toString(), mainClass(commit), "open", pod, "--request-timeout=10m");
         builder.environment().putAll(cluster.environment);
         Process open = builder.redirectErrorStream(true).start();
         try (BufferedReader said = open.inputReader(UTF_8);
@@ -149,7 +183,7 @@ class ReleasesLiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"7c3463d", "64de99bd", "493012cb", "91f658b8"})
+    @ValueSource(strings = {"7c3463d", "64de99bd", "493012cb", "91f658b8", "1ed7e784"})
     void thisPluginReadsAReleasedAgent(String commit) throws Exception {
         try (RunningJar agent = RunningJar.of(command(commit, "--demo"));
                 SimulatedCluster cluster = new SimulatedCluster(directory)) {
@@ -251,12 +285,12 @@ class ReleasesLiveTest {
         assertTrue(ooms.size() > 1 && ends.size() > 5 && oomCounts.size() > 1 && endCounts.size() > 5);
 
         byte[] written = Files.readAllBytes(state);
-        for (String commit : List.of("7c3463d", "64de99bd", "493012cb", "91f658b8")) {
+        for (String commit : List.of("7c3463d", "64de99bd", "493012cb", "91f658b8", "1ed7e784")) {
             Files.write(state, written);
             try (RunningJar agent = RunningJar.of(command(commit, flags))) {
                 assertEquals(oomCounts, counts(agent, "container_oom_kills"), commit);
                 assertEquals(ooms, records(get(agent, "oom").path("incidents")), commit);
-                if (Set.of("493012cb", "91f658b8").contains(commit)) {
+                if (Set.of("493012cb", "91f658b8", "1ed7e784").contains(commit)) {
                     assertEquals(ends, records(get(agent, "terminations").path("terminations")));
                     assertEquals(endCounts, counts(agent, "(container_terminations|pod_evictions)"));
                 }

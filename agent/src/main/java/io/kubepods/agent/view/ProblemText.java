@@ -30,6 +30,8 @@ public record ProblemText(int columns, Instant now, List<Timeline> history) {
     /** Longer lines are hard to read, also in a wide terminal. */
     public static final int MAX_COLUMNS = 120;
 
+    public static final String NO_PROBLEM = "No problem found.";
+
     private static final int MIN_COLUMNS = 40;
     private static final String LABEL = "  %-11s";
 
@@ -39,10 +41,14 @@ public record ProblemText(int columns, Instant now, List<Timeline> history) {
 
     /** The problems, the notes, and what was not checked, with an empty line after each part. */
     public List<String> of(Diagnosis diagnosis) {
+        return of(diagnosis, NO_PROBLEM);
+    }
+
+    public List<String> of(Diagnosis diagnosis, String ifHealthy) {
         List<String> lines = new ArrayList<>();
         List<Problem> first = diagnosis.first();
         if (first.isEmpty()) {
-            lines.addAll(List.of("No problem found.", ""));
+            lines.addAll(List.of(ifHealthy, ""));
         }
         for (Problem problem : first) {
             lines.addAll(of(problem));

@@ -2,7 +2,6 @@ package io.kubepods.agent.view;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -18,10 +17,17 @@ import io.kubepods.report.TerminationReport;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
 import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 import tools.jackson.dataformat.yaml.YAMLWriteFeature;
 
@@ -36,7 +42,7 @@ public final class ReportJson {
             .withConfigOverride(
                     List.class, lists -> lists.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
             .addMixIn(Code.class, AsText.class)
-            .addMixIn(Problem.class, WithoutLog.class)
+            .addModule(problems(false))
             .addMixIn(PodReport.class, PodFields.class)
             .addMixIn(PodReport.Qos.class, QosFields.class)
             .addMixIn(IncidentReport.class, DroppedField.class)
@@ -60,24 +66,6 @@ public final class ReportJson {
         List<?> listening();
     }
 
-    interface ProblemFields {
-        @JsonInclude(Include.NON_EMPTY)
-        List<?> edits();
-
-        @JsonInclude(Include.NON_EMPTY)
-        List<?> changed();
-
-        @JsonInclude(Include.NON_EMPTY)
-        List<?> log();
-
-        @JsonInclude(Include.NON_EMPTY)
-        List<?> commands();
-    }
-
-    /** A log can hold secrets, and JSON is often stored or passed on. */
-    @JsonIgnoreProperties(value = "log", allowSetters = true)
-    interface WithoutLog extends ProblemFields {}
-
     interface DroppedField {
         @JsonInclude(Include.NON_EMPTY)
         List<?> dropped();
@@ -94,6 +82,23 @@ public final class ReportJson {
     }
 
     private ReportJson() {}
+
+    /** A log can hold secrets, and JSON is often stored or passed on. */
+    private static SimpleModule problems(boolean withLogs) {
+        return new SimpleModule("problems")
+                .addSerializer(Problem.class, new ValueSerializer<>() {
+                    @Override
+                    public void serialize(Problem problem, JsonGenerator out, SerializationContext context) {
+                        context.writeValue(out, ProblemJson.of(problem, withLogs));
+                    }
+                })
+                .addDeserializer(Problem.class, new ValueDeserializer<Problem>() {
+                    @Override
+                    public Problem deserialize(JsonParser in, DeserializationContext context) {
+                        return context.readValue(in, ProblemJson.class).toProblem();
+                    }
+                });
+    }
 
     public static void write(Record report, OutputStream out) {
         MAPPER.writeValue(out, report);
@@ -115,9 +120,7 @@ public final class ReportJson {
     }
 
     private static JsonMapper mapper(boolean withLogs) {
-        return withLogs
-                ? MAPPER.rebuild().addMixIn(Problem.class, ProblemFields.class).build()
-                : MAPPER;
+        return withLogs ? MAPPER.rebuild().addModule(problems(true)).build() : MAPPER;
     }
 
     /** Escapes the control characters that JSON and YAML allow in quoted strings. */

@@ -76,7 +76,7 @@ public final class Routes {
     }
 
     private TerminationReport terminations() {
-        return sampler.terminations(all -> IncidentReporter.terminations(all.log()));
+        return sampler.terminations(all -> IncidentReporter.terminations(all.log(), sampler::withValues));
     }
 
     /** {@code ?view=advice} shows recommended requests and limits. */

@@ -11,6 +11,7 @@ import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.kubelet.ResourceAmounts;
 import io.kubepods.model.kubelet.Resources;
 import io.kubepods.model.kubelet.Workload;
+import io.kubepods.plugin.command.TemplatePatch;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,7 +21,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -110,9 +110,9 @@ public record Manifest(String path, PodSpec template, String owner, List<String>
      * unchanged limit that the template lacks is left out.
      */
     JsonNode patch(List<WorkloadAdvice.Container> containers) {
-        ObjectNode patch = JsonMapper.shared().createObjectNode();
+        TemplatePatch patch = new TemplatePatch(path);
         containers.stream().filter(WorkloadAdvice.Container::isChanged).forEach(each -> write(each, patch));
-        return patch;
+        return patch.json();
     }
 
     /** The same patch as a whole object, with the values of the earlier component. Empty if there are no values. */
@@ -121,10 +121,11 @@ public record Manifest(String path, PodSpec template, String owner, List<String>
                 .filter(each ->
                         each.isChanged() || (has(each.container()) && inComponent.contains(nameInAnnotation(each))))
                 .toList();
-        ObjectNode patch = JsonMapper.shared().createObjectNode();
+        TemplatePatch patch = new TemplatePatch(path);
         if (!sized.isEmpty()) {
             String resource = Objects.requireNonNull(RESOURCES.get(workload.kind()));
-            patch.put("apiVersion", resource.substring(0, resource.lastIndexOf('/')))
+            patch.json()
+                    .put("apiVersion", resource.substring(0, resource.lastIndexOf('/')))
                     .put("kind", workload.kind())
                     .putObject("metadata")
                     .put("name", workload.name())
@@ -133,10 +134,10 @@ public record Manifest(String path, PodSpec template, String owner, List<String>
                             IN_COMPONENT,
                             sized.stream().map(Manifest::nameInAnnotation).collect(Collectors.joining(",")));
             sized.forEach(each -> write(each, patch));
-            keepOrder(patch.withObject(path), "initContainers", template.initContainers());
-            keepOrder(patch.withObject(path), "containers", template.containers());
+            keepOrder(patch.spec(), "initContainers", template.initContainers());
+            keepOrder(patch.spec(), "containers", template.containers());
         }
-        return patch;
+        return patch.json();
     }
 
     /** Kustomize puts the entries of a patch first, and init containers run in their order. So the patch names all of them. */
@@ -155,14 +156,13 @@ public record Manifest(String path, PodSpec template, String owner, List<String>
         return container.container().equals(WorkloadNeeds.POD) ? POD_LEVEL : container.container();
     }
 
-    private void write(WorkloadAdvice.Container container, ObjectNode patch) {
-        ObjectNode resources =
-                entry(patch.withObject(path), container.container()).putObject("resources");
+    private void write(WorkloadAdvice.Container container, TemplatePatch patch) {
+        ObjectNode entry = entry(patch, container.container());
         for (WorkloadAdvice.Setting setting : container.settings()) {
-            String[] name = setting.setting().split("\\.", -1);
+
             if (setting.recommended() != null
                     && (setting.isChanged() || !lacksLimit(container.container(), setting.setting()))) {
-                resources.withObjectProperty(name[0]).put(name[1], setting.recommended());
+                TemplatePatch.set(entry, "resources." + setting.setting(), entry.stringNode(setting.recommended()));
             }
         }
     }
@@ -173,14 +173,12 @@ public record Manifest(String path, PodSpec template, String owner, List<String>
                         && each.limit(WorkloadNeeds.resources(template, container)) == Quantities.ABSENT);
     }
 
-    private ObjectNode entry(ObjectNode spec, String name) {
+    private ObjectNode entry(TemplatePatch patch, String name) {
         if (name.equals(WorkloadNeeds.POD)) {
-            return spec;
+            return patch.spec();
         }
         boolean isInit =
                 template.initContainers().stream().anyMatch(each -> each.name().equals(name));
-        return spec.withArrayProperty(isInit ? "initContainers" : "containers")
-                .addObject()
-                .put("name", name);
+        return patch.entry(isInit ? "initContainers" : "containers", name);
     }
 }

@@ -3,7 +3,6 @@ package io.kubepods.plugin.answers;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.plugin.answers.Incidents.Incident;
-import io.kubepods.plugin.check.workload.Gate;
 import io.kubepods.plugin.check.workload.RolloutVerdict;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.Snapshot;

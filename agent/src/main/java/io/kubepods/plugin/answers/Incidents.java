@@ -2,14 +2,19 @@ package io.kubepods.plugin.answers;
 
 import io.kubepods.agent.view.ReportedProblems;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.model.Code;
-import io.kubepods.plugin.check.WithoutAgent;
+import io.kubepods.plugin.check.JudgedEnd;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.Snapshot;
+import io.kubepods.plugin.judge.Judge;
+import io.kubepods.plugin.judge.PodInputs;
+import io.kubepods.plugin.judge.Verdict;
+import io.kubepods.plugin.judge.Verdicts;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodName;
 import io.kubepods.report.TerminationReport;
@@ -37,7 +42,7 @@ public record Incidents(Instant since, Coverage coverage, List<Incident> inciden
             String sentence,
             List<Problem> problems)
             implements PodName {
-        static Incident of(String node, TerminationReport.Entry end, Problem problem) {
+        private static Incident of(String node, TerminationReport.Entry end, Problem problem) {
             return new Incident(
                     end.time(),
                     node,
@@ -50,19 +55,22 @@ public record Incidents(Instant since, Coverage coverage, List<Incident> inciden
                     List.of(problem));
         }
 
-        static Incident of(String node, String podPath, WithoutAgent.Verdict verdict) {
-            Termination end = verdict.facts();
-            Problem problem = verdict.problem();
-            String[] name = podPath.split("/", 2);
+        private static Incident of(PodInputs pod, JudgedEnd judged) {
+            Termination end = judged.facts();
+            Problem problem = judged.problem();
+            TerminationReport.Entry record = judged.record();
+            if (record != null) {
+                return of(pod.node(), record, problem);
+            }
             return new Incident(
                     end.time(),
-                    node,
-                    name[0],
-                    name[1],
+                    pod.node(),
+                    pod.name().namespace(),
+                    pod.name().name(),
                     end.containers().stream().map(EndedContainer::container).toList(),
                     Code.of(end.cause()),
                     null,
-                    (problem.title() + ". " + String.join(" ", problem.evidence())).strip(),
+                    ProblemLine.withoutFix(problem),
                     List.of(problem));
         }
 
@@ -81,14 +89,19 @@ public record Incidents(Instant since, Coverage coverage, List<Incident> inciden
     }
 
     public static Incidents of(Snapshot snapshot, Instant since) {
-        TerminationJoin join = new TerminationJoin(snapshot);
-        Stream<Incident> terminations = snapshot.agents().terminations().stream()
-                .map(each -> Incident.of(each.node(), each.value(), join.problem(each.value())));
-        Stream<Incident> ooms = snapshot.agents().ooms().stream().map(each -> Incident.of(each.node(), each.value()));
-        Stream<Incident> unrecorded = join.withoutAgent().stream().filter(each -> !each.time.isBefore(since));
-        List<Incident> newestFirst = Stream.concat(Stream.concat(terminations, ooms), unrecorded)
+        Verdicts verdicts = Judge.judge(snapshot);
+        List<Incident> newestFirst = verdicts.pods().stream()
+                .flatMap(Incidents::of)
+                .filter(each -> !each.time.isBefore(since))
                 .sorted(Comparator.comparing(Incident::time).reversed())
                 .toList();
-        return new Incidents(since, snapshot.coverage().withFailedChecks(join.failed), newestFirst);
+        return new Incidents(since, snapshot.coverage().withFailedChecks(verdicts.failed()), newestFirst);
+    }
+
+    private static Stream<Incident> of(Verdict verdict) {
+        PodInputs pod = verdict.pod();
+        return Stream.concat(
+                verdict.terminations().stream().map(end -> Incident.of(pod, end)),
+                pod.ooms().stream().map(oom -> Incident.of(pod.node(), oom)));
     }
 }

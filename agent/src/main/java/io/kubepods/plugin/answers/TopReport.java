@@ -1,16 +1,25 @@
 package io.kubepods.plugin.answers;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
+import io.kubepods.plugin.check.PluginCatalogue;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.Snapshot;
+import io.kubepods.plugin.fetch.Target;
+import io.kubepods.plugin.judge.Judge;
+import io.kubepods.plugin.judge.Verdict;
+import io.kubepods.plugin.judge.Verdicts;
 import io.kubepods.report.ContainerOrder;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.NodeReport;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -20,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * The worst containers of many nodes.
  *
  * @param total the number of selected containers, of which {@code containers} has the worst
+ * @param inTrouble the number of containers and workloads with a problem
+ * @param workloads those with a problem that no row shows
  * @param nodeMemory null unless one node was selected
  * @param podsWithoutData the status of each selected pod without a row, such as one that is starting
  */
@@ -30,42 +41,47 @@ public record TopReport(
         int inTrouble,
         NodeReport.@Nullable Memory nodeMemory,
         Map<String, String> podsWithoutData,
-        List<Row> containers) {
+        List<Row> containers,
+        List<TroubledWorkload> workloads) {
     private static final String EVICTION_ORDER =
             "This is the order of evictions if memory gets short. Running pods within their memory request go only after all others.";
 
     public record Row(String node, @JsonUnwrapped ContainerReport container) {}
 
+    public record TroubledWorkload(String kind, String namespace, String name, List<Problem> problems) {}
+
     public static TopReport of(Snapshot snapshot, ContainerOrder order, int limit) {
         Snapshot.Rows fetched = snapshot.agents().rows();
-        StatusRows statuses = new StatusRows(snapshot);
-        List<Row> rows = new ArrayList<>();
-        TerminationJoin join = new TerminationJoin(snapshot);
-        RowTerminations terminations = new RowTerminations(snapshot, join);
-        fetched.kept().forEach(each -> rows.add(new Row(each.node(), statuses.join(terminations.check(each.value())))));
-        rows.addAll(statuses.rest());
+        Verdicts verdicts = Judge.judge(snapshot);
+        List<Row> rows = verdicts.pods().stream()
+                .flatMap(each -> new TopRows(each, snapshot.time()).rows())
+                .toList();
+        List<TroubledWorkload> workloads = verdicts.workloads().stream()
+                .flatMap(each -> troubled(each, rows).stream())
+                .toList();
 
         Map<String, String> withoutData = new TreeMap<>();
         snapshot.api().pods().stream()
                 .map(Snapshot.ListedPod::pod)
-                .filter(pod ->
-                        !statuses.has(pod.podPath()) && !snapshot.coverage().lacksAgent(pod.node()))
+                .filter(pod -> !snapshot.coverage().lacksAgent(pod.node()))
                 .forEach(pod -> withoutData.put(pod.podPath(), pod.status()));
         rows.forEach(row -> withoutData.remove(row.container.podPath()));
 
-        statuses.failed.addAll(join.failed);
-        Coverage coverage = snapshot.coverage().withFailedChecks(statuses.failed);
+        Coverage coverage = snapshot.coverage().withFailedChecks(verdicts.failed());
         return new TopReport(
                 snapshot.time(),
                 order == ContainerOrder.EVICTION ? coverage.with(EVICTION_ORDER) : coverage,
                 rows.size() + fetched.omitted() + unmeasured(snapshot, rows),
-                (int) rows.stream().filter(row -> row.container.trouble() > 0).count() + fetched.omittedInTrouble(),
+                (int) rows.stream().filter(row -> row.container.trouble() > 0).count()
+                        + fetched.omittedInTrouble()
+                        + workloads.size(),
                 fetched.nodeMemory(),
                 withoutData,
                 rows.stream()
                         .sorted(Comparator.comparing(Row::container, order.withNames()))
                         .limit(limit)
-                        .toList());
+                        .toList(),
+                workloads);
     }
 
     /** Counts the containers that have neither an agent nor a problem. */
@@ -78,5 +94,22 @@ public record TopReport(
                 .flatMap(pod -> pod.spec().containers().stream().map(each -> pod.podPath() + "/" + each.name()))
                 .filter(path -> !shown.contains(path))
                 .count();
+    }
+
+    /** Leaves out what follows from the problems of its pods, which are named after it. */
+    private static Optional<TroubledWorkload> troubled(Verdict verdict, List<Row> rows) {
+        ObjectRef workload = verdict.subject();
+        Target target = new Target(workload.namespace(), workload.kind().toLowerCase(Locale.ROOT), workload.name());
+        boolean hasRow = rows.stream()
+                .map(Row::container)
+                .anyMatch(row -> row.trouble() > 0
+                        && row.namespace().equals(workload.namespace())
+                        && target.mayHaveOwned(row.pod()));
+        List<Problem> problems = verdict.diagnosis().problems().stream()
+                .filter(each -> !hasRow || !PluginCatalogue.has(each, Trait.FOLLOWS_PODS))
+                .toList();
+        return problems.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new TroubledWorkload(workload.kind(), workload.namespace(), workload.name(), problems));
     }
 }

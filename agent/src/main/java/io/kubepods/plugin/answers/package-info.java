@@ -1,4 +1,4 @@
-/** Computes the answers of explain, top and incidents from a snapshot. Nothing here sends a request or reads a clock. */
+/** Selects and groups verdicts for explain, top, incidents and the gate. */
 @NullMarked
 package io.kubepods.plugin.answers;
 

@@ -9,11 +9,13 @@ import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.plugin.check.probe.ProbeKill;
 import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.report.ContainerReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,25 +24,43 @@ import org.jspecify.annotations.Nullable;
  * @param ends the terminations that have a record
  */
 record AgentVerdicts(List<Problem> others, List<End> ends, List<String> notChecked) {
-    static final AgentVerdicts NONE = new AgentVerdicts(List.of(), List.of(), List.of());
 
     /** @param pod null if it no longer exists */
-    static AgentVerdicts of(PodReport report, @Nullable ApiPod pod, Instant now) {
-        Diagnosis reported = ReportedProblems.of(report);
+    static AgentVerdicts of(AgentView agent, @Nullable ApiPod pod, Instant now) {
+        PodReport report = agent.report();
+        Diagnosis reported = report == null ? ofRows(agent.rows()) : ReportedProblems.of(report);
         List<Problem> others = new ArrayList<>(reported.problems());
         others.addAll(reported.notes());
         others.removeIf(each -> pod != null && each.has(Trait.OF_STATUS));
         List<End> ends = new ArrayList<>();
-        if (report.time() == null) { // a released agent
+        if (report != null && report.time() == null) { // a released agent
             for (TerminationReport.Entry entry : report.terminations()) {
-                others.removeIf(each -> each.title().equals(entry.sentence()));
+                others.remove(ReportedProblems.of(entry));
                 ends.add(ofReleasedAgent(entry, pod, now));
             }
         } else {
-            others.stream().flatMap(each -> End.ofAgent(each, report).stream()).forEach(ends::add);
+            others.stream()
+                    .flatMap(each -> End.ofAgent(each, agent.terminations()).stream())
+                    .forEach(ends::add);
             ends.forEach(end -> others.remove(end.problem()));
         }
+        agent.records().forEach(entry -> addAsNote(of(entry, pod, now), ends));
         return new AgentVerdicts(others, ends, reported.notChecked());
+    }
+
+    /** Each row repeats the problems of the whole pod. */
+    private static Diagnosis ofRows(List<ContainerReport> rows) {
+        return new Diagnosis(
+                rows.stream().flatMap(row -> row.problems().stream()).distinct().toList(), List.of(), List.of());
+    }
+
+    /** A record that no row shows is over. It still explains why the pod has ended. */
+    private static void addAsNote(End end, List<End> ends) {
+        if (ends.stream()
+                .noneMatch(known -> Objects.equals(
+                        known.problem().container(), end.problem().container()))) {
+            ends.add(new End(end.problem().toBuilder().severity(0).build(), end.facts(), true));
+        }
     }
 
     static End of(TerminationReport.Entry entry, @Nullable ApiPod pod, Instant now) {
@@ -58,8 +78,8 @@ record AgentVerdicts(List<Problem> others, List<End> ends, List<String> notCheck
                 && facts.disruption() == null
                 && entry.containers().stream().anyMatch(each -> !each.probes().isEmpty())
                 && facts.cause() != TerminationCause.OOM;
-        Problem problem = End.withoutEvidence(plain)
-                .title(facts.cause() == TerminationCause.OOM ? "OOM-killed" : plain.title())
+        Problem.Builder bare = End.withoutEvidence(plain);
+        Problem problem = (facts.cause() == TerminationCause.OOM ? bare.title("OOM-killed") : bare)
                 .id(suspectsProbe ? ProbeKill.ID : plain.id())
                 .evidence(entry.sentence())
                 .suspicion(entry.suspicion())

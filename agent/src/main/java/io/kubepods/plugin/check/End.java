@@ -17,7 +17,6 @@ import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
-import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param isRecorded true if an agent has examined it
  */
 record End(Problem problem, Termination facts, boolean isRecorded) {
-    static final String NOT_EXAMINED =
+    private static final String UNREPORTED = "It may be an OOM kill that the container runtime has not reported.";
+    private static final String NOT_EXAMINED =
             "No agent has examined this end yet, so it may be an OOM kill. Ask again in a few seconds.";
 
     /** Returns the instance whose own end this is; null if the whole pod was stopped. */
@@ -51,17 +51,17 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
     Problem withoutProbe() {
         Problem plain = EndProblems.problem(facts);
         // The agent's evidence stays, because the report of an end lacks the OOM kills that the container had survived.
-        Problem.Builder refuted = withoutEvidence(plain);
-        problem.evidence().forEach(refuted::evidence);
-        return refuted.severity(Math.min(plain.severity(), problem.severity()))
+        return withoutEvidence(plain)
+                .evidenceOf(problem)
+                .severity(Math.min(plain.severity(), problem.severity()))
                 .count(problem.count())
                 .before(problem.before())
                 .build();
     }
 
-    /** Is empty if the report has no record of it. */
-    static Optional<End> ofAgent(Problem problem, PodReport report) {
-        return report.terminations().stream()
+    /** Is empty if the agent has no record of it. */
+    static Optional<End> ofAgent(Problem problem, List<TerminationReport.Entry> records) {
+        return records.stream()
                 .filter(entry -> entry.problems().stream().anyMatch(problem::isSameEnd))
                 .findFirst()
                 .map(entry -> ofAgent(problem, entry));
@@ -84,9 +84,9 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
     }
 
     /** Returns the ends in the pod's status that the agent has not recorded. */
-    static List<End> ofStatus(ApiPod pod, @Nullable PodReport report) {
+    static List<End> ofStatus(ApiPod pod, AgentView agent) {
         Pod parsed = pod.parsed();
-        List<TerminationReport.Entry> recorded = report == null ? List.of() : report.terminations();
+        List<TerminationReport.Entry> recorded = agent.terminations();
         List<Termination> found = new ArrayList<>();
         Lifecycle.Disruption disruption = parsed.lifecycle().disruption();
         if (disruption != null
@@ -101,18 +101,18 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
                 .flatMap(each -> each.containers().stream())
                 .map(EndedContainer::containerId)
                 .collect(Collectors.toSet());
-        boolean isWatched = report != null && report.time() != null;
+
         parsed.containers().forEach((id, instance) -> {
             Termination end = known.contains(id) ? null : ofInstance(pod, id, instance);
             if (end != null
-                    && (!isWatched
+                    && (!agent.isWatching()
                             || !pod.isOlder(end.time(), UNRECORDED)
                             || since(end, pod) == EndProblems.Since.DOWN)) {
                 found.add(end);
             }
         });
         return found.stream()
-                .map(end -> new End(unrecorded(end, pod), end, false))
+                .map(end -> new End(unrecorded(end, pod, agent.isAbsent()), end, false))
                 .toList();
     }
 
@@ -131,14 +131,14 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
                 EndedContainer container = EndedContainer.ofStatus(id, instance, null);
                 Termination end = termination(
                         exit.finishedAt(), pod.parsed().uid(), TerminationCause.EXITED, List.of(container), null);
-                ends.add(new End(unrecorded(end, pod), end, false));
+                ends.add(new End(unrecorded(end, pod, false), end, false));
             }
         });
         return ends;
     }
 
     /** The checks would say that no agent was running, which the plugin does not know. */
-    private static Problem unrecorded(Termination end, ApiPod pod) {
+    private static Problem unrecorded(Termination end, ApiPod pod, boolean lacksAgent) {
         Problem plain = aged(end, pod, pod.now());
         if (end.containers().isEmpty()) {
             return plain;
@@ -153,7 +153,7 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
                 && end.cause() == TerminationCause.KILLED
                 && !pod.isOlder(end.time(), UNRECORDED.multipliedBy(2))) {
             // An agent first waits for the kernel's counters, which may show an OOM kill.
-            problem.suspicion(NOT_EXAMINED);
+            problem.suspicion(lacksAgent ? UNREPORTED : NOT_EXAMINED);
         } else if (end.cause() == TerminationCause.OOM) {
             String limit = pod.specOf(instance.container())
                     .at("/resources/limits/memory")
@@ -166,16 +166,7 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
     }
 
     static Problem.Builder withoutEvidence(Problem problem) {
-        return Problem.titled(problem.title())
-                .id(problem.id())
-                .severity(problem.severity())
-                .container(problem.container(), problem.containerId())
-                .suspicion(problem.suspicion())
-                .fix(problem.fix(), problem.edits())
-                .fixedBy(problem.fixedBy())
-                .lacks(problem.resource())
-                .chart(problem.chart())
-                .time(problem.time());
+        return problem.toBuilder().withoutEvidence().before(List.of());
     }
 
     private static @Nullable Termination ofInstance(ApiPod pod, String id, Pod.Container instance) {

@@ -4,6 +4,7 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import static io.kubepods.diagnosis.HumanUnits.duration;
 
+import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.Problem;
@@ -119,10 +120,15 @@ final class EndProofs {
                 addSharedMemory(problem, same, instance);
             }
         }
-        if (pod != null && same == null && !uid.isEmpty()) {
-            problem.title(problem.build().title() + ", in an earlier pod of this name");
+        if (isOfEarlierPod(end)) {
+            problem.addToTitle(", in an earlier pod of this name");
         }
         return problem.build();
+    }
+
+    boolean isOfEarlierPod(End end) {
+        String uid = end.facts().podUid();
+        return pod != null && !uid.isEmpty() && !pod.parsed().uid().equals(uid);
     }
 
     private Problem.Builder ofPod(End end, Events events) {
@@ -135,11 +141,10 @@ final class EndProofs {
                         + (events.isReadable() ? "no Event names it" : "Events cannot be listed") + ")");
                 return problem;
             }
-            return problem.evidence(event.sentence(now))
-                    .title(
-                            event.related().isEmpty()
-                                    ? end.problem().title()
-                                    : "preempted by the pod " + event.related() + ", which has a higher priority");
+            problem.evidence(event.sentence(now));
+            return event.related().isEmpty()
+                    ? problem
+                    : problem.title("preempted by the pod " + event.related() + ", which has a higher priority");
         }
         if (end.facts().cause() == TerminationCause.EVICTED && disruption != null) {
             String event = disruption.message().isEmpty()
@@ -163,7 +168,10 @@ final class EndProofs {
         Problem.Builder problem = end.problem().toBuilder();
         if (EndedContainer.POST_START_HOOK.equals(instance.stoppedFor())) {
             Events hooks = events.ofContainer(instance.container()).withReason("FailedPostStartHook");
-            return problem.id(HOOK_FAILED.id()).title(HOOK_TITLE).evidence(hooks.sentence(now));
+            return problem.id(HOOK_FAILED.id())
+                    .title(HOOK_TITLE)
+                    .cause(Cause.UNKNOWN)
+                    .evidence(hooks.sentence(now));
         }
         return problem.evidence(events.withReason("SandboxChanged").sentence(now));
     }
@@ -304,7 +312,7 @@ final class EndProofs {
     private static void addExitCode(Problem.Builder problem, ApiPod pod, EndedContainer instance) {
         ContainerExit exit = instance.exit();
         Problem plain = problem.build();
-        if (exit != null && plain.id().equals(Failed.ID) && plain.suspicion() == null) {
+        if (exit != null && plain.id().equals(Failed.ID) && !plain.hasSuspicion()) {
             ExitCodes.explain(problem, exit.code(), ExitHints.runtime(pod.specOf(instance.container())));
         }
     }

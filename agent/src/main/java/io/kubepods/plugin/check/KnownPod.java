@@ -1,6 +1,7 @@
 package io.kubepods.plugin.check;
 
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.plugin.check.probe.ProbeFix;
 import io.kubepods.plugin.check.probe.ProbeKill;
 import io.kubepods.plugin.objects.ApiPod;
@@ -43,5 +44,13 @@ record KnownPod(ApiPod api, Related related, List<Problem> known, Activity activ
         return known.stream()
                 .anyMatch(
                         each -> container.equals(each.container()) && each.id().equals(ProbeKill.ID) && !each.isNote());
+    }
+
+    boolean hasCrashed(String container) {
+        return known.stream()
+                .anyMatch(each -> container.equals(each.container())
+                        && each.time() != null
+                        && !each.isNote()
+                        && !PluginCatalogue.has(each, Trait.KILLED_BY_KUBELET));
     }
 }

@@ -3,10 +3,10 @@ package io.kubepods.plugin.check;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Step;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
-import io.kubepods.plugin.objects.Kubectl;
 import java.util.Comparator;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -34,8 +34,7 @@ final class OutdatedReplica implements Amendment {
         if (!isKept) {
             return;
         }
-        String delete = Kubectl.command(
-                "delete", "pod/" + pod.parsed().name(), pod.parsed().namespace());
+
         problems.stream()
                 .filter(each -> !each.isNote())
                 .max(Comparator.comparingInt(Problem::severity))
@@ -44,8 +43,7 @@ final class OutdatedReplica implements Amendment {
                         worst.toBuilder()
                                 .evidence("The pod is of an older template. " + owner
                                         + " does not replace a pod that is not ready.")
-                                .fix(worst.fix() + " If the new template fixes this, delete the pod:")
-                                .commands(List.of(delete))
+                                .then(new Step.Delete("If the new template fixes this, delete the pod:", pod.ref()))
                                 .build()));
     }
 }

@@ -42,7 +42,7 @@ public final class PluginCatalogue {
     }
 
     /** Unlike {@link Problem#has}, this also knows the plugin's kinds. */
-    static boolean has(Problem problem, Trait trait) {
+    public static boolean has(Problem problem, Trait trait) {
         return problem.has(trait)
                 || KINDS.stream()
                         .anyMatch(kind -> kind.matches(problem) && kind.traits().contains(trait));

@@ -2,6 +2,7 @@ package io.kubepods.plugin.check;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
+import io.kubepods.agent.view.ReportedProblems;
 import io.kubepods.diagnosis.Acceptance;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
@@ -13,10 +14,8 @@ import io.kubepods.model.kubelet.Pod;
 import io.kubepods.plugin.check.log.LogEvidence;
 import io.kubepods.plugin.check.probe.ProbeKill;
 import io.kubepods.plugin.objects.ApiPod;
-import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Events;
 import io.kubepods.report.PodReport;
-import io.kubepods.report.TerminationReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,7 +30,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -40,58 +38,54 @@ import tools.jackson.databind.JsonNode;
  *
  * @param pod its object in the API; a missing node if it no longer exists
  * @param events of all pods with its name
- * @param report null if no agent gave one
- * @param ooms the agent's OOM kills of a pod without a report
  */
-public record PodDiagnosis(
-        JsonNode pod,
-        Events events,
-        Related related,
-        @Nullable PodReport report,
-        List<Problem> ooms,
-        Instant now) {
+public record PodDiagnosis(JsonNode pod, Events events, Related related, AgentView view, Instant now) {
     /** An agent records an end within seconds. An older end that it lacks was planned, such as the restart for a new image. */
     public static final Duration UNRECORDED = Duration.ofMinutes(1);
 
     public static final String NO_REPORT =
             "CPU, memory and the kernel's OOM kills (no report from the agent of its node)";
 
-    /** Returns what needs no report. {@code isIdle} tests the name of a container. */
-    public static Diagnosis ofStatus(
-            JsonNode pod, Events events, Related related, Predicate<String> isIdle, Instant now) {
-        return new PodDiagnosis(pod, events, related, null, List.of(), now).diagnosis(isIdle);
+    /** Returns each termination that the agent has recorded, or without an agent each that the status and Events show. */
+    public List<JudgedEnd> terminations() {
+        if (view.records().isEmpty() && !view.isAbsent()) {
+            return List.of();
+        }
+        ApiPod api = ApiPod.of(pod, events, now).orElse(null);
+        if (view.isAbsent()) {
+            return unrecorded(AgentVerdicts.of(view, api, now), api).stream()
+                    .map(end -> new JudgedEnd(single(end, api), end.facts(), null))
+                    .toList();
+        }
+        return view.records().stream()
+                .map(entry -> {
+                    End end = AgentVerdicts.of(entry, api, now);
+                    boolean hasNoEvidence = entry.oomCause() != null || (api == null && !events.isReadable());
+                    return new JudgedEnd(
+                            hasNoEvidence ? ReportedProblems.of(entry) : single(end, api), end.facts(), entry);
+                })
+                .toList();
     }
 
-    /** Returns the problem of one end that an agent has recorded. */
-    public static Problem ofEnd(TerminationReport.Entry entry, JsonNode pod, Events events, Instant now) {
-        ApiPod api = ApiPod.of(pod, events, now).orElse(null);
-        Problem problem = new EndProofs(api, events, Described.UNKNOWN, Activity.UNKNOWN, now, new HashSet<>())
-                .join(AgentVerdicts.of(entry, api, now)).toBuilder().count(1).build();
+    private Problem single(End end, @Nullable ApiPod api) {
+        Problem problem =
+                proofs(api, new HashSet<>()).join(end).toBuilder().count(1).build();
         return api == null ? problem : LogEvidence.withoutLog(api, problem);
     }
 
-    /** @param cores the average of the last minute */
-    public static boolean isIdle(@Nullable Double cores) {
-        return cores != null && cores < KeptRunning.IDLE_CORES;
+    private EndProofs proofs(@Nullable ApiPod api, Set<String> notChecked) {
+        return new EndProofs(api, events, related.node(), view.activity(), now, notChecked);
     }
 
     public Diagnosis diagnosis() {
-        return diagnosis(container -> report != null && isIdle(KeptRunning.coresOfLastMinute(container, report)));
-    }
-
-    private Diagnosis diagnosis(Predicate<String> isIdle) {
         ApiPod api = ApiPod.of(pod, events, now).orElse(null);
-        AgentVerdicts agent = report == null ? AgentVerdicts.NONE : AgentVerdicts.of(report, api, now);
+        AgentVerdicts agent = AgentVerdicts.of(view, api, now);
         Set<String> notChecked = new LinkedHashSet<>(agent.notChecked());
-        Activity activity = new Activity(
-                isIdle,
-                name -> report != null && KeptRunning.coresOfLastMinute(name, report) != null,
-                report == null ? List.of() : report.listening());
-        List<Problem> found = new ArrayList<>(ooms);
+        List<Problem> found = new ArrayList<>(view.ooms());
         found.addAll(agent.others());
-        step("terminations", found, notChecked, copy -> addTerminations(agent, api, activity, copy, notChecked));
+        step("terminations", found, notChecked, copy -> addTerminations(agent, api, copy, notChecked));
         if (api != null) {
-            KnownPod known = new KnownPod(api, related, List.copyOf(found), activity);
+            KnownPod known = new KnownPod(api, related, List.copyOf(found), view.activity());
             for (PodCheck check : PluginCatalogue.CHECKS) {
                 step(
                         check.getClass().getSimpleName(),
@@ -105,13 +99,11 @@ public record PodDiagnosis(
             step("logs", found, notChecked, copy -> LogEvidence.add(api, related.logs(), copy, notChecked));
             notChecked.addAll(gaps(api, found));
         }
-        found.addAll(Warnings.forgottenVerdicts(events, report, ooms, now));
+        found.addAll(Warnings.forgottenVerdicts(events, view.report(), view.ooms(), now));
         if (api != null) {
             found.replaceAll(each -> Acceptance.apply(each, api.parsed().accepted()));
         }
-        if (CompletedJob.owns(related.owners(), pod)) {
-            found.replaceAll(CompletedJob::settle);
-        }
+
         return Diagnosis.ordered(found, notChecked);
     }
 
@@ -129,19 +121,11 @@ public record PodDiagnosis(
 
     /** Adds the terminations that the agent, the status or Events know, each with the cause that Events prove. */
     private void addTerminations(
-            AgentVerdicts agent, @Nullable ApiPod api, Activity activity, List<Problem> found, Set<String> notChecked) {
+            AgentVerdicts agent, @Nullable ApiPod api, List<Problem> found, Set<String> notChecked) {
         List<End> ends = new ArrayList<>(agent.ends());
-        if (api != null) {
-            // The oldest agents have OOM kills, but no records of ends.
-            boolean hasBareOoms = found.stream().anyMatch(each -> each.time() != null);
-            End.ofStatus(api, report).stream()
-                    .filter(end -> !hasBareOoms || end.facts().cause() != TerminationCause.OOM)
-                    .forEach(ends::add);
-        } else if (ends.stream().noneMatch(end -> end.facts().disruption() != null)) {
-            ends.addAll(End.ofEvents(events, now));
-        }
-        EndProofs evidence = new EndProofs(api, events, related.node(), activity, now, notChecked);
-        found.addAll(merged(ends.stream().map(evidence::join).toList()));
+        ends.addAll(unrecorded(agent, api));
+        found.addAll(merged(ends, proofs(api, notChecked)));
+        PodReport report = view.report();
         if (report != null) {
             found.replaceAll(each -> LaterRaise.addTo(each, report, api, related.owners()));
         }
@@ -150,25 +134,36 @@ public record PodDiagnosis(
         }
     }
 
+    private List<End> unrecorded(AgentVerdicts agent, @Nullable ApiPod api) {
+        if (api == null) {
+            return agent.ends().stream().anyMatch(end -> end.facts().disruption() != null)
+                            || !view.rows().isEmpty()
+                    ? List.of()
+                    : End.ofEvents(events, now);
+        }
+        // The oldest agents have OOM kills, but no records of ends.
+        boolean hasBareOoms = !view.ooms().isEmpty() || agent.others().stream().anyMatch(each -> each.time() != null);
+        return End.ofStatus(api, view).stream()
+                .filter(end -> !hasBareOoms || end.facts().cause() != TerminationCause.OOM)
+                .toList();
+    }
+
     /** Ends with different exit codes can have one cause. */
-    private static Collection<Problem> merged(List<Problem> ends) {
+    private static Collection<Problem> merged(List<End> ends, EndProofs proofs) {
         Map<List<?>, Problem> byKind = new LinkedHashMap<>();
-        ends.stream()
-                .sorted(Comparator.comparing(Problem::time, Comparator.nullsFirst(Comparator.<Instant>naturalOrder()))
-                        .reversed())
-                .forEach(end -> {
-                    // The count of a probe is that of its Event, which includes the earlier ends.
-                    boolean isProbe = end.id().equals(ProbeKill.ID);
-                    byKind.merge(
-                            Arrays.asList(end.id(), end.container(), isProbe ? "" : end.title()),
-                            end,
-                            (last, earlier) -> last.toBuilder()
-                                    .count(
-                                            isProbe
-                                                    ? Math.max(last.count(), earlier.count())
-                                                    : last.count() + earlier.count())
-                                    .build());
-                });
+        ends.sort(Comparator.comparing((End end) -> end.facts().time()).reversed());
+        for (End end : ends) {
+            Problem problem = proofs.join(end);
+            // The count of a probe is that of its Event, which includes the earlier ends.
+            boolean isProbe = problem.id().equals(ProbeKill.ID);
+            Object cause = isProbe ? "" : List.of(problem.cause(), proofs.isOfEarlierPod(end));
+            byKind.merge(
+                    Arrays.asList(problem.id(), problem.container(), cause),
+                    problem,
+                    (last, earlier) -> last.toBuilder()
+                            .count(isProbe ? Math.max(last.count(), earlier.count()) : last.count() + earlier.count())
+                            .build());
+        }
         // In a crash loop, the newest end most likely has the cause of the others.
         List<Problem> known =
                 byKind.values().stream().filter(each -> !each.isNote()).toList();
@@ -185,7 +180,7 @@ public record PodDiagnosis(
         for (End end : End.ofCompletions(api)) {
             Problem problem = evidence.join(end);
             if (PluginCatalogue.has(problem, Trait.KILLED_BY_KUBELET)
-                    && problem.suspicion() == null
+                    && !problem.hasSuspicion()
                     && found.stream().noneMatch(each -> Objects.equals(each.containerId(), problem.containerId()))) {
                 found.add(problem);
             }
@@ -194,7 +189,7 @@ public record PodDiagnosis(
 
     private List<String> gaps(ApiPod api, List<Problem> found) {
         List<String> gaps = new ArrayList<>();
-        if (report == null && text(api.status(), "phase").equals("Running")) {
+        if (view.report() == null && text(api.status(), "phase").equals("Running")) {
             gaps.add(NO_REPORT);
         }
         boolean needsEvents = found.stream()

@@ -104,7 +104,21 @@ final class Readiness implements PodCheck {
                                 : probe.failures())
                         .sentence(pod.now()))
                 .evidence(probe.settings());
+        if (failure != null && Probe.wasRefused(failure) && isInCrashLoop(known, name)) {
+            return Optional.of(
+                    problem.evidence("Its port is probably closed for the same reason for which it crashes."));
+        }
         return Optional.of(new ProbeFix(probe, spec, failure, known.seen(name)).addTo(problem, false));
+    }
+
+    /** False once the instance has run twice as long as the one that crashed. */
+    private static boolean isInCrashLoop(KnownPod known, String container) {
+        ApiPod pod = known.api();
+        JsonNode status = pod.statusOf(container);
+        Instant startedAt = Api.time(status.at("/state/running"), "startedAt", pod.now());
+        return known.hasCrashed(container)
+                && !pod.isOlder(
+                        startedAt, ApiPod.lastRun(status).multipliedBy(2).plus(FIRST_PROBES));
     }
 
     private static boolean blocksOthers(ApiPod pod, String container) {

@@ -4,6 +4,7 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.diagnosis.Acceptance;
+import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.Problem;
@@ -120,6 +121,7 @@ final class Startup implements PodCheck {
         return NOT_STARTED
                 .problem(FAILED, "not started for " + pod.since(container.since()) + ": " + reason)
                 .container(container.container(), null)
+                .cause(new Cause(Cause.Kind.CONTAINER_WAITS, reason))
                 .evidence(Api.says(message))
                 .evidence(isQuoted ? "" : errors.sentence(pod.now()))
                 .fix(RETRIES)
@@ -148,7 +150,11 @@ final class Startup implements PodCheck {
                         .fixedBy(Problem.OPERATOR)
                         .build();
             }
-            return problem.fix(RETRIES).build();
+            boolean lacksSource = obstacle.reason().equals("FailedMount")
+                    && obstacle.message().matches(".*(secret|configmap) \\S+ not found");
+            return problem.cause(lacksSource ? Cause.of(Cause.Kind.MISSING_VOLUME_SOURCE) : Cause.UNKNOWN)
+                    .fix(RETRIES)
+                    .build();
         }
         if (!container.isOverdue(pod.now())) {
             return STARTING.note("starting for " + pod.since(container.since()))

@@ -76,8 +76,7 @@ final class Warnings implements Amendment {
         Map<List<String>, Problem> notes = new LinkedHashMap<>();
         for (Event event : pod.events().all()) {
             String sentence = event.sentence(pod.now());
-            boolean isQuoted =
-                    known.stream().anyMatch(problem -> problem.evidence().contains(sentence));
+            boolean isQuoted = known.stream().anyMatch(problem -> problem.hasEvidence(sentence));
             if (event.isWarning() && !isQuoted && isNews(pod, event, known)) {
                 notes.putIfAbsent(
                         List.of(event.container(), event.reason()),

@@ -6,9 +6,11 @@ import static io.kubepods.diagnosis.HumanUnits.count;
 
 import io.kubepods.agent.kubernetes.pods.PodReader;
 import io.kubepods.diagnosis.Acceptance;
+import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.plugin.check.workload.AutoscalerProblems;
 import io.kubepods.plugin.check.workload.HangingJob;
 import io.kubepods.plugin.objects.Api;
@@ -30,11 +32,12 @@ public final class WorkloadProblems {
             "A Job or pod was stopped at its `activeDeadlineSeconds`.",
             "Raise the deadline, or find out why the work took longer.");
     public static final Kind WORKLOAD_FAILED = new Kind(
-            "workload_failed",
-            Check.Scope.POD,
-            "A Job has failed, a rollout has passed its progress deadline or waits without pods, or a CronJob cannot start its Jobs.",
-            "Fix the problems of its pods, or what the controller's message names.");
-    static final Kind PODS_NOT_CREATED = new Kind(
+                    "workload_failed",
+                    Check.Scope.POD,
+                    "A Job has failed, a rollout has passed its progress deadline or waits without pods, or a CronJob cannot start its Jobs.",
+                    "Fix the problems of its pods, or what the controller's message names.")
+            .with(Trait.FOLLOWS_PODS);
+    public static final Kind PODS_NOT_CREATED = new Kind(
             "pods_not_created",
             Check.Scope.POD,
             "A controller cannot create pods, for example because of a quota, an admission rule or a missing service account.",
@@ -120,6 +123,11 @@ public final class WorkloadProblems {
                     .problem(WAITS, workload + " starts no new pod while an old one is left")
                     .evidence("Its strategy is Recreate. It has " + ready)
                     .fix("Let the old pods end sooner: see their preStop hooks, grace period and node."));
+        }
+        if (text(stalled, "reason").equals("ProgressDeadlineExceeded")) {
+            found.replaceAll(each -> each.toBuilder()
+                    .cause(Cause.of(Cause.Kind.PROGRESS_DEADLINE))
+                    .build());
         }
         if (wanted == 0) {
             idle("is scaled to 0");

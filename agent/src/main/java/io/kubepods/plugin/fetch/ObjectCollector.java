@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -89,6 +88,14 @@ final class ObjectCollector {
 
     void add(ListedPod pod) {
         pods.put(pod.pod().podPath(), pod);
+    }
+
+    void add(Snapshot.NamedWorkload workload) {
+        workloads.add(workload);
+    }
+
+    void addOwner(Controller owner) {
+        owners.add(owner);
     }
 
     void addPods(String namespace, Set<String> names) throws InterruptedException {
@@ -202,7 +209,7 @@ final class ObjectCollector {
         return failures.isEmpty() ? coverage : coverage.with("Not checked: " + String.join("; ", notChecked()) + ".");
     }
 
-    private Events events(String namespace, String fields, Predicate<Event> isWanted) throws InterruptedException {
+    Events events(String namespace, String fields, Predicate<Event> isWanted) throws InterruptedException {
         return events(new Listing("Events", "events", namespace), fields, isWanted);
     }
 
@@ -233,11 +240,16 @@ final class ObjectCollector {
 
     private List<Controller> controllers(String namespace, String kind, String fields) throws InterruptedException {
         List<Controller> found = new ArrayList<>();
-        list(
-                new Listing(kind + "s", Objects.requireNonNull(RESOURCES.get(kind)), namespace),
-                fields,
-                json -> found.add(new Controller(kind, json)));
+        listControllers(namespace, kind, fields, found::add);
         return found;
+    }
+
+    void listControllers(String namespace, String kind, String fields, Consumer<Controller> items)
+            throws InterruptedException {
+        Listing listing = kind.equals(AutoscalerProblems.AUTOSCALER)
+                ? new Listing("autoscalers", "autoscaling/v2/horizontalpodautoscalers", namespace)
+                : new Listing(kind + "s", Objects.requireNonNull(RESOURCES.get(kind)), namespace);
+        list(listing, fields, json -> items.accept(new Controller(kind, Api.withoutManagedFields(json))));
     }
 
     /** Returns the workloads that the target names. It may have no pods. */
@@ -295,20 +307,17 @@ final class ObjectCollector {
             if (workload.kind().equals("CronJob")) {
                 addWorkloads(
                         namespace,
-                        dependents.stream()
-                                .max(Comparator.comparing(
-                                        job -> text(job.json().path("metadata"), "creationTimestamp")))
-                                .stream()
-                                .toList());
+                        dependents.stream().max(Controller.BY_AGE).stream().toList());
             }
         }
     }
 
     /** Adds the ReplicaSets to the dependents of the named Deployments. */
-    void addReplicaSets(String namespace) throws InterruptedException {
+    void addReplicaSets(Predicate<Controller> isWanted) throws InterruptedException {
         for (int i = 0; i < workloads.size(); i++) {
             Snapshot.NamedWorkload named = workloads.get(i);
-            if (named.controller().kind().equals("Deployment")) {
+            if (named.controller().kind().equals("Deployment") && isWanted.test(named.controller())) {
+                String namespace = named.controller().namespace();
                 List<Controller> all = new ArrayList<>(named.dependents());
                 Listing listing = new Listing("ReplicaSets", "apps/v1/replicasets", namespace);
                 attempt(
@@ -342,15 +351,13 @@ final class ObjectCollector {
     }
 
     private List<Controller> autoscalers(String namespace, Controller workload) throws InterruptedException {
-        List<Controller> found = new ArrayList<>();
-        list(new Listing("autoscalers", "autoscaling/v2/horizontalpodautoscalers", namespace), "", json -> {
-            JsonNode target = json.at("/spec/scaleTargetRef");
-            if (text(target, "kind").equalsIgnoreCase(workload.kind())
-                    && text(target, "name").equals(workload.name())) {
-                found.add(new Controller(AutoscalerProblems.AUTOSCALER, json));
-            }
-        });
-        return found;
+        return controllers(namespace, AutoscalerProblems.AUTOSCALER, "").stream()
+                .filter(each -> {
+                    JsonNode target = each.json().at("/spec/scaleTargetRef");
+                    return text(target, "kind").equalsIgnoreCase(workload.kind())
+                            && text(target, "name").equals(workload.name());
+                })
+                .toList();
     }
 
     private Map<String, JsonNode> byName(Listing listing, Set<String> names) throws InterruptedException {

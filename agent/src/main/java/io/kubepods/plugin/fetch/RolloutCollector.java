@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 /** Fetches the revisions and the pods of a workload. */
 public record RolloutCollector(ObjectSource cluster, InstantSource clock) {
     /** For {@code explain --wait}, which asks again and again. So it lists Events only if the gate needs them. */
-    public Rollout collect(Target target) throws IOException, InterruptedException {
+    public Snapshot collect(Target target) throws IOException, InterruptedException {
         ObjectCollector objects = new ObjectCollector(cluster);
         Controller workload = objects.named(target).stream()
                 .filter(each -> Rollout.KINDS.contains(each.kind()))
@@ -40,7 +40,7 @@ public record RolloutCollector(ObjectSource cluster, InstantSource clock) {
         Events events = needsEvents
                 ? objects.podEvents(target.namespace(), isPending ? "" : ",reason=Unhealthy", name -> true)
                 : Events.UNREADABLE;
-        return rollout(workload, revisions, pods, events);
+        return Snapshot.of(rollout(workload, revisions, pods, events), clock.instant());
     }
 
     Rollout collect(Controller workload, Events events) throws IOException, InterruptedException {

@@ -7,7 +7,6 @@ import io.kubepods.agent.client.HttpExchange.Reply;
 import io.kubepods.agent.kubernetes.pods.PodReader;
 import io.kubepods.agent.view.AgentVersion.Ability;
 import io.kubepods.agent.view.FirstRows;
-import io.kubepods.diagnosis.checks.ends.OomKilled;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.plugin.check.PodDiagnosis;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
@@ -21,6 +20,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -69,6 +69,7 @@ final class RowCollector {
         Set<String> listed = pods.stream().map(ClusterPod::podPath).collect(Collectors.toSet());
         Predicate<PodName> isSelected = selection.filter(pods);
         Set<String> nodesOfListed = ClusterPod.nodes(pods);
+        Map<String, Set<String>> withExit = podsWithExit();
         Agents.Question question = (node, agent) -> {
             boolean needsAllRows = nodesOfListed.contains(node) || limit == Integer.MAX_VALUE;
             Reply reply = agent.get("/api/v1/node" + (needsAllRows ? "" : firstRows));
@@ -81,9 +82,7 @@ final class RowCollector {
                     report.containers().stream().filter(isSelected).toList();
             add(node, report.memory(), rows, listed);
             addOmitted(reply);
-            if (!selection.namespace().isEmpty()) {
-                addTerminations(node, agent, rows);
-            }
+            addTerminations(node, agent, rows, listed, withExit.getOrDefault(node, Set.of()));
         };
         Agents agents = sources.agents().withProgress((done, all) -> {
             if (done > 0 && done < all) {
@@ -98,8 +97,8 @@ final class RowCollector {
         }
         StatusCollector statuses = new StatusCollector(sources, selection, objects);
         coverage = statuses.collect(coverage, !isEveryPod);
-        return snapshot(
-                coverage.noAgent() == null ? coverage : objects.withNotChecked(coverage), statuses.omittedContainers());
+        new WorkloadCollector(objects, selection, sources.clock().instant()).collect();
+        return snapshot(objects.withNotChecked(coverage), statuses.omittedContainers());
     }
 
     private Snapshot snapshot(Coverage coverage, int unmeasured) {
@@ -164,18 +163,30 @@ final class RowCollector {
                 nodeMemory);
     }
 
-    /** Asks the agent for its records if Events may say more about a termination in these rows. */
-    private void addTerminations(String node, Agents.Connection agent, List<ContainerReport> rows)
+    /** By node. */
+    private Map<String, Set<String>> podsWithExit() {
+        return objects.pods().stream()
+                .filter(each -> each.json().path("status").findValue("terminated") != null
+                        || each.pod().spec().terminating())
+                .map(ListedPod::pod)
+                .collect(Collectors.groupingBy(
+                        ClusterPod::node, Collectors.mapping(ClusterPod::podPath, Collectors.toSet())));
+    }
+
+    /** The records join a termination in a row with the same one in the pod's status and Events. */
+    private void addTerminations(
+            String node, Agents.Connection agent, List<ContainerReport> rows, Set<String> listed, Set<String> withExit)
             throws IOException, InterruptedException {
-        Set<String> pods = rows.stream()
-                .filter(row -> row.problems().stream()
-                        .anyMatch(problem ->
-                                problem.time() != null && !problem.id().equals(OomKilled.ID)))
-                .map(ContainerReport::podPath)
-                .collect(Collectors.toSet());
+        Set<String> pods = new HashSet<>(withExit);
+        rows.stream()
+                .filter(row ->
+                        listed.contains(row.podPath()) || !selection.namespace().isEmpty())
+                .filter(row -> row.problems().stream().anyMatch(problem -> problem.time() != null))
+                .forEach(row -> pods.add(row.podPath()));
         if (!pods.isEmpty()) {
-            agent.report("/api/v1/terminations", TerminationReport.class).terminations().stream()
-                    .filter(end -> pods.contains(end.podPath()) && end.oomCause() == null)
+            agent.find("/api/v1/terminations", TerminationReport.class).stream()
+                    .flatMap(report -> report.terminations().stream())
+                    .filter(end -> pods.contains(end.podPath()))
                     .forEach(end -> terminations.add(new OnNode<>(node, end)));
         }
     }

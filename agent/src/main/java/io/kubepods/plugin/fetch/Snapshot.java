@@ -3,6 +3,8 @@ package io.kubepods.plugin.fetch;
 import io.kubepods.plugin.check.Related;
 import io.kubepods.plugin.check.log.ContainerLog;
 import io.kubepods.plugin.check.workload.Rollout;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Events;
@@ -14,11 +16,13 @@ import io.kubepods.report.TerminationReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * All that one command has fetched. Its answer depends on nothing else.
@@ -27,10 +31,34 @@ import tools.jackson.databind.node.ObjectNode;
  * @param coverage also has notes on what could not be fetched
  */
 public record Snapshot(Instant time, Coverage coverage, FromApi api, FromAgents agents) {
+    /** For the gate, which asks no agent. */
+    public static Snapshot of(Rollout rollout, Instant time) {
+        FromApi api = new FromApi(
+                rollout.pods().stream()
+                        .flatMap(pod -> ListedPod.of(pod.json()).stream())
+                        .toList(),
+                rollout.pods().stream()
+                        .collect(Collectors.toMap(pod -> pod.ref().path(), ApiPod::events)),
+                List.of(new NamedWorkload(rollout.workload(), Events.UNREADABLE, List.of())),
+                new Surroundings(Map.of(), List.of(), Map.of(), Map.of(), rollout),
+                List.of(),
+                "");
+        return new Snapshot(
+                time,
+                Coverage.withoutAgents(Set.of(), null),
+                api,
+                new FromAgents(List.of(), List.of(), List.of(), Rows.NONE));
+    }
+
+    /** Only for the snapshot of a gate. */
+    public Rollout rollout() {
+        return Objects.requireNonNull(api.surroundings.rollout);
+    }
+
     /**
      * @param pods those that the user has selected, and those of incidents
      * @param events by the path of a pod, which may be deleted. It has no entry if its Events were not listed
-     * @param workloads those that the user has named, and the newest Job of a CronJob
+     * @param workloads those that the user has named, and the newest Job of a CronJob. For {@code top}, those that may have a problem
      * @param notChecked what could not be listed, with the reason in parentheses
      * @param notFound says that the user's name matches nothing, and what was probably meant; "" if it matches
      */
@@ -94,22 +122,19 @@ public record Snapshot(Instant time, Coverage coverage, FromApi api, FromAgents 
             int omitted,
             int omittedInTrouble,
             NodeReport.@Nullable Memory nodeMemory) {
-        static final Rows NONE = new Rows(List.of(), 0, 0, null);
+        public static final Rows NONE = new Rows(List.of(), 0, 0, null);
     }
 
     public record OnNode<T>(String node, T value) {}
 
     /** @param text its object. As a tree, it would take five times as much memory */
     public record ListedPod(ClusterPod pod, String text) {
-        static Optional<ListedPod> of(JsonNode json) {
+        public static Optional<ListedPod> of(JsonNode json) {
             return ClusterPod.of(json).map(pod -> of(pod, json));
         }
 
         static ListedPod of(ClusterPod pod, JsonNode json) {
-            if (json.path("metadata") instanceof ObjectNode metadata) {
-                metadata.remove("managedFields");
-            }
-            return new ListedPod(pod, json.toString());
+            return new ListedPod(pod, Api.withoutManagedFields(json).toString());
         }
 
         public JsonNode json() {

@@ -3,6 +3,7 @@ package io.kubepods.plugin.fetch;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.plugin.check.AgentView;
 import io.kubepods.plugin.check.PodDiagnosis;
 import io.kubepods.plugin.check.Related;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
@@ -86,12 +87,13 @@ final class StatusCollector {
     }
 
     private boolean mayHaveProblem(JsonNode pod) {
-        Diagnosis diagnosis = PodDiagnosis.ofStatus(
-                pod,
-                Events.UNREADABLE,
-                Related.NONE,
-                name -> false,
-                sources.clock().instant());
+        Diagnosis diagnosis = new PodDiagnosis(
+                        pod,
+                        Events.UNREADABLE,
+                        Related.NONE,
+                        AgentView.SILENT,
+                        sources.clock().instant())
+                .diagnosis();
         return text(pod.path("status"), "phase").equals("Pending")
                 || !Api.condition(pod, "Ready", "False").isMissingNode()
                 || diagnosis.hasFailure()

@@ -73,7 +73,7 @@ public record Target(String namespace, String kind, String name) {
     }
 
     /** Decides by the name alone, for a pod that no longer exists. Generated suffixes have no vowels (apimachinery's util/rand). */
-    boolean mayHaveOwned(String pod) {
+    public boolean mayHaveOwned(String pod) {
         String random = "[bcdfghjklmnpqrstvwxz2456789]";
         return (mayBePod() && pod.equals(name))
                 || (!kind.equals("pod")

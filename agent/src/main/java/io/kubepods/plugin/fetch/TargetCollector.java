@@ -91,7 +91,7 @@ final class TargetCollector {
         if (!ooms.isEmpty()
                 || reports.stream()
                         .anyMatch(each -> !each.value().terminations().isEmpty())) {
-            objects.addReplicaSets(namespace);
+            objects.addReplicaSets(deployment -> true);
         }
         addOwners(pods, workloads);
         addSurroundings(events);

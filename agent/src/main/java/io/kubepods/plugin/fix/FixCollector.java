@@ -1,8 +1,8 @@
 package io.kubepods.plugin.fix;
 
+import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Raise;
 import io.kubepods.model.kubelet.Workload;
 import io.kubepods.plugin.advise.Manifest;
 import io.kubepods.plugin.advise.WorkloadAdvice;
@@ -26,12 +26,21 @@ import org.jspecify.annotations.Nullable;
 public final class FixCollector {
     private FixCollector() {}
 
+    /** A bug costs only the commands. */
     public static Explanation addFixes(Explanation found, Snapshot snapshot, Collector sources)
+            throws InterruptedException {
+        try {
+            return fitted(found, snapshot, sources);
+        } catch (RuntimeException bug) {
+            return found.withNotChecked(Diagnosis.failure("whether the fix suits the workload", bug));
+        }
+    }
+
+    private static Explanation fitted(Explanation explanation, Snapshot snapshot, Collector sources)
             throws InterruptedException {
         Map<String, ListedPod> pods = snapshot.api().pods().stream()
                 .collect(Collectors.toMap(each -> each.pod().pod(), each -> each));
-        Explanation explanation = found.withPods(pod -> pod.map(problem -> Estimates.addTo(
-                problem, pods.get(pod.pod()), snapshot.coverage().lacksAgent(pod.node()))));
+
         List<Problem> open = explanation.pods().stream()
                 .flatMap(pod -> pod.problems().stream())
                 .filter(WorkloadFixes::needsCommand)
@@ -80,14 +89,11 @@ public final class FixCollector {
 
     private static @Nullable WorkloadAdvice advice(List<Problem> problems, Target target, Collector sources)
             throws IOException, InterruptedException {
-        List<Raise> raises = problems.stream()
-                .flatMap(each -> WorkloadFixes.raise(each).stream())
-                .toList();
+        List<Problem> raises = problems.stream().filter(Problem::raisesFirst).toList();
         if (raises.isEmpty()) {
             return null;
         }
         List<Edit> estimates = raises.stream()
-                .map(Raise::problem)
                 .flatMap(problem -> problem.edits().stream()
                         .map(edit -> new Edit(problem.container(), edit.field(), edit.from(), edit.to())))
                 .toList();

@@ -1,18 +1,17 @@
 package io.kubepods.plugin.fix;
 
 import io.kubepods.diagnosis.Edit;
+import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.plugin.advise.WorkloadAdvice;
+import io.kubepods.plugin.command.FixCommands;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.Controller;
-import io.kubepods.plugin.objects.Kubectl;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -27,13 +26,7 @@ record WorkloadFixes(
         List<Controller> owners,
         @Nullable WorkloadAdvice advice) {
     static boolean needsCommand(Problem problem) {
-        return !problem.isNote()
-                && problem.commands().isEmpty()
-                && (!problem.edits().isEmpty() || raise(problem).isPresent());
-    }
-
-    static Optional<Raise> raise(Problem problem) {
-        return Raise.of(problem).filter(Raise::isFirstChoice);
+        return !problem.isNote() && !problem.hasAction() && (!problem.edits().isEmpty() || problem.raisesFirst());
     }
 
     /** @param pod null if it was deleted */
@@ -41,9 +34,8 @@ record WorkloadFixes(
         if (!needsCommand(problem)) {
             return problem;
         }
-        Raise raise = raise(problem).orElse(null);
-        if (raise != null && advice != null) {
-            return withCommands(advised(raise, advice), pod);
+        if (problem.raisesFirst() && advice != null) {
+            return withCommands(advised(problem, advice), pod);
         }
         // The value of an older pod could undo a later change.
         return pod != null && isCurrent(pod.json()) ? withCommands(problem, pod) : problem;
@@ -53,8 +45,8 @@ record WorkloadFixes(
         return owners.stream().anyMatch(owner -> owner.templateOf(pod).equals(workload.template()));
     }
 
-    private Problem advised(Raise raise, WorkloadAdvice all) {
-        Problem problem = raise.problem();
+    private Problem advised(Problem problem, WorkloadAdvice all) {
+        Raise raise = problem.raise().orElseThrow();
         Map<String, WorkloadAdvice.Setting> settings = new LinkedHashMap<>();
         for (WorkloadAdvice.Container each : all.containers()) {
             boolean isPod = each.container().isEmpty();
@@ -68,7 +60,8 @@ record WorkloadFixes(
         }
         WorkloadAdvice.Setting main = settings.get(raise.setting());
         if (main != null && main.isChanged()) {
-            return raise.with(edits(settings), main.isEstimate());
+            return problem.with(
+                    raise.with(edits(settings), main.isEstimate() ? Raise.Source.ESTIMATE : Raise.Source.ADVICE));
         }
         if (main != null && main.blocked() != null) {
             String obstacle = "It needs " + raise.setting() + " of " + main.blocked() + ", but " + main.reason() + ". ";
@@ -100,25 +93,20 @@ record WorkloadFixes(
         }
         if (workload.hasOwner()) {
             return problem.toBuilder()
-                    .fix(problem.fix() + " Change it in the object that controls " + workload + ".", problem.edits())
+                    .then("Change it in the object that controls " + workload + ".")
                     .build();
         }
-        List<String> commands = new ArrayList<>();
-        EditCommand.of(workload, problem.container(), problem.edits()).ifPresent(commands::add);
-        if (!commands.isEmpty()
-                && pod != null
-                && workload.keepsUnreadyPods()
+        return FixCommands.forEdits(
+                problem,
+                workload,
+                pod != null && isKept(pod)
+                        ? ObjectRef.pod(workload.namespace(), pod.pod().pod())
+                        : null);
+    }
+
+    private boolean isKept(ListedPod pod) {
+        return workload.keepsUnreadyPods()
                 && (workload.updatesOnlyDeletedPods()
-                        || Api.condition(pod.json(), "Ready", "True").isMissingNode())) {
-            commands.add(Kubectl.command("delete", "pod/" + pod.pod().pod(), workload.namespace()));
-        }
-        String caveat = commands.toString().contains(OptionCommand.OVERRIDES_JVM + "=")
-                ? " The command's " + OptionCommand.OVERRIDES_JVM
-                        + " overrides all other options, so remove it when your manifest has the value."
-                : "";
-        return problem.toBuilder()
-                .fix(problem.fix() + caveat, problem.edits())
-                .commands(commands)
-                .build();
+                        || Api.condition(pod.json(), "Ready", "True").isMissingNode());
     }
 }

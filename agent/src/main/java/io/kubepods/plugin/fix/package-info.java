@@ -1,4 +1,4 @@
-/** Fits the values of fixes to the workload, and writes the commands that apply them. */
+/** Fits the values of fixes to the workload. */
 @NullMarked
 package io.kubepods.plugin.fix;
 

@@ -11,6 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads times, conditions and messages of Kubernetes objects. */
 public final class Api {
@@ -56,5 +57,13 @@ public final class Api {
     public static String quote(String source, String message) {
         String line = bounded(message);
         return line.isEmpty() ? "" : source + ": " + line + (line.endsWith(".") ? "" : ".");
+    }
+
+    /** Removes the field that takes most of an object's memory. */
+    public static JsonNode withoutManagedFields(JsonNode object) {
+        if (object.path("metadata") instanceof ObjectNode metadata) {
+            metadata.remove("managedFields");
+        }
+        return object;
     }
 }

@@ -6,6 +6,7 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import static io.kubepods.diagnosis.HumanUnits.duration;
 
 import io.kubepods.agent.kubernetes.pods.PodReader;
+import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.model.kubelet.Pod;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +33,10 @@ public record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
                         events.where(each -> !each.isOfAgent()
                                 && (each.uid().equals(pod.uid()) || each.uid().equals(pod.apiUid()))),
                         now));
+    }
+
+    public ObjectRef ref() {
+        return ObjectRef.pod(parsed.namespace(), parsed.name());
     }
 
     public JsonNode spec() {
@@ -119,5 +124,12 @@ public record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
     /** Returns the status of the container's last instance that has ended, or a missing node. */
     public static JsonNode lastExit(JsonNode status) {
         return status.at(status.path("state").has("terminated") ? "/state/terminated" : "/lastState/terminated");
+    }
+
+    /** For how long that instance ran. */
+    public static Duration lastRun(JsonNode status) {
+        JsonNode exit = lastExit(status);
+        Instant finishedAt = Api.time(exit, "finishedAt", Instant.EPOCH);
+        return Duration.between(Api.time(exit, "startedAt", finishedAt), finishedAt);
     }
 }

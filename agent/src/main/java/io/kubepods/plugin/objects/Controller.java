@@ -3,13 +3,18 @@ package io.kubepods.plugin.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.find;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import java.util.Locale;
+import io.kubepods.diagnosis.ObjectRef;
+import java.util.Comparator;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /** A workload object: a Deployment, ReplicaSet, StatefulSet, DaemonSet, Job or CronJob. */
 public record Controller(String kind, JsonNode json) {
+    /** The oldest first. */
+    public static final Comparator<Controller> BY_AGE =
+            Comparator.comparing(each -> text(each.json.path("metadata"), "creationTimestamp"));
+
     public String name() {
         return text(json.path("metadata"), "name");
     }
@@ -22,10 +27,13 @@ public record Controller(String kind, JsonNode json) {
         return text(json.path("metadata"), "namespace");
     }
 
+    public ObjectRef ref() {
+        return new ObjectRef(kind, namespace(), name());
+    }
+
     /** Returns a command for this object. */
     public String kubectl(String verb, String... flags) {
-        String type = kind.equals("Deployment") ? "deploy" : kind.toLowerCase(Locale.ROOT);
-        return Kubectl.command(verb, type + "/" + name(), namespace(), flags);
+        return Kubectl.command(verb, ref(), flags);
     }
 
     /** The JSON pointer to the spec of its next pod. */

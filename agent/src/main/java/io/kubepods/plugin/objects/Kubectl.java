@@ -1,6 +1,8 @@
 package io.kubepods.plugin.objects;
 
+import io.kubepods.diagnosis.ObjectRef;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -11,8 +13,11 @@ public final class Kubectl {
     private Kubectl() {}
 
     /** @param verb our own words, such as "rollout undo" */
-    public static String command(String verb, String object, String namespace, String... flags) {
-        return "kubectl " + verb + " " + quoted(object) + " -n " + quoted(namespace) + arguments(List.of(flags));
+    public static String command(String verb, ObjectRef object, String... flags) {
+        String type =
+                object.kind().equals("Deployment") ? "deploy" : object.kind().toLowerCase(Locale.ROOT);
+        return "kubectl " + verb + " " + quoted(type + "/" + object.name()) + " -n " + quoted(object.namespace())
+                + arguments(List.of(flags));
     }
 
     /** Returns each word after a space. */

@@ -5,6 +5,7 @@ import static io.kubepods.diagnosis.HumanUnits.count;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.TopText;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.diagnosis.checks.ends.ProbeFailed;
 import io.kubepods.plugin.answers.Incidents;
 import io.kubepods.plugin.answers.Incidents.Incident;
@@ -72,16 +73,20 @@ public record ClusterText(Terminal terminal, boolean isWide) {
             coverage = coverage.with("No data about " + count(pods.size(), "pod") + ": "
                     + names(pods, isWide ? pods.size() : MAX_PODS) + ".");
         }
-        if (top.total() > 0 && coverage.lacksAllAgents()) {
-            terminal.line(count(top.total(), "container") + scope + ", " + top.inTrouble() + " in trouble · "
+        List<String> workloads = workloads(top, size.rows() / 4);
+        String subjects = count(top.total(), "container")
+                + (workloads.isEmpty() ? "" : " and " + count(top.workloads().size(), "workload"));
+        if (top.total() > 0 ? coverage.lacksAllAgents() : !workloads.isEmpty()) {
+            terminal.line(subjects + scope + ", " + top.inTrouble() + " in trouble · "
                     + top.time().truncatedTo(ChronoUnit.SECONDS));
-            unmeasured(top, size.rows() - coverage.notes().size() - OTHER_LINES, size.columns());
+            unmeasured(top, size.rows() - coverage.notes().size() - workloads.size() - OTHER_LINES, size.columns());
         } else if (top.total() > 0) {
             int below = 1
+                    + workloads.size()
                     + Stream.concat(coverage.notes().stream(), gaps(coverage).stream())
                             .mapToInt(line -> 1 + line.length() / size.columns())
                             .sum();
-            String summary = count(top.total(), "container") + scope + on(coverage) + ", "
+            String summary = subjects + scope + on(coverage) + ", "
                     + (coverage.failedAgents().isEmpty() ? "" : "at least ") + top.inTrouble() + " in trouble · "
                     + (top.nodeMemory() == null ? "" : TopText.memory(top.nodeMemory()) + " · ")
                     + top.time().truncatedTo(ChronoUnit.SECONDS);
@@ -103,7 +108,20 @@ public record ClusterText(Terminal terminal, boolean isWide) {
         } else if (coverage.failedAgents().isEmpty()) {
             terminal.line("No running containers" + scope + ".");
         }
+        workloads.forEach(terminal::line);
         coverage(coverage);
+    }
+
+    private static List<String> workloads(TopReport top, int most) {
+        List<String> lines = top.workloads().stream()
+                .limit(most)
+                .map(each -> each.namespace() + ": "
+                        + ProblemLine.title(each.problems().get(0), top.time()))
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (top.workloads().size() > most) {
+            lines.add("… and " + count(top.workloads().size() - most, "more workload"));
+        }
+        return lines;
     }
 
     /** A table without the columns that only an agent can fill. */
@@ -125,8 +143,9 @@ public record ClusterText(Terminal terminal, boolean isWide) {
         if (shown > 0) {
             lines.subList(0, shown + 1).forEach(terminal::line);
         }
-        if (shown < top.inTrouble()) {
-            terminal.line("… and " + (top.inTrouble() - shown) + " more");
+        int more = top.inTrouble() - top.workloads().size() - shown;
+        if (more > 0) {
+            terminal.line("… and " + more + " more");
         }
     }
 

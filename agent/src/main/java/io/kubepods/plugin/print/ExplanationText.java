@@ -6,17 +6,18 @@ import io.kubepods.agent.view.AdviceText;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.SpecText;
+import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.NotReady;
 import io.kubepods.diagnosis.checks.ends.Ended;
+import io.kubepods.diagnosis.checks.ends.Failed;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.Explanation.Replica;
+import io.kubepods.plugin.check.PluginCatalogue;
 import io.kubepods.plugin.check.PodDiagnosis;
 import io.kubepods.plugin.check.TemplateDifference;
-import io.kubepods.plugin.check.WorkloadProblems;
-import io.kubepods.plugin.check.workload.AutoscalerProblems;
-import io.kubepods.plugin.check.workload.HangingJob;
 import io.kubepods.plugin.check.workload.RolloutVerdict;
 import io.kubepods.plugin.objects.Events;
 import io.kubepods.report.PodReport;
@@ -39,9 +40,8 @@ import java.util.stream.Stream;
 public record ExplanationText(Terminal terminal, boolean isWide, int columns, String container, Instant now) {
     private static final int MAX_PODS = 5;
 
-    /** These problems of a workload can follow from those of its pods. */
-    private static final Set<String> CONSEQUENCES = Set.of(
-            WorkloadProblems.WORKLOAD_FAILED.id(), HangingJob.JOB_HANGS.id(), AutoscalerProblems.NOT_SCALING.id());
+    /** "No problem found" would read like the verdict on the whole workload. */
+    private static final String ELSEWHERE = "Nothing found here. The problem is the one above.";
 
     public void print(Explanation explanation) {
         ProblemText text = new ProblemText(columns, now, List.of());
@@ -56,14 +56,22 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
             terminal.line("");
         }
         boolean isConsequence = pods.stream().anyMatch(pod -> !pod.problems().isEmpty())
-                && explanation.problems().stream().allMatch(each -> CONSEQUENCES.contains(each.id()));
+                && explanation.problems().stream().allMatch(each -> PluginCatalogue.has(each, Trait.FOLLOWS_PODS));
         if (!isConsequence && (!explanation.problems().isEmpty() || pods.isEmpty())) {
             terminal.problems(ofWorkload(text, explanation));
         }
+        boolean hasProblem = !explanation.problems().isEmpty()
+                || pods.stream().anyMatch(pod -> !pod.problems().isEmpty());
         if (isWide || pods.stream().map(Replica::pod).distinct().count() <= 1) {
-            pods.stream().sorted(Comparator.comparing(Replica::isDeleted)).forEach(this::pod);
+            boolean isAfterProblem = !isConsequence && !explanation.problems().isEmpty();
+            for (Replica pod : pods.stream()
+                    .sorted(Comparator.comparing(Replica::isDeleted))
+                    .toList()) {
+                pod(pod, isAfterProblem);
+                isAfterProblem |= !pod.problems().isEmpty();
+            }
         } else {
-            replicas(pods, explanation.coverage().lacksAllAgents() ? " --no-agents" : "");
+            replicas(pods, hasProblem, explanation.coverage().lacksAllAgents() ? " --no-agents" : "");
         }
         if (isConsequence && !explanation.problems().isEmpty()) {
             terminal.problems(ofWorkload(text, explanation));
@@ -90,11 +98,11 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
                 : List.of();
     }
 
-    private void pod(Replica pod) {
+    private void pod(Replica pod, boolean isAfterProblem) {
         terminal.heading(
                 "Pod " + pod.podPath() + (pod.node().isEmpty() ? "" : " on node " + pod.node()) + ": " + status(pod));
         terminal.line("");
-        verdict(pod);
+        verdict(pod, isAfterProblem);
         PodReport report = pod.report();
         if (report != null && !report.hasEnded()) {
             List<String> lines = new ArrayList<>(isWide ? SpecText.of(report) : List.of());
@@ -121,7 +129,7 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
                 "  Run: kubectl kubepods advise " + pod.pod() + " -n " + pod.namespace());
     }
 
-    private void verdict(Replica pod) {
+    private void verdict(Replica pod, boolean isAfterProblem) {
         // The last lines say once why Events are missing.
         List<String> notChecked = pod.notChecked().stream()
                 .filter(each -> !each.equals(Events.UNREAD))
@@ -129,19 +137,24 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
         Diagnosis diagnosis = new Diagnosis(pod.problems(), pod.notes(), notChecked);
         PodReport report = pod.report();
         terminal.problems(new ProblemText(columns, now, report == null ? List.of() : report.history())
-                .of(isWide ? diagnosis : diagnosis.withoutStyle()));
+                .of(
+                        isWide ? diagnosis : diagnosis.withoutStyle(),
+                        isAfterProblem ? ELSEWHERE : ProblemText.NO_PROBLEM));
     }
 
     private static String status(Replica pod) {
         return pod.status() + (pod.restarts() == 0 ? "" : ", " + count(pod.restarts(), "restart"));
     }
 
-    private void replicas(List<Replica> pods, String flags) {
+    private void replicas(List<Replica> pods, boolean hasProblem, String flags) {
         List<Replica> worstFirst = pods.stream()
                 .sorted(Comparator.comparing((Replica pod) -> -pod.diagnosis().severity())
                         .thenComparing(pod -> pod.diagnosis().first().isEmpty()))
                 .toList();
-        for (List<Replica> same : ClusterText.groups(worstFirst, ExplanationText::kindOfVerdict)) {
+        List<List<Replica>> groups = ClusterText.groups(worstFirst, ExplanationText::kindOfVerdict).stream()
+                .flatMap(ExplanationText::byLoggedCause)
+                .toList();
+        for (List<Replica> same : groups) {
             Replica first = Collections.max(same, Comparator.comparingInt(ExplanationText::detail));
             List<String> states = same.stream().map(Replica::status).distinct().toList();
             terminal.heading(same.size() + " of " + count(pods.size(), "pod") + " (" + String.join(", ", states) + "): "
@@ -151,10 +164,28 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
                         + ": " + status(first));
             }
             terminal.line("");
-            verdict(first);
+            verdict(first, hasProblem);
         }
         Replica worst = worstFirst.get(0);
         terminal.line("Details: kubectl kubepods explain " + worst.pod() + " -n " + worst.namespace() + flags);
+    }
+
+    /** If all logs that were read agree, the other pods probably have the same cause. */
+    private static Stream<List<Replica>> byLoggedCause(List<Replica> pods) {
+        long causes = pods.stream()
+                .map(ExplanationText::loggedCauses)
+                .filter(each -> !each.isEmpty())
+                .distinct()
+                .count();
+        return causes <= 1 ? Stream.of(pods) : ClusterText.groups(pods, ExplanationText::loggedCauses).stream();
+    }
+
+    private static Set<Cause> loggedCauses(Replica pod) {
+        return pod.problems().stream()
+                .filter(each -> each.id().equals(Failed.ID) && !each.log().isEmpty())
+                .map(Problem::cause)
+                .filter(cause -> !cause.is(Cause.Kind.UNKNOWN))
+                .collect(Collectors.toSet());
     }
 
     /** Only a few pods have their log, and only those of the newest revision have its changes. */

@@ -35,7 +35,7 @@ class OneScreenTest {
             for (int second = 0; second <= 500; second++) {
                 if (second % 20 == 0) {
                     sampler.nodeReport().containers().forEach(row -> pods.add(row.podPath()));
-                    sampler.terminations(all -> IncidentReporter.terminations(all.log()))
+                    sampler.terminations(all -> IncidentReporter.terminations(all.log(), sampler::withValues))
                             .terminations()
                             .forEach(each -> pods.add(each.podPath()));
                     for (String pod : pods) {

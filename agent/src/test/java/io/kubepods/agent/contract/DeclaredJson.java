@@ -1,6 +1,9 @@
 package io.kubepods.agent.contract;
 
 import io.kubepods.agent.view.ReportJson;
+import io.kubepods.diagnosis.Edit;
+import io.kubepods.diagnosis.Raise;
+import io.kubepods.diagnosis.Step;
 import io.kubepods.model.Code;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
@@ -61,6 +64,9 @@ final class DeclaredJson {
         } else if (raw == List.class) {
             // A problem contains problems. One level of them shows all fields.
             return Collections.frequency(open, arguments[0]) > 1 ? List.of() : List.of(sample(arguments[0]));
+        } else if (raw == Step.class) {
+            return Raise.of("*").between("*", "*").with(List.of(new Edit("*", "*", "*", "*")), (Raise.Source)
+                    sample(Raise.Source.class));
         } else if (raw == Set.class) {
             return Set.of(sample(arguments[0]));
         } else if (raw == Map.class) {

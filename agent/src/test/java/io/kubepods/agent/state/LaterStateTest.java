@@ -134,7 +134,7 @@ class LaterStateTest {
     }
 
     private TerminationReport terminations() {
-        return sampler.terminations(all -> IncidentReporter.terminations(all.log()));
+        return sampler.terminations(all -> IncidentReporter.terminations(all.log(), sampler::withValues));
     }
 
     private JsonNode restartAndSave() throws IOException {

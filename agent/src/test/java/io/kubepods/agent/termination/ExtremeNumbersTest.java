@@ -16,6 +16,7 @@ import io.kubepods.agent.view.PodSearch;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.Routes;
 import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.plugin.check.AgentView;
 import io.kubepods.plugin.check.PodDiagnosis;
 import io.kubepods.plugin.check.Related;
 import io.kubepods.plugin.objects.Event;
@@ -112,7 +113,7 @@ class ExtremeNumbersTest extends EndsNode {
                     .toList();
             PodReport report = random.nextBoolean() ? PodSearch.explain(sampler, "shop/p1") : null;
             Diagnosis diagnosis =
-                    new PodDiagnosis(pod, Events.of(events), Related.NONE, report, List.of(), now()).diagnosis();
+                    new PodDiagnosis(pod, Events.of(events), Related.NONE, AgentView.of(report), now()).diagnosis();
             assertFalse(diagnosis.hasFailure(), () -> diagnosis.notChecked() + " for " + pod);
             assertFalse(new ProblemText(100, now(), List.of()).of(diagnosis).isEmpty());
         }

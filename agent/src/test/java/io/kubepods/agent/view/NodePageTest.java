@@ -37,6 +37,7 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -200,6 +201,10 @@ class NodePageTest {
         }
     }
 
+    private static JsonNode json(Problem problem) {
+        return JsonMapper.shared().readTree(ReportJson.indented(problem));
+    }
+
     private static String podPage(NodeReport node, Map<String, Object> fields) throws IOException {
         ObjectNode json = JsonMapper.shared().valueToTree(fields);
         json.put("resize", "none").putObject("qos");
@@ -248,7 +253,15 @@ class NodePageTest {
         Problem note = Problem.titled("an odd limit").build();
         String page = podPage(
                 node,
-                Map.of("namespace", "shop", "pod", "cart", "problems", List.of(throttled), "notes", List.of(note)));
+                Map.of(
+                        "namespace",
+                        "shop",
+                        "pod",
+                        "cart",
+                        "problems",
+                        List.of(json(throttled)),
+                        "notes",
+                        List.of(json(note))));
         assertTrue(
                 page.contains(
                         "running.</p><section class=\"verdict info\"><h2><small>info</small> Container cart: throttled</h2><dl><dt>Fix</dt><dd>Raise it.</dd>"),

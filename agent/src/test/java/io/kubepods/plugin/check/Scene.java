@@ -7,6 +7,9 @@ import io.kubepods.agent.view.ReportJson;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.plugin.check.log.ContainerLog;
+import io.kubepods.plugin.fetch.Coverage;
+import io.kubepods.plugin.fetch.Snapshot;
+import io.kubepods.plugin.judge.Judge;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Event;
@@ -103,13 +106,28 @@ public final class Scene {
     }
 
     Diagnosis diagnosis() {
-        return new PodDiagnosis(
-                        pod,
-                        canListEvents ? Events.of(events) : Events.UNREADABLE,
-                        new Related(new Described(node, Events.of(nodeEvents)), owners, claims, logs, null),
-                        report,
-                        List.of(),
-                        NOW)
+        Snapshot.ListedPod listed = Snapshot.ListedPod.of(pod).orElseThrow();
+        String nodeName = listed.pod().node();
+        Snapshot.FromApi api = new Snapshot.FromApi(
+                List.of(listed),
+                canListEvents ? Map.of("shop/web", Events.of(events)) : Map.of(),
+                List.of(),
+                new Snapshot.Surroundings(
+                        Map.of(nodeName, new Described(node, Events.of(nodeEvents))),
+                        owners,
+                        claims,
+                        Map.of("web", logs),
+                        null),
+                List.of(),
+                "");
+        Snapshot.FromAgents agents = new Snapshot.FromAgents(
+                report == null ? List.of() : List.of(new Snapshot.OnNode<>(nodeName, report)),
+                List.of(),
+                List.of(),
+                Snapshot.Rows.NONE);
+        return Judge.judge(new Snapshot(NOW, new Coverage(1, Map.of(), List.of(), null), api, agents))
+                .pods()
+                .get(0)
                 .diagnosis();
     }
 

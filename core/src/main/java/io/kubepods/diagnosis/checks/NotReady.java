@@ -21,7 +21,7 @@ public final class NotReady implements Check {
                         "A running container is not ready, so Services send the pod no traffic. A new container first gets the time that its probes"
                                 + " allow, and at least 30 s. A readiness gate gets two minutes.",
                         "The plugin shows the probe's answer or the gate.")
-                .with(Trait.OF_STATUS);
+                .with(Trait.OF_STATUS, Trait.IN_CURRENT_LOG);
     }
 
     @Override

@@ -30,7 +30,7 @@ public final class NotRunning implements Check {
                         "A container waits because of an error, or for more than two minutes. The plugin reports this as `not_started`. If a main"
                                 + " container has not succeeded and has no cgroup, but the agent saw no abnormal termination, this is only a note.",
                         FIX)
-                .with(Trait.OF_STATUS, Trait.FOLLOWS_TERMINATION);
+                .with(Trait.OF_STATUS, Trait.FOLLOWS_TERMINATION, Trait.IN_CURRENT_LOG);
     }
 
     @Override

@@ -37,6 +37,8 @@ public record OomIncident(
         long unattributedBytes,
         @Nullable OomKill victim,
         @Nullable String laterCause) {
+    /** The start of {@link #limitSource} for the limit of a container. State files have these words. */
+    public static final String OWN_LIMIT = "its limits.memory";
 
     /** Returns true if the API had named the pod, and the container if one is known. */
     public boolean hasName() {

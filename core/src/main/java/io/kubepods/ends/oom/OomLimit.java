@@ -46,7 +46,7 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
         String source = switch (cause) {
             case INNER_LIMIT -> container.innerLimit.found().path();
             case CONTAINER_LIMIT ->
-                "its limits.memory"
+                OomIncident.OWN_LIMIT
                         + (isPodsLimitAsLow(container, spec)
                                 ? " and " + PodMemoryLimit.of(spec).setting()
                                 : "");
@@ -84,7 +84,7 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
         OomCause cause =
                 cause(level, spec.hasOwnMemoryLimit(name), spec.allContainers().count() == 1);
         String source = switch (cause) {
-            case CONTAINER_LIMIT -> "its limits.memory";
+            case CONTAINER_LIMIT -> OomIncident.OWN_LIMIT;
             case POD_LIMIT -> PodMemoryLimit.of(spec).setting();
             default -> "";
         };

@@ -129,7 +129,7 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
     }
 
     public Needs withoutCpu(Kind reason) {
-        Need none = Need.UNKNOWN.doubted(reason);
+        Need none = cpuRequest.doubt == Kind.SHORT_RUN ? cpuRequest : Need.UNKNOWN.doubted(reason);
         return new Needs(none, none, memoryRequest, memoryLimit, observed);
     }
 

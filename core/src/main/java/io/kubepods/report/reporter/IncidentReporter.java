@@ -16,17 +16,24 @@ import io.kubepods.model.Code;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.TerminationReport;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /** Computes the {@link IncidentReport} and the {@link TerminationReport}. */
 public final class IncidentReporter {
     private IncidentReporter() {}
 
-    public static TerminationReport terminations(TerminationLog log) {
-        return new TerminationReport(entries(log.all()), log.gaps().all());
+    /** @param withValues adds the recommended values to a fix */
+    public static TerminationReport terminations(
+            TerminationLog log, BiFunction<Problem, Termination, Problem> withValues) {
+        return new TerminationReport(
+                List.copyOf(log.all()).stream()
+                        .map(end -> entry(end, withValues.apply(EndProblems.problem(end), end)))
+                        .toList(),
+                log.gaps().all());
     }
 
     public static List<TerminationReport.Entry> entries(List<Termination> ends) {
-        return ends.stream().map(IncidentReporter::entry).toList();
+        return ends.stream().map(end -> entry(end, EndProblems.problem(end))).toList();
     }
 
     /** Describes an end in one line. */
@@ -53,9 +60,9 @@ public final class IncidentReporter {
         return namespace.isEmpty() ? pod : namespace + "/" + pod;
     }
 
-    private static TerminationReport.Entry entry(Termination end) {
+    private static TerminationReport.Entry entry(Termination end, Problem problem) {
         OomIncident oom = end.cause() == TerminationCause.OOM ? end.oom() : null;
-        Problem problem = EndProblems.problem(end);
+
         return new TerminationReport.Entry(
                 end.time(),
                 Known.text(end.namespace()),

@@ -4,7 +4,7 @@ import io.kubepods.diagnosis.Acceptance;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Raise;
+import io.kubepods.diagnosis.RaiseValues;
 import io.kubepods.diagnosis.checks.storage.LastDiskUse;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.termination.Recovery;
@@ -58,7 +58,7 @@ final class NodeDiagnosis {
 
     Diagnosis of(PodState pod) {
         return guarded(() -> withoutValues(pod)
-                .map(each -> Raise.withValues(each, model.recommendation(pod.namespace(), pod.name()), pod.spec())));
+                .map(each -> RaiseValues.addTo(each, model.recommendation(pod.namespace(), pod.name()), pod.spec())));
     }
 
     /** Its fixes lack the recommended values. Call within {@link #guarded}. */
@@ -69,7 +69,7 @@ final class NodeDiagnosis {
     /** For a pod without a cgroup. */
     Diagnosis ofEnded(String uid, String namespace, String name) {
         return guarded(() -> Diagnosis.ordered(ends(uid, namespace, name), List.of())
-                .map(each -> Raise.withValues(each, model.recommendation(namespace, name), PodSpec.NONE)));
+                .map(each -> RaiseValues.addTo(each, model.recommendation(namespace, name), PodSpec.NONE)));
     }
 
     /** A bug outside the checks costs only the verdicts on one pod. */

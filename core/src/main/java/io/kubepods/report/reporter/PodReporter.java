@@ -3,7 +3,7 @@ package io.kubepods.report.reporter;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
-import io.kubepods.diagnosis.Raise;
+import io.kubepods.diagnosis.RaiseValues;
 import io.kubepods.diagnosis.checks.AuditFinding;
 import io.kubepods.diagnosis.checks.memory.LeftoverFiles;
 import io.kubepods.ends.oom.OomHistory;
@@ -126,7 +126,7 @@ public final class PodReporter {
     /** Returns the problems that last now, without ends. */
     public static List<Problem> problems(NodeModel model, PodState pod, Instant now) {
         return Diagnosis.of(new FactsCollector(model, List.of(), now).of(pod), List.of())
-                .map(each -> Raise.withValues(each, model.recommendation(pod.namespace(), pod.name()), pod.spec()))
+                .map(each -> RaiseValues.addTo(each, model.recommendation(pod.namespace(), pod.name()), pod.spec()))
                 .problems();
     }
 

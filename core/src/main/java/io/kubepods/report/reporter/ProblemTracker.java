@@ -234,7 +234,7 @@ public final class ProblemTracker {
                 .id(problem.id())
                 .severity(problem.severity())
                 .container(problem.container(), null)
-                .suspicion(problem.suspicion())
+                .suspicion(problem.hasSuspicion() ? "" : null)
                 .build();
     }
 

@@ -7,7 +7,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import io.kubepods.agent.logging.Logging;
 import io.kubepods.lab.exam.Expectation.Answer;
 import io.kubepods.plugin.Plugin;
-import io.kubepods.plugin.check.workload.Gate;
+import io.kubepods.plugin.answers.Gate;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,6 +1,6 @@
 package io.kubepods.lab.exam;
 
-import io.kubepods.plugin.check.workload.Gate;
+import io.kubepods.plugin.answers.Gate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

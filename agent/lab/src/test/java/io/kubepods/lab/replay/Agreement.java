@@ -1,11 +1,13 @@
 package io.kubepods.lab.replay;
 
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.lab.exam.Expectation;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.Explanation.Replica;
 import io.kubepods.plugin.answers.Incidents;
 import io.kubepods.plugin.answers.TopReport;
+import io.kubepods.plugin.check.PluginCatalogue;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.OngoingProblem;
 import java.io.IOException;
@@ -13,11 +15,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
  * Compares {@code top} and {@code incidents} with {@code explain}, for one namespace. Each may say less.
- * None may report a problem that explain does not know, or another cause for the same termination.
+ * None may report a problem that explain does not know, or another cause or value for the same termination.
  */
 final class Agreement {
 
@@ -49,13 +52,15 @@ final class Agreement {
         TopReport top = commands.top(namespace);
         Incidents incidents = commands.incidents(namespace);
         summary = "top: "
-                + distinct(top.containers().stream()
-                        .flatMap(row -> row.container().problems().stream())
+                + distinct(Stream.concat(
+                                top.containers().stream().flatMap(row -> row.container().problems().stream()),
+                                ofWorkloads(top))
                         .map(Problem::id))
                 + ", incidents: "
                 + distinct(incidents.incidents().stream()
                         .map(each -> each.problems().get(0).id()));
         List<String> found = new ArrayList<>();
+        compareWorkloads(explanation, top, found);
         for (Replica pod : pods(explanation)) {
             compareTop(pod, top, found);
             compareIncidents(pod, incidents, found);
@@ -83,11 +88,6 @@ final class Agreement {
         return Stream.concat(pod.problems().stream(), pod.notes().stream());
     }
 
-    /** Only the plugin knows that the trouble of an ended pod is over, because its Job has succeeded or its template has changed. */
-    private static Stream<Problem> possibleInAgent(Replica pod) {
-        return pod.status().equals("Running") ? pod.problems().stream() : verdicts(pod);
-    }
-
     static String ids(Replica pod) {
         return pod.problems().stream().map(Problem::id).toList().toString();
     }
@@ -100,8 +100,9 @@ final class Agreement {
         List<Problem> problems =
                 rows.stream().flatMap(row -> row.problems().stream()).toList();
         for (Problem problem : problems) {
+            compareFix("top", problem, pod, found);
             if (!Expectation.isProvisional(problem)
-                    && possibleInAgent(pod).noneMatch(each -> each.id().equals(problem.id()))) {
+                    && pod.problems().stream().noneMatch(each -> each.id().equals(problem.id()))) {
                 found.add("top has " + problem.id() + ", but explain has " + ids(pod));
             }
         }
@@ -119,9 +120,45 @@ final class Agreement {
     private static void compareIncidents(Replica pod, Incidents incidents, List<String> found) {
         for (Incidents.Incident incident : incidents.incidents()) {
             Problem problem = incident.problems().get(0);
+            if (incident.podPath().equals(pod.podPath())) {
+                compareFix("incidents", problem, pod, found);
+            }
             if (incident.podPath().equals(pod.podPath())
                     && verdicts(pod).noneMatch(each -> each.id().equals(problem.id()))) {
                 found.add("incidents has " + problem.id() + ", but explain has " + ids(pod));
+            }
+        }
+    }
+
+    private static Stream<Problem> ofWorkloads(TopReport top) {
+        return top.workloads().stream().flatMap(each -> each.problems().stream());
+    }
+
+    /** top leaves out a workload's problem only if it follows from a row. */
+    private static void compareWorkloads(Explanation explanation, TopReport top, List<String> found) {
+        for (Problem problem : explanation.problems()) {
+            boolean followsRow = PluginCatalogue.has(problem, Trait.FOLLOWS_PODS)
+                    && top.inTrouble() > top.workloads().size();
+            if (!followsRow && ofWorkloads(top).noneMatch(problem::equals)) {
+                found.add("top lacks the workload's " + problem.id());
+            }
+        }
+        if (!top.workloads().isEmpty()
+                && Observer.problems(explanation).stream().allMatch(Problem::isNote)) {
+            found.add("top has a workload in trouble, but explain has no problem");
+        }
+    }
+
+    /** A log can show another cause, and only explain has the sockets and the history by which a probe gets its values. */
+    private static void compareFix(String command, Problem problem, Replica pod, List<String> found) {
+        for (Problem explained : pod.problems()) {
+            boolean isSame = explained.isSameEnd(problem)
+                    && Objects.equals(explained.container(), problem.container())
+                    && explained.cause().equals(problem.cause());
+            boolean isOfProbe = explained.id().matches("not_ready|probe_failed") && explained.resource() == null;
+            if (isSame && !isOfProbe && !explained.edits().equals(problem.edits())) {
+                found.add(command + " fixes " + problem.id() + " with " + problem.edits() + ", but explain with "
+                        + explained.edits());
             }
         }
     }

@@ -6,7 +6,7 @@ import io.kubepods.lab.exam.Expectation;
 import io.kubepods.lab.exam.Grade;
 import io.kubepods.lab.exam.Trouble;
 import io.kubepods.plugin.answers.Explanation;
-import io.kubepods.plugin.check.workload.Gate;
+import io.kubepods.plugin.answers.Gate;
 import io.kubepods.plugin.fetch.RolloutCollector;
 import io.kubepods.plugin.fetch.Target;
 import io.kubepods.plugin.print.PluginTexts;
@@ -93,7 +93,7 @@ final class Observer {
                     .forEach(fault -> add("without agents, " + fault));
         }
         if (trouble.gate() != null && happenedAt != null && gate == Gate.State.WAITING) {
-            gate = Gate.of(new RolloutCollector(variant.cluster, clock).collect(target), now)
+            gate = Gate.of(new RolloutCollector(variant.cluster, clock).collect(target))
                     .state();
         }
         if (variant.agent.isRunning()) {

@@ -53,7 +53,7 @@ final class EventText {
         for (int kept = problem.evidence().size(); ; kept--) {
             Problem.Builder shorter = Problem.titled(problem.title())
                     .suspicion(problem.suspicion())
-                    .fix(problem.fix())
+                    .fix(problem.steps())
                     .before(kept == 0 && !problem.evidence().isEmpty() ? List.of() : problem.before());
             problem.evidence().stream().limit(kept).forEach(shorter::evidence);
             String text = SafeText.of(subject + ": " + hideNames.apply(ProblemLine.of(shorter.build())));

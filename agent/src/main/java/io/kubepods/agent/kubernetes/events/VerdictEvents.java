@@ -136,7 +136,7 @@ public final class VerdictEvents {
                 problem.before().stream().anyMatch(each -> each.id().equals(HeapFull.ID));
         return switch (problem.id()) {
             case ProbeFailed.ID -> ProbeFailed.slowness(problem.before()).isPresent() || hadOomKillInStatus;
-            case Failed.ID -> (problem.suspicion() != null && !isOfShell) || hadFullHeap || hadOomKillInStatus;
+            case Failed.ID -> (problem.hasSuspicion() && !isOfShell) || hadFullHeap || hadOomKillInStatus;
             case Killed.ID, Exited.ID -> hadFullHeap || hadOomKillInStatus;
             default -> false;
         };

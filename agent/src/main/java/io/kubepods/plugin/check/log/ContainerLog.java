@@ -1,18 +1,14 @@
 package io.kubepods.plugin.check.log;
 
+import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.checks.NotReady;
-import io.kubepods.diagnosis.checks.NotRunning;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.ends.ExitCodes;
-import io.kubepods.diagnosis.checks.ends.Exited;
 import io.kubepods.diagnosis.checks.ends.Failed;
-import io.kubepods.diagnosis.checks.ends.Killed;
 import io.kubepods.diagnosis.checks.ends.OomKilled;
-import io.kubepods.diagnosis.checks.ends.ProbeFailed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,17 +23,15 @@ public record ContainerLog(
     /** An error this close to the exit has caused it. */
     private static final Duration ERROR_TO_EXIT = Duration.ofSeconds(10);
 
-    private static final Set<String> OF_ENDED = Set.of(Failed.ID, Exited.ID, Killed.ID, ProbeFailed.ID, OomKilled.ID);
-    private static final Set<String> OF_RUNNING = Set.of(NotReady.ID, NotRunning.NOT_STARTED, ProbeFailed.ID);
-
     /** A risk that cannot be judged yet, such as a long init container, also gets the log. */
     public boolean concerns(Problem problem) {
         if (endedAt != null) {
-            return containerId.equals(problem.containerId()) && OF_ENDED.contains(problem.id());
+            return containerId.equals(problem.containerId())
+                    && (problem.has(Trait.IN_LAST_LOG) || problem.id().equals(OomKilled.ID));
         }
         return container.equals(problem.container())
                 && problem.time() == null
-                && (OF_RUNNING.contains(problem.id()) || problem.isUnclearRisk());
+                && (problem.has(Trait.IN_CURRENT_LOG) || problem.isUnclearRisk());
     }
 
     public Problem addTo(Problem problem) {
@@ -48,10 +42,11 @@ public record ContainerLog(
         Problem.Builder result = problem.toBuilder().log(excerpt.lines());
         if (endedAt != null && problem.id().equals(Failed.ID)) {
             explainExit(problem, excerpt, endedAt, result);
-        } else if (OF_RUNNING.contains(problem.id()) && problem.suspicion() == null) {
+        } else if (problem.has(Trait.IN_CURRENT_LOG) && !problem.hasSuspicion()) {
             Instant last = lines.get(lines.size() - 1).time();
             excerpt.exhaustion(last.minus(ERROR_TO_EXIT))
                     .ifPresent(cause -> result.suspicion("The last error in its log is the cause: " + cause.title + ".")
+                            .cause(cause.cause())
                             .fix(cause.fix));
         }
         return result.build();
@@ -59,7 +54,7 @@ public record ContainerLog(
 
     private static Problem withEmptyLog(Problem problem) {
         Problem.Builder result = problem.toBuilder().evidence("Its log is empty.");
-        if (problem.suspicion() == null) {
+        if (!problem.hasSuspicion()) {
             result.fix("Check its command and configuration, and let it log to stderr.");
         }
         return result.build();
@@ -70,17 +65,21 @@ public record ContainerLog(
         boolean isGuess = ExitCodes.suspectsHeap(problem);
         if (cause != null) {
             // The agent's fix is better, if it has seen which limit was hit.
-            boolean isMeasured = problem.suspicion() != null
+            boolean isMeasured = problem.hasSuspicion()
                     && !isGuess
                     && !(problem.before().isEmpty() && problem.edits().isEmpty());
-            result.title(cause.title).evidence("It " + problem.title() + ".").suspicion(null);
+            result.moreExactTitle(cause.title).cause(cause.cause());
             if (isMeasured) {
-                result.evidence(String.valueOf(problem.suspicion()));
+                result.proven();
             } else {
-                result.fix(cause.fix);
+                result.suspicion(null).fix(cause.fix);
             }
-        } else if (problem.suspicion() == null || (isGuess && !excerpt.mentionsExhaustion())) {
-            result.suspicion(null).fix("Fix what its log names.");
+        } else if (!problem.hasSuspicion() || (isGuess && !excerpt.mentionsExhaustion())) {
+            result.suspicion(null)
+                    .cause(excerpt.hashOfError()
+                            .map(hash -> new Cause(Cause.Kind.LOGGED_ERROR, hash))
+                            .orElse(Cause.UNKNOWN))
+                    .fix("Fix what its log names.");
         }
     }
 }

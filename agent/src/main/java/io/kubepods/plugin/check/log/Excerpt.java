@@ -139,6 +139,19 @@ public final class Excerpt {
                 .flatMap(line -> Exhaustion.in(line.text()));
     }
 
+    /**
+     * Is the same for replicas whose worst error differs only in words with digits, such as times, addresses and the pod's name. It is too short to
+     * confirm a guessed secret.
+     */
+    Optional<String> hashOfError() {
+        return Stream.concat(withLevel(Level.FATAL), withLevel(Level.ERROR))
+                .findFirst()
+                .map(worst -> Stream.of(worst.line.text().split("\\s+"))
+                        .filter(word -> word.chars().noneMatch(Character::isDigit))
+                        .toList())
+                .map(words -> Integer.toHexString(words.hashCode() & 0xfff));
+    }
+
     boolean mentionsExhaustion() {
         return messages.stream()
                 .anyMatch(each -> Exhaustion.in(each.line.text()).isPresent());

@@ -1,7 +1,12 @@
 package io.kubepods.plugin.check.log;
 
+import io.kubepods.diagnosis.Cause;
+import io.kubepods.diagnosis.Raise;
+import io.kubepods.diagnosis.Step;
 import io.kubepods.diagnosis.checks.ends.ExitCodes;
 import io.kubepods.diagnosis.checks.limits.SharedMemoryFull;
+import io.kubepods.measure.needs.Resource;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,7 +27,10 @@ enum Exhaustion {
     DOTNET_HEAP(
             "System\\.OutOfMemoryException",
             ".NET ran out of heap",
-            "Raise limits.memory, of which the heap gets 75 % by default. If the heap fills again, look for a leak."),
+            Raise.limit(Resource.MEMORY)
+                    .between(
+                            "Raise",
+                            ", of which the heap gets 75 % by default. If the heap fills again, look for a leak.")),
     THREADS(
             "unable to create (new )?native thread|failed to create new OS thread|fatal error: newosproc|can't start new thread|can(not|'t) fork"
                     + "|(pthread_create|fork)\\b.{0,60}Resource temporarily unavailable",
@@ -47,13 +55,27 @@ enum Exhaustion {
             "Free or enlarge the volume that it writes to. A lack of inodes gives the same error.");
 
     final String title;
-    final String fix;
+
+    @SuppressWarnings("ImmutableEnumChecker") // steps are records without a changeable part
+    final Step fix;
+
     private final Pattern message;
 
-    Exhaustion(String message, String title, String fix) {
+    Exhaustion(String message, String title, String advice) {
+        this(message, title, new Step.Advice(advice));
+    }
+
+    Exhaustion(String message, String title, Step fix) {
         this.message = Pattern.compile(message, Pattern.CASE_INSENSITIVE);
         this.title = title;
         this.fix = fix;
+    }
+
+    Cause cause() {
+        return switch (this) {
+            case JVM_HEAP, NODE_HEAP, DOTNET_HEAP -> Cause.of(Cause.Kind.HEAP_EXHAUSTED);
+            default -> new Cause(Cause.Kind.RESOURCE_EXHAUSTED, name().toLowerCase(Locale.ROOT));
+        };
     }
 
     static Optional<Exhaustion> in(String line) {

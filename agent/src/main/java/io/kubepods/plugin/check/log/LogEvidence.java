@@ -3,10 +3,7 @@ package io.kubepods.plugin.check.log;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.checks.ends.Exited;
-import io.kubepods.diagnosis.checks.ends.Failed;
-import io.kubepods.diagnosis.checks.ends.Killed;
-import io.kubepods.diagnosis.checks.ends.ProbeFailed;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import java.time.Instant;
@@ -16,7 +13,6 @@ import tools.jackson.databind.JsonNode;
 
 /** Adds a container's log to its problems, or says how to get it. */
 public final class LogEvidence {
-    private static final Set<String> EXITS = Set.of(Failed.ID, Exited.ID, Killed.ID, ProbeFailed.ID);
 
     private LogEvidence() {}
 
@@ -46,7 +42,7 @@ public final class LogEvidence {
         String container = String.valueOf(problem.container());
         String id = String.valueOf(problem.containerId());
         JsonNode exit = pod.terminated(id);
-        if (exit.isMissingNode() || !EXITS.contains(problem.id())) {
+        if (exit.isMissingNode() || !problem.has(Trait.IN_LAST_LOG)) {
             return problem;
         }
         Instant endedAt = Api.time(exit, "finishedAt", pod.now());

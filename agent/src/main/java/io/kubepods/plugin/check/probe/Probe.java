@@ -41,7 +41,7 @@ public record Probe(String type, JsonNode spec, Events failures) {
         return !wasRefused(failure) && TIMEOUT.matcher(output(failure)).find();
     }
 
-    static boolean wasRefused(Event failure) {
+    public static boolean wasRefused(Event failure) {
         return CLOSED.matcher(output(failure)).find();
     }
 

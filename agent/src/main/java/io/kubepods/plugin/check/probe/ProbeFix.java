@@ -86,9 +86,10 @@ public record ProbeFix(
 
     private Problem.Builder ofSlowness(Problem.Builder problem, Problem cause, boolean isStarting) {
         String then = isStarting
-                ? " If it still starts too slowly, " + moreTime()
-                : " A higher timeoutSeconds of the probe also helps.";
-        return problem.fix(cause.fix() + then, cause.edits())
+                ? "If it still starts too slowly, " + moreTime()
+                : "A higher timeoutSeconds of the probe also helps.";
+        return problem.fix(cause.steps())
+                .then(then)
                 .fixedBy(cause.fixedBy())
                 .lacks(cause.resource())
                 .chart(cause.chart());

@@ -5,6 +5,7 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.Controller;
 import java.time.Duration;
@@ -18,10 +19,11 @@ import tools.jackson.databind.JsonNode;
 public final class AutoscalerProblems {
     public static final String AUTOSCALER = "HorizontalPodAutoscaler";
     public static final Kind NOT_SCALING = new Kind(
-            "not_scaling",
-            Check.Scope.POD,
-            "The workload's HorizontalPodAutoscaler cannot scale it. A note while new pods may still lack metrics, and if it is only at `maxReplicas`.",
-            "The verdict quotes the autoscaler. Often a container has no request, or the metrics API does not answer.");
+                    "not_scaling",
+                    Check.Scope.POD,
+                    "The workload's HorizontalPodAutoscaler cannot scale it. A note while new pods may still lack metrics, and if it is only at `maxReplicas`.",
+                    "The verdict quotes the autoscaler. Often a container has no request, or the metrics API does not answer.")
+            .with(Trait.FOLLOWS_PODS);
 
     private static final int SEVERITY = 35;
     private static final Duration BRIEF = Duration.ofMinutes(1);

@@ -9,6 +9,8 @@ import static io.kubepods.diagnosis.HumanUnits.duration;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Step;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.Controller;
 import java.time.Duration;
@@ -24,10 +26,11 @@ import tools.jackson.databind.JsonNode;
 /** Reports a CronJob whose Job does not end. */
 public final class HangingJob {
     public static final Kind JOB_HANGS = new Kind(
-            "job_hangs",
-            Check.Scope.POD,
-            "A CronJob's Job still runs after three more runs were due, or an hour after one was. It has also taken three times as long as each earlier Job.",
-            "Delete the Job, and set `activeDeadlineSeconds` in the `jobTemplate`.");
+                    "job_hangs",
+                    Check.Scope.POD,
+                    "A CronJob's Job still runs after three more runs were due, or an hour after one was. It has also taken three times as long as each earlier Job.",
+                    "Delete the Job, and set `activeDeadlineSeconds` in the `jobTemplate`.")
+            .with(Trait.FOLLOWS_PODS);
 
     private static final int SEVERITY = 60;
     private static final int MANY_RUNS = 3;
@@ -72,10 +75,10 @@ public final class HangingJob {
                         forbidsOverlap(cronJob)
                                 ? "With concurrencyPolicy: Forbid, no other Job starts until it has ended."
                                 : "")
-                .fix(
+                .fix(new Step.Delete(
                         (job.json().path("spec").has("activeDeadlineSeconds") ? "Lower" : "Set")
-                                + " activeDeadlineSeconds in its jobTemplate, so that such a Job is stopped. If this one hangs, delete it:")
-                .commands(List.of(job.kubectl("delete")))
+                                + " activeDeadlineSeconds in its jobTemplate, so that such a Job is stopped. If this one hangs, delete it:",
+                        job.ref()))
                 .build();
     }
 

@@ -3,18 +3,17 @@ package io.kubepods.plugin.check.workload;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Step;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A rolling update starts a new pod beside the old ones. This adds to the new pod's problems if an old one is in its way. */
 public record OldPods(Rollout rollout, ApiPod pod) {
-    private static final String NO_SURGE =
-            "{\"spec\":{\"strategy\":{\"rollingUpdate\":{\"maxSurge\":0,\"maxUnavailable\":1}}}}";
+
     private static final Pattern ONE_FOR_EACH_NODE = Pattern.compile("didn't have free ports|anti-affinity rules");
 
     public Problem addToWait(Problem problem) {
@@ -29,9 +28,11 @@ public record OldPods(Rollout rollout, ApiPod pod) {
         }
         return problem.toBuilder()
                 .evidence("The old pods stay until this one is ready.")
-                .fix("Set maxSurge: 0 and maxUnavailable: 1, so that an old pod makes room first."
-                        + (rollout.wantedPods() == 1 ? " Each rollout then has a short downtime." : ""))
-                .commands(List.of(rollout.workload().kubectl("patch", "-p", NO_SURGE)))
+                .fix(new Step.SetStrategy(
+                        "Set maxSurge: 0 and maxUnavailable: 1, so that an old pod makes room first."
+                                + (rollout.wantedPods() == 1 ? " Each rollout then has a short downtime." : ""),
+                        rollout.workload().ref(),
+                        Step.Strategy.NO_SURGE))
                 .build();
     }
 

@@ -1,27 +1,21 @@
 package io.kubepods.plugin.check.workload;
 
 import io.kubepods.agent.kubernetes.pods.PodSpecReader;
+import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.checks.ends.Ended;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.ends.Evicted;
-import io.kubepods.diagnosis.checks.ends.Exited;
-import io.kubepods.diagnosis.checks.ends.Failed;
 import io.kubepods.diagnosis.checks.ends.GracePeriodExceeded;
 import io.kubepods.diagnosis.checks.ends.OomKilled;
 import io.kubepods.diagnosis.checks.ends.ProbeFailed;
-import io.kubepods.diagnosis.checks.ends.StartFailed;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.kubelet.PodSpec;
-import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Turns the problems of a pod that is gone or has ended into notes, if the workload's template no longer has their cause. */
 public final class ReplacedPods {
-    /** Any change may have fixed these. If it has not, the new pods show that. */
-    private static final Set<String> OF_PROGRAM =
-            Set.of(Failed.ID, StartFailed.ID, Exited.ID, Ended.ID, ProbeFailed.ID);
 
     private ReplacedPods() {}
 
@@ -37,10 +31,10 @@ public final class ReplacedPods {
                 ProbeFailed.slowness(problem.before()).isPresent()
                         && !before.findValues("limits").equals(now.findValues("limits"));
             case Evicted.ID ->
-                Evicted.isForOwnStorage(problem)
+                problem.cause().is(Cause.Kind.OWN_STORAGE_LIMIT)
                         && Stream.of("ephemeral-storage", "sizeLimit")
                                 .anyMatch(field -> !before.findValues(field).equals(now.findValues(field)));
-            default -> OF_PROGRAM.contains(problem.id()) && !before.equals(now);
+            default -> problem.has(Trait.OF_PROGRAM) && !before.equals(now);
         };
         return isOver && !problem.isNote()
                 ? problem.toBuilder()
@@ -52,7 +46,7 @@ public final class ReplacedPods {
 
     /** For a pod of a DaemonSet, whose name does not show its revision. */
     public static Problem settleBySuccessor(Problem problem) {
-        return OF_PROGRAM.contains(problem.id())
+        return problem.has(Trait.OF_PROGRAM)
                 ? problem.toBuilder()
                         .severity(0)
                         .fix("Nothing, unless it repeats. A healthy pod has replaced this one.")

@@ -29,11 +29,11 @@ public record Rollout(Controller workload, List<Revision> revisions, List<ApiPod
         return pods.stream().filter(pod -> !pod.isDeleted() && !pod.hasEnded()).toList();
     }
 
-    List<ApiPod> podsOf(Revision revision) {
+    public List<ApiPod> podsOf(Revision revision) {
         return activePods().stream().filter(revision::includes).toList();
     }
 
-    List<ApiPod> oldPods() {
+    public List<ApiPod> oldPods() {
         return current().stream()
                 .flatMap(current -> activePods().stream().filter(pod -> !current.includes(pod)))
                 .toList();
@@ -44,13 +44,13 @@ public record Rollout(Controller workload, List<Revision> revisions, List<ApiPod
                 && current().filter(current -> current.includes(pod)).isPresent();
     }
 
-    int wantedPods() {
+    public int wantedPods() {
         return workload.kind().equals("DaemonSet")
                 ? workload.json().at("/status/desiredNumberScheduled").asInt(0)
                 : workload.json().at("/spec/replicas").asInt(1);
     }
 
-    boolean isPaused() {
+    public boolean isPaused() {
         return workload.json().at("/spec/paused").asBoolean(false);
     }
 

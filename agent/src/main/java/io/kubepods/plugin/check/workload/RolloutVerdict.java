@@ -5,13 +5,12 @@ import static io.kubepods.diagnosis.HumanUnits.count;
 
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Step;
 import io.kubepods.diagnosis.checks.NotReady;
 import io.kubepods.diagnosis.checks.NotRunning;
 import io.kubepods.diagnosis.checks.ends.Killed;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
-import io.kubepods.plugin.objects.Controller;
-import io.kubepods.plugin.objects.Kubectl;
 import io.kubepods.report.OngoingProblem;
 import java.time.Duration;
 import java.time.Instant;
@@ -169,10 +168,7 @@ public final class RolloutVerdict {
             result.evidence(what
                     + " going back will not help. A ConfigMap, a Secret or the image behind its tag may have changed.");
         } else if (canUndo(problem, changes)) {
-            String fix = lastHealthy().isPresent()
-                    ? "Go back to " + baseline + " with the command below. Before the next rollout: " + problem.fix()
-                    : problem.fix() + " If " + baseline + " was healthy, go back to it:";
-            result.fix(fix).commands(undo(baseline));
+            addUndo(result, baseline);
         }
         return result.build();
     }
@@ -191,20 +187,21 @@ public final class RolloutVerdict {
                         || !problem.edits().isEmpty());
         return mayFollow
                 && !hasSaferFix
-                && problem.commands().isEmpty()
+                && !problem.hasAction()
                 && !rollout.isPaused()
                 && !rollout.workload().hasOwner();
     }
 
-    private List<String> undo(Revision baseline) {
-        Controller workload = rollout.workload();
-        boolean keepsPods = workload.keepsUnreadyPods();
-        return Stream.concat(
-                        Stream.of(workload.kubectl("rollout undo", "--to-revision=" + baseline.number())),
-                        failingPods(current).stream()
-                                .filter(pod -> keepsPods)
-                                .map(pod -> Kubectl.command(
-                                        "delete", "pod/" + pod.parsed().name(), workload.namespace())))
-                .toList();
+    private void addUndo(Problem.Builder problem, Revision baseline) {
+        Step.Undo undo = new Step.Undo(
+                rollout.workload().ref(), baseline.number(), lastHealthy().isPresent());
+        if (undo.isHealthy()) {
+            problem.firstStep(undo);
+        } else {
+            problem.then(undo);
+        }
+        if (rollout.workload().keepsUnreadyPods()) {
+            failingPods(current).forEach(pod -> problem.then(new Step.Delete("", pod.ref())));
+        }
     }
 }

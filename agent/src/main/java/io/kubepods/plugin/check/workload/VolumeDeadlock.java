@@ -2,12 +2,13 @@ package io.kubepods.plugin.check.workload;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
+import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Step;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,7 +17,6 @@ import java.util.Optional;
  * @param holder the old pod
  */
 record VolumeDeadlock(Rollout rollout, String holder) {
-    private static final String RECREATE = "{\"spec\":{\"strategy\":{\"type\":\"Recreate\",\"rollingUpdate\":null}}}";
 
     /** With maxUnavailable, the controller deletes an old pod just after it has created the new one. */
     private static final Duration SCALE_DOWN = Duration.ofSeconds(10);
@@ -45,6 +45,7 @@ record VolumeDeadlock(Rollout rollout, String holder) {
 
     Problem addTo(Problem problem) {
         Problem.Builder result = problem.toBuilder()
+                .cause(Cause.of(Cause.Kind.VOLUME_OF_OLD_POD))
                 .title("its rollout never ends: it waits for the volume of its own old pod")
                 .evidence("The pod " + holder
                         + " has the volume. A rolling update keeps that pod until this one is ready.");
@@ -53,9 +54,10 @@ record VolumeDeadlock(Rollout rollout, String holder) {
                             "Replicas cannot share this volume. Use a StatefulSet or ReadWriteMany, or one replica with the strategy Recreate.")
                     .build();
         }
-        return result.fix(
-                        "Use the strategy Recreate. It stops the old pod first, so each rollout has a short downtime:")
-                .commands(List.of(rollout.workload().kubectl("patch", "-p", RECREATE)))
+        return result.fix(new Step.SetStrategy(
+                        "Use the strategy Recreate. It stops the old pod first, so each rollout has a short downtime:",
+                        rollout.workload().ref(),
+                        Step.Strategy.RECREATE))
                 .build();
     }
 }

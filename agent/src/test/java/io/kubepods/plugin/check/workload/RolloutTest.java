@@ -3,7 +3,10 @@ package io.kubepods.plugin.check.workload;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.plugin.answers.Gate;
 import io.kubepods.plugin.check.Scene;
+import io.kubepods.plugin.command.FixCommands;
+import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Event;
@@ -52,7 +55,8 @@ class RolloutTest {
 
     private static Optional<List<String>> commands(Rollout rollout) {
         return RolloutVerdict.of(rollout, pod -> pod.isReady() ? List.of() : List.of(CRASH), Scene.NOW)
-                .map(verdict -> verdict.addTo(CRASH, "web-3").commands());
+                .map(verdict ->
+                        FixCommands.forActions(verdict.addTo(CRASH, "web-3")).commands());
     }
 
     private static Event event(String reason, String message, int age) {
@@ -122,9 +126,11 @@ class RolloutTest {
     void theGateAfterCrashes(int restarts, String state, boolean isReady, int age, Gate.State expected) {
         ApiPod pod = pod(
                 3,
-                "restartCount: %d, ready: %s, state: {%s: {startedAt: @%d}}, lastState: {terminated: {startedAt: @%d, finishedAt: @%d}}"
+                "restartCount: %d, ready: %s, state: {%s: {startedAt: @%d}}, lastState: {terminated: {containerID: 'containerd://a', exitCode: 1, startedAt: @%d, finishedAt: @%d}}"
                         .formatted(restarts, isReady, state, age, age + 40, age));
-        assertEquals(expected, Gate.of(rollout(60, "{}", pod), Scene.NOW).state());
+        assertEquals(
+                expected,
+                Gate.of(Snapshot.of(rollout(60, "{}", pod), Scene.NOW)).state());
     }
 
     @ParameterizedTest
@@ -135,7 +141,9 @@ class RolloutTest {
                 "state: {waiting: {reason: ImagePullBackOff}}",
                 event("Failed", "timeout", 80),
                 event("Pulling", "image", pullAge));
-        assertEquals(expected, Gate.of(rollout(60, "{}", pod), Scene.NOW).state());
+        assertEquals(
+                expected,
+                Gate.of(Snapshot.of(rollout(60, "{}", pod), Scene.NOW)).state());
     }
 
     @ParameterizedTest
@@ -167,7 +175,9 @@ class RolloutTest {
     @CsvSource({"5, WAITING", "400, PASSED"})
     void theGateWaitsWhileTheLivenessProbeFails(int age, Gate.State expected) {
         ApiPod pod = pod(3, RUNS, event("Unhealthy", "'Liveness probe failed: 404'", age));
-        assertEquals(expected, Gate.of(rollout(60, "{}", pod), Scene.NOW).state());
+        assertEquals(
+                expected,
+                Gate.of(Snapshot.of(rollout(60, "{}", pod), Scene.NOW)).state());
     }
 
     @Test

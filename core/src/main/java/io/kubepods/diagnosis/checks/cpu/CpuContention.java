@@ -6,10 +6,12 @@ import static io.kubepods.diagnosis.HumanUnits.percent;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.IoWait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.host.CpuStolen;
+import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Measurements;
 import java.util.Comparator;
 import java.util.List;
@@ -46,7 +48,7 @@ public final class CpuContention implements Check {
         return Result.of(Problem.titled("waited " + percent(share) + " of the time for CPUs that others used")
                 .severity(60 * share)
                 .evidence(facts.end() == null ? neighbours(facts.neighbours()) : "")
-                .fix("Raise its requests.cpu.")
+                .fix(Raise.request(Resource.CPU))
                 .lacks(Problem.CPU));
     }
 

@@ -6,8 +6,11 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
+import io.kubepods.diagnosis.Step;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
+import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.sizing.BusySidecar;
@@ -80,9 +83,9 @@ public final class PodThrottled implements Check {
                 && !spec.podLevel().limits().hasCpu();
     }
 
-    static String fix(PodSpec spec) {
+    static Step fix(PodSpec spec) {
         return spec.isKnown() && !spec.podLevel().limits().hasCpu()
-                ? "The pod's limit is the sum of the containers' limits.cpu, so raise those."
-                : "Raise the pod's spec.resources.limits.cpu.";
+                ? new Step.Advice("The pod's limit is the sum of the containers' limits.cpu, so raise those.")
+                : Raise.podLimit(Resource.CPU);
     }
 }

@@ -6,9 +6,11 @@ import static io.kubepods.diagnosis.HumanUnits.percent;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
+import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.sizing.BusySidecar;
 import java.util.Objects;
@@ -52,7 +54,7 @@ public final class Throttled implements Check {
             return Result.FINE;
         }
         Problem.Builder problem =
-                problem(new LimitDelay(facts, own, "its"), own, cpu).fix("Raise its limits.cpu.");
+                problem(new LimitDelay(facts, own, "its"), own, cpu).fix(Raise.limit(Resource.CPU));
         if (BusySidecar.isCapped(facts.spec(), facts.measured().container())) {
             problem.fix("Find out why this sidecar is so busy. With a higher limit, it may use up that of the pod.");
         }

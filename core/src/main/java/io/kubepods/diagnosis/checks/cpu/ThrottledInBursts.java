@@ -6,8 +6,10 @@ import static io.kubepods.diagnosis.HumanUnits.percent;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
+import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Measurements;
 import java.util.Objects;
 import java.util.Set;
@@ -58,8 +60,8 @@ public final class ThrottledInBursts implements Check {
             return Result.FINE;
         }
         if (isOwnWarning || (!isTooEarly && (Throttled.hasBurst(cpu, own) || seconds(cpu) >= MANY_SECONDS))) {
-            Problem.Builder problem =
-                    problem(byOwn, cpu, own).fix("Raise its limits.cpu, so that it covers the bursts.");
+            Problem.Builder problem = problem(byOwn, cpu, own)
+                    .fix(Raise.limit(Resource.CPU).between("Raise", ", so that it covers the bursts."));
             return Result.of(RuntimeEvidence.addToThrottling(problem, facts.measured(), own));
         }
         return Result.FINE;

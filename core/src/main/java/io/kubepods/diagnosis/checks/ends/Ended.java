@@ -3,6 +3,7 @@ package io.kubepods.diagnosis.checks.ends;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.ends.termination.EndedContainer;
 import java.util.Objects;
 
@@ -15,10 +16,11 @@ public final class Ended implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                ID,
-                Scope.END,
-                "The pod's status does not say how the container ended, for example after a restart of the node.",
-                FIX);
+                        ID,
+                        Scope.END,
+                        "The pod's status does not say how the container ended, for example after a restart of the node.",
+                        FIX)
+                .with(Trait.OF_PROGRAM);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kubepods.diagnosis.checks.ends;
 
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 
+import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
@@ -47,10 +48,6 @@ public final class Evicted implements Check {
         return Result.of(problem.severity(100));
     }
 
-    public static boolean isForOwnStorage(Problem eviction) {
-        return eviction.fixedBy().equals(Problem.OWNER) && !Problem.MEMORY.equals(eviction.chart());
-    }
-
     private static Problem.Builder forStorage(Lifecycle.Disruption disruption) {
         String writeLess = "Let it write less to its own files, logs and emptyDir volumes";
         if (disruption.message().isEmpty()) {
@@ -59,6 +56,7 @@ public final class Evicted implements Check {
                             "Its containers should keep running, but the pod has ended, and its status gives no reason.")
                     .suspicion(
                             "It used more storage than its limit. Only that eviction leaves no reason if the containers exit with 0.")
+                    .cause(Cause.of(Cause.Kind.OWN_STORAGE_LIMIT))
                     .fix(writeLess + ", or raise the limit. The pod's Events say which.");
         }
         if (disruption.isForShortage()) {
@@ -71,6 +69,7 @@ public final class Evicted implements Check {
         }
         return Problem.titled("evicted because it used more storage than its limit")
                 .evidence(Stopped.quote(disruption))
+                .cause(Cause.of(Cause.Kind.OWN_STORAGE_LIMIT))
                 .fix(writeLess + ", or raise its limits.ephemeral-storage or the volume's sizeLimit.");
     }
 

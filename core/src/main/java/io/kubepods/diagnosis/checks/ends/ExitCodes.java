@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis.checks.ends;
 
+import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.model.runtime.RuntimeFacts;
 import org.jspecify.annotations.Nullable;
@@ -40,11 +41,13 @@ public final class ExitCodes {
         if (code == JVM_OUT_OF_MEMORY && RuntimeFacts.JVM.equals(runtime)) {
             return problem.suspicion(
                             "Its JVM ran out of heap. With -XX:+ExitOnOutOfMemoryError, it exits with 3 for that.")
+                    .cause(Cause.of(Cause.Kind.HEAP_EXHAUSTED))
                     .fix(JVM_HEAP_FIX);
         }
         if ((code == SIGABRT || code == SIGSEGV) && RuntimeFacts.NODE.equals(runtime)) {
             return problem.title("failed with exit code " + code)
                     .suspicion("Node.js ran out of heap. It then aborts with 134, or with 139 if it is process 1.")
+                    .cause(Cause.of(Cause.Kind.HEAP_EXHAUSTED))
                     .fix(NODE_HEAP_FIX);
         }
         return problem;
@@ -52,8 +55,7 @@ public final class ExitCodes {
 
     /** True if only the exit code points to a full heap. The log can refute that. */
     public static boolean suspectsHeap(Problem problem) {
-        return problem.suspicion() != null
-                && (problem.fix().startsWith(JVM_HEAP_FIX) || problem.fix().startsWith(NODE_HEAP_FIX));
+        return problem.hasSuspicion() && problem.cause().is(Cause.Kind.HEAP_EXHAUSTED);
     }
 
     public static boolean isOfShell(int code) {

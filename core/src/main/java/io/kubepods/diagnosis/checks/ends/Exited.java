@@ -3,6 +3,7 @@ package io.kubepods.diagnosis.checks.ends;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.TerminationCause;
 
@@ -14,10 +15,11 @@ public final class Exited implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                ID,
-                Scope.END,
-                "The container exited with code 0, but its restart policy says that it should keep running.",
-                FIX);
+                        ID,
+                        Scope.END,
+                        "The container exited with code 0, but its restart policy says that it should keep running.",
+                        FIX)
+                .with(Trait.IN_LAST_LOG, Trait.OF_PROGRAM);
     }
 
     @Override

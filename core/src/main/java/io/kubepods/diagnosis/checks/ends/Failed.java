@@ -3,6 +3,7 @@ package io.kubepods.diagnosis.checks.ends;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.model.kubelet.ContainerExit;
@@ -13,10 +14,11 @@ public final class Failed implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                ID,
-                Scope.END,
-                "The program exited with an error, or crashed.",
-                "Run `explain`. It shows the cause from the log, and what the last rollout has changed.");
+                        ID,
+                        Scope.END,
+                        "The program exited with an error, or crashed.",
+                        "Run `explain`. It shows the cause from the log, and what the last rollout has changed.")
+                .with(Trait.IN_LAST_LOG, Trait.OF_PROGRAM);
     }
 
     @Override

@@ -52,11 +52,13 @@ final class GrowthEvidence {
             return problem;
         }
         long limit = oom.limitBytes();
-        String raise = oom.cause() == OomCause.CONTAINER_LIMIT ? GrowthWords.GAIN_TIME : "";
+
         boolean isCause = 2 * trend.peakBytes() >= limit && !Value.isNumber(oom.unattributedBytes());
-        return isCause
-                ? problem.fix("Look for a leak. " + GrowthWords.delay(trend, limit, "the next kill") + raise)
-                : problem;
+        if (!isCause) {
+            return problem;
+        }
+        problem.fix("Look for a leak. " + GrowthWords.delay(trend, limit, "the next kill"));
+        return oom.cause() == OomCause.CONTAINER_LIMIT ? problem.then(GrowthWords.GAIN_TIME) : problem;
     }
 
     /** Returns null also if a jump at the end was larger than the steady growth. */

@@ -3,6 +3,7 @@ package io.kubepods.diagnosis.checks.ends;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.TerminationCause;
 
@@ -14,10 +15,11 @@ public final class Killed implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                ID,
-                Scope.END,
-                "The container ended with the exit code of SIGKILL or SIGTERM, but no OOM kill or probe explains it.",
-                FIX);
+                        ID,
+                        Scope.END,
+                        "The container ended with the exit code of SIGKILL or SIGTERM, but no OOM kill or probe explains it.",
+                        FIX)
+                .with(Trait.IN_LAST_LOG);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kubepods.diagnosis.checks.ends;
 
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 
+import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
@@ -26,7 +27,8 @@ final class LimitEvidence {
         for (Problem before : EndProblems.before(end)) {
             if (SUSPICIONS.containsKey(before.id())) {
                 return problem.suspicion(SUSPICIONS.get(before.id()))
-                        .fix(before.fix(), before.edits())
+                        .cause(Cause.UNKNOWN)
+                        .fix(before.steps())
                         .fixedBy(before.fixedBy());
             }
         }
@@ -34,6 +36,7 @@ final class LimitEvidence {
         if (shmem != null && end.memoryVolumes() == null && SharedMemory.looksFull(shmem, SharedMemory.DEFAULT_BYTES)) {
             problem.evidence("It had " + bytes(shmem) + " of tmpfs files and shared memory.")
                     .suspicion("/dev/shm is full. It usually has only 64Mi, whatever the memory limit is.")
+                    .cause(Cause.UNKNOWN)
                     .fix(SharedMemoryFull.FIX, SharedMemoryFull.EDIT);
         }
         return problem;

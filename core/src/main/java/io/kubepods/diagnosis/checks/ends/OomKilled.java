@@ -6,12 +6,16 @@ import static io.kubepods.diagnosis.HumanUnits.limit;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
+import io.kubepods.diagnosis.Step;
 import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.needs.Resource;
+import io.kubepods.model.kubelet.PodMemoryLimit;
 import java.util.Objects;
 
 public final class OomKilled implements Check {
@@ -55,11 +59,11 @@ public final class OomKilled implements Check {
 
     private static Problem.Builder ofKernel(OomIncident oom) {
         String limit = Value.isNumber(oom.limitBytes()) ? " of " + limit(oom.limitBytes()) : "";
-        String source = oom.limitSource().isEmpty() ? "the limit" : oom.limitSource();
+
         return switch (oom.cause()) {
             case CONTAINER_LIMIT ->
-                Problem.titled("OOM-killed at its memory limit" + limit).fix("Raise " + source + AGAIN);
-            case POD_LIMIT -> atPodLimit(oom, limit, source);
+                Problem.titled("OOM-killed at its memory limit" + limit).fix(raise(oom, "Raise", AGAIN));
+            case POD_LIMIT -> atPodLimit(oom, limit);
             case INNER_LIMIT ->
                 Problem.titled("OOM kill at a memory limit" + limit + " inside the container")
                         .evidence(
@@ -76,13 +80,25 @@ public final class OomKilled implements Check {
         };
     }
 
-    private static Problem.Builder atPodLimit(OomIncident oom, String limit, String source) {
+    private static Problem.Builder atPodLimit(OomIncident oom, String limit) {
         Problem.Builder problem = Problem.titled("OOM-killed at the pod's memory limit" + limit);
         if (!Value.isNumber(oom.unattributedBytes())) {
-            return problem.fix("Raise " + source + AGAIN);
+            return problem.fix(raise(oom, "Raise", AGAIN));
         }
         return problem.evidence(
                         bytes(oom.unattributedBytes()) + " of that are files of earlier containers in memory volumes.")
-                .fix("Delete these files, or raise " + source + ".");
+                .fix(raise(oom, "Delete these files, or raise", "."));
+    }
+
+    /** Raises the limit that was hit. */
+    static Step raise(OomIncident oom, String lead, String rest) {
+        String source = oom.limitSource();
+        if (source.startsWith(OomIncident.OWN_LIMIT)) {
+            return Raise.limit(Resource.MEMORY).between(lead, source.substring(OomIncident.OWN_LIMIT.length()) + rest);
+        }
+        if (source.equals(PodMemoryLimit.POD_LEVEL.setting())) {
+            return Raise.podLimit(Resource.MEMORY).between(lead, rest);
+        }
+        return new Step.Advice(lead + " " + (source.isEmpty() ? "the limit" : source) + rest);
     }
 }

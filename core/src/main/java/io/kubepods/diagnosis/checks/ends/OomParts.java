@@ -52,7 +52,7 @@ final class OomParts {
                 .orElse(Limits.UNKNOWN);
         long unwritten = memory == null ? requireNonNullElse(before.unwrittenBytes(), 0L) : memory.unwritten();
         long shmem = memory == null ? requireNonNullElse(before.shmemBytes(), 0L) : memory.shmem();
-        String raise = "raise " + (oom.limitSource().isEmpty() ? "the limit" : oom.limitSource()) + ".";
+
         if (unwritten >= limit / 2) {
             if (memory == null) {
                 problem.evidence("Just before, " + bytes(unwritten) + " were not yet written to disk.")
@@ -68,22 +68,22 @@ final class OomParts {
                     memory == null ? "Just before, it had " + bytes(shmem) + " of tmpfs files and shared memory." : "");
             // A database's buffers are shmem too.
             boolean isMapped = victim != null && victim.shmemRss() >= shmem / 2;
-            blameFiles(problem, requireNonNullElse(end.memoryVolumes(), List.of()), isMapped, raise);
+            blameFiles(problem, requireNonNullElse(end.memoryVolumes(), List.of()), isMapped, oom);
         }
     }
 
     /** The kernel does not count shmem by file system, so the volume is only a suspicion. */
-    private static void blameFiles(Problem.Builder problem, List<String> volumes, boolean isMapped, String raise) {
+    private static void blameFiles(Problem.Builder problem, List<String> volumes, boolean isMapped, OomIncident oom) {
         if (isMapped) {
             problem.evidence("The killed process had mapped most of the shared memory.")
-                    .fix("Let it use less shared memory, or " + raise);
+                    .fix(OomKilled.raise(oom, "Let it use less shared memory, or raise", "."));
         } else if (volumes.isEmpty()) {
             problem.evidence("Files in tmpfs, such as /dev/shm, and shared memory count against the limit.")
-                    .fix("Let it keep less there, or " + raise);
+                    .fix(OomKilled.raise(oom, "Let it keep less there, or raise", "."));
         } else {
             String which = (volumes.size() == 1 ? "volume " : "volumes ") + listed(volumes);
             problem.suspicion("Files in the memory " + which + " (emptyDir with medium: Memory) fill the limit.")
-                    .fix("Let it keep less there, use a volume on disk, or " + raise);
+                    .fix(OomKilled.raise(oom, "Let it keep less there, use a volume on disk, or raise", "."));
         }
     }
 }

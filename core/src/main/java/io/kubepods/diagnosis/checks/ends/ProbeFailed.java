@@ -4,11 +4,13 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Step;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.model.kubelet.Lifecycle;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,7 +30,12 @@ public final class ProbeFailed implements Check {
                         "The kubelet killed the container, because its liveness or startup probe failed. The agent only suspects this: after a signal, an exit"
                                 + " with 0, or any end of a container that was very slow. The plugin proves or refutes it with the pod's Events.",
                         "If the container was slow, fix that or raise the probe's `timeoutSeconds`. For a slow start, raise the startup probe's `failureThreshold`.")
-                .with(Trait.KILLED_BY_KUBELET, Trait.MAY_BE_UNPROVEN);
+                .with(
+                        Trait.KILLED_BY_KUBELET,
+                        Trait.MAY_BE_UNPROVEN,
+                        Trait.IN_LAST_LOG,
+                        Trait.IN_CURRENT_LOG,
+                        Trait.OF_PROGRAM);
     }
 
     @Override
@@ -79,14 +86,18 @@ public final class ProbeFailed implements Check {
         return "Its startup probe allows " + probe.allowance() + ".";
     }
 
-    private static String fix(Lifecycle.Probe probe, @Nullable Problem slow) {
+    private static List<Step> fix(Lifecycle.Probe probe, @Nullable Problem slow) {
+        List<Step> steps = new ArrayList<>(slow == null ? List.of() : slow.steps());
         if (probe.isStartup()) {
-            String raise = "If it needs more time to start, raise the startup probe's failureThreshold.";
-            return slow == null ? raise : raise + " " + slow.fix();
+            steps.add(
+                    0, new Step.Advice("If it needs more time to start, raise the startup probe's failureThreshold."));
+        } else {
+            steps.add(new Step.Advice(
+                    slow == null
+                            ? "Find out why the program does not pass the probe."
+                            : "A higher timeoutSeconds of the probe also helps."));
         }
-        return slow == null
-                ? "Find out why the program does not pass the probe."
-                : slow.fix() + " A higher timeoutSeconds of the probe also helps.";
+        return steps;
     }
 
     /** Returns the problem from before an end that can have made a probe time out. */

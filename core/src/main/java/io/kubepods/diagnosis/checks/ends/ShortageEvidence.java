@@ -4,8 +4,10 @@ import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
 import io.kubepods.ends.termination.Shortage;
 import io.kubepods.ends.termination.Termination;
+import io.kubepods.measure.needs.Resource;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -36,7 +38,7 @@ final class ShortageEvidence {
         }
         if (shortage.hasClearSuspect()) {
             return problem.suspicion("This pod caused the shortage.")
-                    .fix("Raise its requests.memory, or find out what fills the memory.")
+                    .fix(Raise.request(Resource.MEMORY).between("Raise", ", or find out what fills the memory."))
                     .fixedBy(Problem.OWNER);
         }
         return problem.suspicion("This pod and the others caused the shortage together.")

@@ -3,6 +3,7 @@ package io.kubepods.diagnosis.checks.ends;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.model.kubelet.ContainerExit;
@@ -13,10 +14,11 @@ public final class StartFailed implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                ID,
-                Scope.END,
-                "The container runtime could not start the container's command.",
-                "Check the command, the image and the mounts. The plugin shows the runtime's message.");
+                        ID,
+                        Scope.END,
+                        "The container runtime could not start the container's command.",
+                        "Check the command, the image and the mounts. The plugin shows the runtime's message.")
+                .with(Trait.OF_PROGRAM);
     }
 
     @Override

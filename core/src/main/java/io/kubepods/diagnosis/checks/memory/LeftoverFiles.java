@@ -6,6 +6,7 @@ import static io.kubepods.diagnosis.HumanUnits.limit;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
 import io.kubepods.ends.oom.UnattributedMemory;
 import io.kubepods.model.kubelet.PodMemoryLimit;
 
@@ -28,11 +29,11 @@ public final class LeftoverFiles implements Check {
         if (files == null || limit == null || files == 0 || !UnattributedMemory.isLarge(files, limit)) {
             return Result.FINE;
         }
-        return Result.of(Problem.titled(
-                        "old files take " + bytes(files) + " of the pod's memory limit of " + limit(limit))
-                .severity(60.0 * Math.min(files, limit) / Math.max(1, limit))
-                .evidence("Earlier containers wrote them to memory volumes, which a restart does not empty.")
-                .fix("Delete them, or raise " + PodMemoryLimit.of(facts.spec()).setting() + ".")
-                .lacks(Problem.MEMORY));
+        return Result.of(
+                Problem.titled("old files take " + bytes(files) + " of the pod's memory limit of " + limit(limit))
+                        .severity(60.0 * Math.min(files, limit) / Math.max(1, limit))
+                        .evidence("Earlier containers wrote them to memory volumes, which a restart does not empty.")
+                        .fix(Raise.podMemory(PodMemoryLimit.of(facts.spec()), "Delete them, or raise", "."))
+                        .lacks(Problem.MEMORY));
     }
 }

@@ -7,11 +7,13 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.GrowthWords;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Step;
 import io.kubepods.measure.growth.Forecast;
 import io.kubepods.measure.growth.Trend;
 import io.kubepods.measure.growth.Urgency;
 import io.kubepods.model.kubelet.Pod;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -111,11 +113,13 @@ public final class MemoryGrows implements Check {
                 + ".";
     }
 
-    private static String fix(Forecast forecast) {
-        return "Find out what grows. "
+    private static List<Step> fix(Forecast forecast) {
+        Step search = new Step.Advice("Find out what grows. "
                 + (forecast.room().limit() == Forecast.Limit.NODE
                         ? "A limits.memory that fits the node protects the other pods."
-                        : GrowthWords.delay(forecast.trend(), forecast.room().limitBytes(), "the kill"))
-                + (forecast.room().limit() == Forecast.Limit.CONTAINER ? GrowthWords.GAIN_TIME : "");
+                        : GrowthWords.delay(forecast.trend(), forecast.room().limitBytes(), "the kill")));
+        return forecast.room().limit() == Forecast.Limit.CONTAINER
+                ? List.of(search, GrowthWords.GAIN_TIME)
+                : List.of(search);
     }
 }

@@ -5,11 +5,14 @@ import static io.kubepods.diagnosis.HumanUnits.limit;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
+import io.kubepods.diagnosis.Step;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.IoWait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.cpu.CpuContention;
 import io.kubepods.diagnosis.checks.host.DiskHog;
+import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Reclaim;
 import java.util.Set;
 
@@ -48,8 +51,12 @@ public final class MemoryHigh implements Check {
                 .evidence(origin(amounts))
                 .fix(
                         amounts.limit() == null
-                                ? "Let it use less, or set limits.memory and an equal requests.memory. Then it gets no memory.high."
-                                : "Raise its limits.memory, or raise requests.memory to the limit. Then it gets no memory.high.")
+                                ? new Step.Advice(
+                                        "Let it use less, or set limits.memory and an equal requests.memory. Then it gets no memory.high.")
+                                : Raise.limit(Resource.MEMORY)
+                                        .between(
+                                                "Raise",
+                                                ", or raise requests.memory to the limit. Then it gets no memory.high."))
                 .lacks(Problem.MEMORY)
                 .chart(Problem.MEMORY));
     }

@@ -9,7 +9,9 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.MemoryParts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
 import io.kubepods.measure.LimitUse;
+import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.PodSpec;
@@ -61,7 +63,7 @@ public final class MemoryNearLimit implements Check {
         }
         return Result.of(problem.severity(60 * Math.min(1, share))
                 .evidence(parts(memory))
-                .fix("Raise its limits.memory.")
+                .fix(Raise.limit(Resource.MEMORY))
                 .lacks(Problem.MEMORY)
                 .chart(Problem.MEMORY));
     }

@@ -7,6 +7,7 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.MemoryParts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
 import io.kubepods.measure.LimitUse;
 import io.kubepods.model.kubelet.PodMemoryLimit;
 
@@ -39,7 +40,7 @@ public final class PodMemoryNearLimit implements Check {
         return Result.of(Problem.titled("at " + percent(share) + " of the pod's memory limit of " + limit(limit))
                 .severity(60 * Math.min(1, share))
                 .evidence(users.sentence(pod.workingSetBytes(), "in its working set"))
-                .fix("Find out what fills the memory, or raise " + source.setting() + ".")
+                .fix(Raise.podMemory(source, "Find out what fills the memory, or raise", "."))
                 .lacks(Problem.MEMORY));
     }
 }

@@ -6,12 +6,15 @@ import static io.kubepods.diagnosis.HumanUnits.percent;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
+import io.kubepods.diagnosis.Step;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.IoWait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.cpu.CpuContention;
 import io.kubepods.diagnosis.checks.host.CpuHog;
 import io.kubepods.diagnosis.checks.host.DiskHog;
+import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.measure.node.Reclaim;
 import io.kubepods.model.kubelet.PodMemoryLimit;
@@ -75,7 +78,7 @@ public final class Reclaiming implements Check {
                         causesThrottling
                                 ? "Rereading takes CPU time, so it adds to the throttling. Raise the memory limit first."
                                 : "")
-                .fix("Raise " + setting(facts, shortage, isOwn) + ".")
+                .fix(raise(facts, shortage, isOwn))
                 .lacks(Problem.MEMORY)
                 .chart(Problem.MEMORY));
     }
@@ -103,13 +106,14 @@ public final class Reclaiming implements Check {
         return facts.spec().hasOwnMemoryLimit(facts.measured().container());
     }
 
-    private static String setting(Facts facts, MemoryShortage shortage, boolean isOwn) {
+    private static Step raise(Facts facts, MemoryShortage shortage, boolean isOwn) {
         if (isOwn) {
-            return "its limits.memory";
+            return Raise.limit(Resource.MEMORY);
         }
         boolean isOwnNext = facts.spec().hasOwnMemoryLimit(facts.measured().container())
                 && shortage.isNear(shortage.reclaim().amounts().limit());
-        return PodMemoryLimit.of(facts.spec()).setting() + (isOwnNext ? " and the container's limits.memory" : "");
+        return Raise.podMemory(
+                PodMemoryLimit.of(facts.spec()), "Raise", isOwnNext ? " and the container's limits.memory." : ".");
     }
 
     private static boolean causesThrottling(MemoryShortage shortage) {

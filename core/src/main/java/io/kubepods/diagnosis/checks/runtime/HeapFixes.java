@@ -2,6 +2,8 @@ package io.kubepods.diagnosis.checks.runtime;
 
 import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
+import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.runtime.Heap;
 import org.jspecify.annotations.Nullable;
 
@@ -28,13 +30,16 @@ public final class HeapFixes {
      */
     public static Problem.Builder enlarge(Problem.Builder problem, Heap heap, @Nullable Long limit, String more) {
         if (heap.isPercentage()) {
-            return problem.fix("Raise limits.memory, of which the heap gets a share." + more);
+            return problem.fix(
+                    Raise.limit(Resource.MEMORY).between("Raise", ", of which the heap gets a share." + more));
         }
         long doubled = heap.bytes() + Math.max(heap.bytes(), LEAST_STEP);
         long larger = limit == null ? doubled : Math.min(doubled, heap.fittingBytes(limit));
         if (larger < LEAST_FACTOR * heap.bytes()) {
-            return problem.fix("Raise limits.memory, and then " + heap.option()
-                    + ", because a larger heap does not fit yet." + more);
+            return problem.fix(Raise.limit(Resource.MEMORY)
+                    .between(
+                            "Raise",
+                            ", and then " + heap.option() + ", because a larger heap does not fit yet." + more));
         }
         Edit edit = edit(heap, larger, 0);
         return problem.fix("Raise the heap" + edit.range() + "." + more, edit);

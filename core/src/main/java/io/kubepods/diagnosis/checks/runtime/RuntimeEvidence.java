@@ -5,11 +5,13 @@ import static io.kubepods.diagnosis.HumanUnits.limit;
 
 import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
 import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.oom.log.OomKill;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.runtime.Heap;
 import io.kubepods.model.runtime.Option;
@@ -49,8 +51,9 @@ public final class RuntimeEvidence {
             problem.evidence("At least " + bytes(held - heap.bytes()) + " of it were outside the heap, which "
                             + heap.option() + " limits to " + limit(heap.bytes()) + ".")
                     .evidence(runtime.isProven() ? "" : HeapTooLarge.UNPROVEN)
-                    .fix("Find out what takes memory outside the heap: " + suspects(runtime)
-                            + ". If it needs that much, raise limits.memory or lower " + heap.option() + ".");
+                    .fix("Find out what takes memory outside the heap: " + suspects(runtime) + ".")
+                    .then(Raise.limit(Resource.MEMORY)
+                            .between("If it needs that much, raise", " or lower " + heap.option() + "."));
         }
         RuntimeFacts.NodeHeap byNode = runtime.nodeHeap();
         if (byNode != null && Heap.ofJvm(byNode.bytes(), 0).isTooLargeFor(oom.limitBytes())) {
@@ -103,8 +106,7 @@ public final class RuntimeEvidence {
         int advised = mayChangeCollector ? Math.max(2, fitting) : fitting;
         return problem.evidence(subject
                         + " threads at once. That is too many for the limit: they use it up early in each period.")
-                .fix(
-                        "Set " + option + "=" + advised + ". If it is still throttled, raise limits.cpu.",
-                        Edit.of(option, null, option + "=" + advised));
+                .fix("Set " + option + "=" + advised + ".", Edit.of(option, null, option + "=" + advised))
+                .then(Raise.limit(Resource.CPU).between("If it is still throttled, raise", "."));
     }
 }

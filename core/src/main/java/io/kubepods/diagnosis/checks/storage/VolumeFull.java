@@ -7,6 +7,7 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.measure.limits.SharedMemory;
 import io.kubepods.measure.storage.PodDisk;
@@ -64,7 +65,10 @@ public final class VolumeFull implements Check {
         }
         if (!found.isEmpty()) {
             Problem.Builder worst = found.get(0).toBuilder();
-            found.stream().skip(1).limit(2).forEach(other -> worst.evidence("Also, " + other.title() + "."));
+            found.stream()
+                    .skip(1)
+                    .limit(2)
+                    .forEach(other -> worst.evidence(ProblemLine.quote("Also,", List.of(other))));
             return Result.of(worst);
         }
         return names.stream()

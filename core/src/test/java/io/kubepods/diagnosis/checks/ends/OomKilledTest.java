@@ -1,8 +1,14 @@
 package io.kubepods.diagnosis.checks.ends;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.FactsText;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.ends.termination.Termination;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -10,7 +16,7 @@ class OomKilledTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             oom.cause=CONTAINER_LIMIT, oom.limitBytes=64Mi, oom.limitSource=its limits.memory | oom_killed 100 OOM-killed at its memory limit of 64Mi. Raise its limits.memory. If it is killed again, find out what fills the memory.
-            oom.cause=POD_LIMIT, oom.limitBytes=64Mi, oom.limitSource=spec.resources.limits.memory | oom_killed 100 OOM-killed at the pod's memory limit of 64Mi. Raise spec.resources.limits.memory.…
+            oom.cause=POD_LIMIT, oom.limitBytes=64Mi, oom.limitSource=spec.resources.limits.memory | oom_killed 100 OOM-killed at the pod's memory limit of 64Mi. Raise the pod's spec.resources.limits.memory.…
             oom.cause=POD_LIMIT, oom.unattributedBytes=200Mi | …200Mi of that are files of earlier containers…Delete these files, or raise the limit.
             oom.cause=INNER_LIMIT, oom.limitBytes=64Mi, oom.limitSource=docker/3f2a | …limit of 64Mi inside the container. …cgroup docker/3f2a. Raise that limit, not the container's.
             oom.cause=QOS_LIMIT, oom.limitBytes=64Mi | node_oom_killed 100 …of 64Mi that its QoS class shares…
@@ -26,5 +32,17 @@ class OomKilledTest {
     void verdicts(String facts, String verdict) {
         Problem problem = EndProblems.problem(FactsText.end("cause=OOM, " + facts));
         FactsText.assertVerdict(verdict, problem.id() + " " + FactsText.line(problem));
+    }
+
+    @Test
+    void killsAtDifferentLimitsAreCountedApart() {
+        List<Termination> kills = Stream.of("272Mi", "160Mi", "160Mi")
+                .map(limit -> FactsText.end("cause=OOM, oom.cause=CONTAINER_LIMIT, oom.limitBytes=" + limit))
+                .toList();
+        assertEquals(
+                List.of("1 OOM-killed at its memory limit of 272Mi", "2 OOM-killed at its memory limit of 160Mi"),
+                EndProblems.summarize(kills, FactsText.NOW, end -> EndProblems.Since.DOWN, bug -> {}).stream()
+                        .map(each -> each.count() + " " + each.title())
+                        .toList());
     }
 }

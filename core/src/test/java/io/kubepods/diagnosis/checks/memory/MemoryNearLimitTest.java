@@ -30,7 +30,7 @@ class MemoryNearLimitTest {
             delimiter = '|',
             value = {
                 "pod mem=/100Mi; app | " + FULL
-                        + " | 58 at 96 % of the pod's memory limit of 100Mi. Of 96Mi in its working set: 95Mi in container app, 1Mi other. …raise spec.resources.limits.memory.",
+                        + " | 58 at 96 % of the pod's memory limit of 100Mi. Of 96Mi in its working set: 95Mi in container app, 1Mi other. …raise the pod's spec.resources.limits.memory.",
                 "pod mem=/100Mi; app mem=/100Mi | " + FULL + " | 58 at 96 %…",
                 "app mem=/100Mi | " + FULL + " | fine",
                 "app mem=/100Mi | memory.workingSetBytes=9Mi | …the containers' limits.memory…",

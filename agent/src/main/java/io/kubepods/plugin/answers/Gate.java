@@ -1,10 +1,19 @@
-package io.kubepods.plugin.check.workload;
+package io.kubepods.plugin.answers;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import static io.kubepods.diagnosis.HumanUnits.count;
+import static io.kubepods.plugin.objects.ApiPod.lastRun;
 
+import io.kubepods.diagnosis.Cause;
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.model.kubelet.Unready;
+import io.kubepods.plugin.check.WorkloadProblems;
 import io.kubepods.plugin.check.probe.Probe;
+import io.kubepods.plugin.check.workload.Revision;
+import io.kubepods.plugin.check.workload.Rollout;
+import io.kubepods.plugin.fetch.Snapshot;
+import io.kubepods.plugin.judge.Judge;
+import io.kubepods.plugin.judge.Verdicts;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Event;
@@ -16,10 +25,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The state of a rollout for {@code explain --wait}. It needs no agent. The components are fields of the JSON. */
+/** The state of a rollout for {@code explain --wait}. The verdicts say what is wrong, and the gate decides when that is final. The components are fields of the JSON. */
 public record Gate(State state, String reason) {
     private static final Duration LEAST_RUN = Duration.ofSeconds(30);
 
@@ -48,7 +56,8 @@ public record Gate(State state, String reason) {
     }
 
     /** @throws IllegalArgumentException if the workload does not roll out by itself */
-    public static Gate of(Rollout rollout, Instant now) {
+    public static Gate of(Snapshot snapshot) {
+        Rollout rollout = snapshot.rollout();
         if (rollout.workload().updatesOnlyDeletedPods()) {
             throw new IllegalArgumentException(
                     rollout + " has the strategy OnDelete, so there is no rollout to wait for. Leave out --wait.");
@@ -59,12 +68,14 @@ public record Gate(State state, String reason) {
                     State.WAITING,
                     rollout.isPaused() ? "the rollout is paused" : "the controller has not seen the change yet");
         }
+        Verdicts verdicts = Judge.judge(snapshot);
         List<ApiPod> pods = rollout.podsOf(current);
         return pods.stream()
-                .flatMap(pod ->
-                        failure(rollout, pod).map(why -> "pod " + pod.parsed().name() + ": " + why).stream())
+                .flatMap(pod -> verdicts.of(pod.ref()).stream()
+                        .flatMap(problem -> failure(problem, pod).stream())
+                        .map(why -> "pod " + pod.parsed().name() + ": " + why))
                 .findFirst()
-                .or(() -> failure(rollout, pods, now))
+                .or(() -> failure(verdicts.of(rollout.workload().ref()), rollout, pods, snapshot.time()))
                 .map(why -> new Gate(State.FAILED, current + " cannot become healthy (" + why + ")"))
                 .orElseGet(() -> progress(rollout, current, pods));
     }
@@ -121,33 +132,32 @@ public record Gate(State state, String reason) {
                         && (lastRun.compareTo(LONG_RUN) >= 0 || pod.isOlder(startedAt, lastRun.multipliedBy(2))));
     }
 
-    private static Duration lastRun(JsonNode status) {
-        JsonNode exit = ApiPod.lastExit(status);
-        Instant finishedAt = Api.time(exit, "finishedAt", Instant.EPOCH);
-        return Duration.between(Api.time(exit, "startedAt", finishedAt), finishedAt);
-    }
-
     /** A pod without a node is not among these, because an autoscaler may add one. */
-    private static Optional<String> failure(Rollout rollout, ApiPod pod) {
-        if (VolumeDeadlock.of(rollout, pod).isPresent()) {
+    private static Optional<String> failure(Problem problem, ApiPod pod) {
+        Cause cause = problem.cause();
+        String container = String.valueOf(problem.container());
+        if (cause.is(Cause.Kind.VOLUME_OF_OLD_POD)) {
             return Optional.of("it waits for the volume of an old pod");
         }
-        if (text(pod.status(), "phase").equals("Pending")
-                && pod.events()
-                        .newest()
-                        .filter(last -> last.reason().equals("FailedMount")
-                                && last.message().matches(".*(secret|configmap) \\S+ not found")
-                                && last.last().isAfter(last.first().plus(RETRIES)))
-                        .isPresent()) {
+        if (cause.is(Cause.Kind.MISSING_VOLUME_SOURCE) && hasRetried(pod)) {
             return Optional.of("the Secret or ConfigMap of a volume does not exist");
         }
-        Stream<String> crashes = pod.statuses().stream()
-                .filter(status -> keepsCrashing(pod, status))
-                .map(status -> "container " + text(status, "name") + " keeps crashing");
-        Stream<String> waits = pod.parsed().lifecycle().unready().stream()
-                .filter(each -> cannotStart(pod, each))
-                .map(each -> "container " + each.container() + " has " + each.waiting());
-        return Stream.concat(crashes, waits).findFirst();
+        if (cause.is(Cause.Kind.CONTAINER_WAITS)
+                && pod.parsed().lifecycle().unready().stream()
+                        .anyMatch(each -> each.container().equals(container) && cannotStart(pod, each))) {
+            return Optional.of("container " + container + " has " + cause.detail());
+        }
+        return problem.time() != null && keepsCrashing(pod, pod.statusOf(container))
+                ? Optional.of("container " + container + " keeps crashing")
+                : Optional.empty();
+    }
+
+    private static boolean hasRetried(ApiPod pod) {
+        return pod.events()
+                .withReason("FailedMount")
+                .newest()
+                .filter(last -> last.last().isAfter(last.first().plus(RETRIES)))
+                .isPresent();
     }
 
     private static boolean keepsCrashing(ApiPod pod, JsonNode status) {
@@ -186,13 +196,15 @@ public record Gate(State state, String reason) {
         return HOPELESS.contains(reason) || (RETRIED.contains(reason) && pod.isOlder(since, RETRIES) && !isPulling);
     }
 
-    private static Optional<String> failure(Rollout rollout, List<ApiPod> newPods, Instant now) {
+    private static Optional<String> failure(
+            List<Problem> ofWorkload, Rollout rollout, List<ApiPod> newPods, Instant now) {
         JsonNode json = rollout.workload().json();
-        if (text(Api.condition(json, "Progressing", "False"), "reason").equals("ProgressDeadlineExceeded")) {
+        if (ofWorkload.stream().anyMatch(each -> each.cause().is(Cause.Kind.PROGRESS_DEADLINE))) {
             return Optional.of("its progress deadline has passed");
         }
         // A terminating pod still counts against a quota.
-        boolean isRefused = Api.time(Api.condition(json, "ReplicaFailure", "True"), "lastTransitionTime", now)
+        boolean isRefused = ofWorkload.stream().anyMatch(WorkloadProblems.PODS_NOT_CREATED::matches)
+                && Api.time(Api.condition(json, "ReplicaFailure", "True"), "lastTransitionTime", now)
                         .plus(RETRIES)
                         .isBefore(now)
                 && newPods.isEmpty()

@@ -1,4 +1,4 @@
-package io.kubepods.plugin.fix;
+package io.kubepods.plugin.command;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.elements;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.find;
@@ -12,9 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -32,11 +30,12 @@ final class EditCommand {
 
     private final Controller workload;
     private final TemplateContainer container;
-    private final ObjectNode patch = JsonMapper.shared().createObjectNode();
+    private final TemplatePatch patch;
 
     private EditCommand(Controller workload, TemplateContainer container) {
         this.workload = workload;
         this.container = container;
+        patch = new TemplatePatch(workload.templatePath());
     }
 
     /**
@@ -64,7 +63,7 @@ final class EditCommand {
             return Optional.of(addStartupProbe(first));
         }
         return edits.stream().allMatch(this::add)
-                ? Optional.of(workload.kubectl("patch", "-p", patch.toString()))
+                ? Optional.of(workload.kubectl("patch", "-p", patch.json().toString()))
                 : Optional.empty();
     }
 
@@ -92,7 +91,7 @@ final class EditCommand {
     /** The API server copies the probe, so that its command and headers are not printed. */
     private String addStartupProbe(Edit threshold) {
         String probe = container.pointer() + "/startupProbe";
-        ArrayNode steps = patch.arrayNode();
+        ArrayNode steps = patch.json().arrayNode();
         steps.addObject()
                 .put("op", "copy")
                 .put("from", container.pointer() + "/livenessProbe")
@@ -117,22 +116,23 @@ final class EditCommand {
         if (!isResource && !OTHER.matcher(edit.field()).matches()) {
             return false;
         }
-        JsonPointer path = JsonPointer.compile((isResource ? "/resources/" : "/")
-                + edit.field().replaceFirst("^spec\\.", "").replace('.', '/'));
-        ObjectNode parent = edit.isOfPod() ? spec() : entry(container.list(), container.name());
-        parent.withObject(path.head()).set(path.last().getMatchingProperty(), value(edit));
+        ObjectNode parent = edit.isOfPod() ? patch.spec() : patch.entry(container.list(), container.name());
+        TemplatePatch.set(
+                parent, (isResource ? "resources." : "") + edit.field().replaceFirst("^spec\\.", ""), value(edit));
         return true;
     }
 
     private JsonNode value(Edit edit) {
         if (edit.to().equals("true")) {
-            return patch.booleanNode(true);
+            return patch.json().booleanNode(true);
         }
-        return edit.to().matches("\\d+") ? patch.numberNode(Long.parseLong(edit.to())) : patch.stringNode(edit.to());
+        return edit.to().matches("\\d+")
+                ? patch.json().numberNode(Long.parseLong(edit.to()))
+                : patch.json().stringNode(edit.to());
     }
 
     private boolean resize(String volume, String size) {
-        entry("volumes", volume).putObject("emptyDir").put("sizeLimit", size);
+        patch.entry("volumes", volume).putObject("emptyDir").put("sizeLimit", size);
         return find(workload.template(), "volumes", "name", volume).has("emptyDir");
     }
 
@@ -145,26 +145,16 @@ final class EditCommand {
                 return resize(text(mount, "name"), size);
             }
         }
-        entry("volumes", SHARED_MEMORY_VOLUME)
+        patch.entry("volumes", SHARED_MEMORY_VOLUME)
                 .putObject("emptyDir")
                 .put("medium", "Memory")
                 .put("sizeLimit", size);
-        containers.forEach(each -> entry("containers", text(each, "name"))
+        containers.forEach(each -> patch.entry("containers", text(each, "name"))
                 .putArray("volumeMounts")
                 .addObject()
                 .put("name", SHARED_MEMORY_VOLUME)
                 .put("mountPath", Edit.SHARED_MEMORY));
         return find(workload.template(), "volumes", "name", SHARED_MEMORY_VOLUME)
                 .isMissingNode();
-    }
-
-    private ObjectNode spec() {
-        return patch.withObject(workload.templatePath());
-    }
-
-    private ObjectNode entry(String list, String name) {
-        return find(spec(), list, "name", name) instanceof ObjectNode known
-                ? known
-                : spec().withArrayProperty(list).addObject().put("name", name);
     }
 }

@@ -1,17 +1,21 @@
-package io.kubepods.plugin.fix;
+package io.kubepods.plugin.judge;
 
+import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
-import io.kubepods.diagnosis.checks.ends.ExitCodes;
+import io.kubepods.diagnosis.RaiseValues;
+import io.kubepods.diagnosis.Step;
 import io.kubepods.diagnosis.checks.ends.OomKilled;
 import io.kubepods.diagnosis.checks.runtime.HeapFixes;
+import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.kubelet.ContainerSpec;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.runtime.Heap;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.model.runtime.RuntimeState;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,24 +25,36 @@ final class Estimates {
 
     private Estimates() {}
 
-    /** @param pod null if it was deleted */
-    static Problem addTo(Problem problem, @Nullable ListedPod pod, boolean lacksAgent) {
-        if (pod == null
-                || problem.isNote()
-                || !problem.edits().isEmpty()
-                || !problem.commands().isEmpty()) {
+    static Problem addTo(Problem problem, PodInputs pod) {
+        ListedPod listed = pod.listed();
+        if (listed == null || problem.isNote() || !problem.edits().isEmpty()) {
             return problem;
         }
-        PodSpec spec = pod.pod().spec();
-        if (lacksAgent && problem.id().equals(OomKilled.ID)) {
-            return afterOomKill(problem, spec);
+        PodSpec spec = listed.pod().spec();
+        if (pod.agent().isAbsent() && problem.id().equals(OomKilled.ID)) {
+            return withActionsOf(problem, afterOomKill(problem, spec));
         }
-        boolean lacksHeap =
-                problem.fix().equals(ExitCodes.JVM_HEAP_FIX) || problem.fix().equals(ExitCodes.NODE_HEAP_FIX);
-        Problem worded = lacksHeap ? largerHeap(problem, spec.container(String.valueOf(problem.container()))) : problem;
-        return Raise.of(worded)
-                .flatMap(raise -> raise.estimate(spec).map(edit -> raise.with(List.of(edit), true)))
-                .orElse(worded);
+        boolean lacksHeap = problem.cause().is(Cause.Kind.HEAP_EXHAUSTED);
+        return RaiseValues.estimated(
+                lacksHeap
+                        ? withActionsOf(
+                                problem, largerHeap(problem, spec.container(String.valueOf(problem.container()))))
+                        : problem,
+                spec);
+    }
+
+    /** A better remedy does not replace going back to an earlier revision. */
+    private static Problem withActionsOf(Problem old, Problem better) {
+        List<Step> steps = new ArrayList<>(
+                old.steps().stream().filter(Step.Action.class::isInstance).toList());
+        int leading = (int)
+                old.steps().stream().takeWhile(Step.Action.class::isInstance).count();
+        steps.addAll(
+                leading,
+                better.steps().stream()
+                        .filter(each -> !(each instanceof Step.Action))
+                        .toList());
+        return better.toBuilder().fix(steps).build();
     }
 
     private static Problem afterOomKill(Problem problem, PodSpec spec) {
@@ -57,14 +73,12 @@ final class Estimates {
                             edit)
                     .build();
         }
-        Problem worded = problem.toBuilder()
-                .lacks(Problem.MEMORY)
-                .fix(
-                        "Unless the whole node ran out of memory, raise its limits.memory. If it has a leak, that only delays the next kill.")
-                .build();
-        return Raise.of(worded)
-                .flatMap(raise -> raise.nextStep(spec).map(edit -> raise.with(List.of(edit), true)))
-                .orElse(problem);
+        Raise raise = Raise.limit(Resource.MEMORY)
+                .between(
+                        "Unless the whole node ran out of memory, raise",
+                        ". If it has a leak, that only delays the next kill.");
+        return RaiseValues.withNextStep(
+                problem.toBuilder().lacks(Problem.MEMORY).fix(raise).build(), spec);
     }
 
     private static @Nullable Long limit(ContainerSpec container) {
@@ -78,9 +92,7 @@ final class Estimates {
 
     private static Problem largerHeap(Problem problem, ContainerSpec container) {
         Heap heap = heap(container);
-        return heap == null
-                ? problem
-                : HeapFixes.enlarge(problem.toBuilder().lacks(Problem.MEMORY), heap, limit(container), LEAK)
-                        .build();
+        Problem.Builder result = problem.toBuilder().lacks(Problem.MEMORY);
+        return (heap == null ? result : HeapFixes.enlarge(result, heap, limit(container), LEAK)).build();
     }
 }

@@ -1,4 +1,4 @@
-package io.kubepods.plugin.fix;
+package io.kubepods.plugin.command;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.find;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;

@@ -1,4 +1,4 @@
-package io.kubepods.plugin.fix;
+package io.kubepods.plugin.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;

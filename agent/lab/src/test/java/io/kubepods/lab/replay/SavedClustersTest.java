@@ -1,0 +1,71 @@
+package io.kubepods.lab.replay;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.kubepods.Repository;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
+import io.kubepods.plugin.answers.Explanation;
+import io.kubepods.plugin.answers.TopReport;
+import io.kubepods.plugin.check.PluginCatalogue;
+import io.kubepods.plugin.fetch.Target;
+import io.kubepods.plugin.print.PluginTexts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+
+/** Asks about each workload of the {@link SavedCluster}s in a folder. {@code -Dclusters=FOLDER} takes other ones. */
+class SavedClustersTest {
+    static final Path OWN = Repository.path("agent/lab/src/test/resources/clusters");
+
+    static List<Path> clusters() throws IOException {
+        try (Stream<Path> all = Files.list(Path.of(System.getProperty("clusters", OWN.toString())))) {
+            return all.filter(Files::isDirectory).sorted().toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("clusters")
+    void topAndExplainFindTheSameProblems(Path folder) throws Exception {
+        SavedCluster cluster = new SavedCluster(folder);
+        Set<String> explained = new TreeSet<>();
+        for (JsonNode object : Stream.of("deployments", "statefulsets", "pods")
+                .flatMap(kind -> cluster.objects.all(kind).stream())
+                .toList()) {
+            JsonNode metadata = object.path("metadata");
+            if (!metadata.has("ownerReferences")) {
+                String name = object.path("kind").asString().toLowerCase(Locale.ROOT) + "/"
+                        + metadata.path("name").asString();
+                Explanation answer = cluster.commands
+                        .explain(Target.parse(name, metadata.path("namespace").asString()))
+                        .printed();
+                assertFalse(PluginTexts.of(answer, cluster.time).contains("report this bug"), name);
+                add("workload", answer.problems(), explained);
+                answer.pods().stream()
+                        .filter(pod -> !pod.isDeleted())
+                        .forEach(pod -> add(pod.pod(), pod.problems(), explained));
+            }
+        }
+        TopReport top = cluster.commands.top("");
+        Set<String> listed = new TreeSet<>();
+        top.containers()
+                .forEach(row -> add(row.container().pod(), row.container().problems(), listed));
+        top.workloads().forEach(each -> add("workload", each.problems(), listed));
+        assertEquals(explained, listed);
+    }
+
+    private static void add(String subject, List<Problem> problems, Set<String> all) {
+        problems.stream()
+                .filter(each -> !PluginCatalogue.has(each, Trait.FOLLOWS_PODS))
+                .forEach(each -> all.add(subject + " " + each.id()));
+    }
+}

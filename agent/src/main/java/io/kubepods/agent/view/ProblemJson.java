@@ -1,0 +1,135 @@
+package io.kubepods.agent.view;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import io.kubepods.diagnosis.Cause;
+import io.kubepods.diagnosis.Edit;
+import io.kubepods.diagnosis.FixWords;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
+import io.kubepods.diagnosis.Step;
+import io.kubepods.model.Code;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link Problem} in the JSON API. No field is an enum, so that a client can show the problems of a newer agent.
+ *
+ * @param fix the words of all steps, like {@code edits}
+ * @param cause null only from a released agent, which has no steps either
+ */
+record ProblemJson(
+        String id,
+        int severity,
+        @Nullable String container,
+        @Nullable String containerId,
+        String title,
+        List<String> evidence,
+        @Nullable String suspicion,
+        @Nullable String fix,
+        String fixedBy,
+        @Nullable String resource,
+        @Nullable String chart,
+        @Nullable Instant time,
+        int count,
+        List<Problem> before,
+        @JsonInclude(Include.NON_EMPTY) List<Edit> edits,
+        @JsonInclude(Include.NON_EMPTY) List<String> changed,
+        @JsonInclude(Include.NON_EMPTY) List<String> log,
+        @JsonInclude(Include.NON_EMPTY) List<String> commands,
+        @Nullable CauseJson cause,
+        @JsonInclude(Include.NON_EMPTY) List<StepJson> steps) {
+
+    record CauseJson(
+            Code<Cause.Kind> kind,
+            @JsonInclude(Include.NON_EMPTY) @Nullable String detail) {
+        Cause toCause() {
+            return new Cause(kind.in(Cause.Kind.class).orElse(Cause.Kind.UNKNOWN), Objects.toString(detail, ""));
+        }
+    }
+
+    /** @param kind advice, change, raise or action. Only the text of an action is read back, so that no agent can choose a command */
+    record StepJson(
+            String kind,
+            String text,
+            @JsonInclude(Include.NON_EMPTY) List<Edit> edits,
+            @Nullable RaiseJson raise) {
+        static StepJson of(Step step) {
+            String text = FixWords.of(step);
+            if (step instanceof Raise raise) {
+                return new StepJson(
+                        "raise",
+                        text,
+                        raise.edits(),
+                        new RaiseJson(raise.setting(), raise.lead(), raise.rest(), Code.of(raise.source())));
+            }
+            if (step instanceof Step.Change change) {
+                return new StepJson("change", text, change.edits(), null);
+            }
+            return new StepJson(step instanceof Step.Action ? "action" : "advice", text, List.of(), null);
+        }
+
+        Step toStep() {
+            if (raise != null) {
+                return new Raise(
+                        raise.setting,
+                        raise.lead,
+                        raise.rest,
+                        edits,
+                        raise.source.in(Raise.Source.class).orElse(Raise.Source.NONE));
+            }
+            return kind.equals("change") ? new Step.Change(text, edits) : new Step.Advice(text);
+        }
+    }
+
+    record RaiseJson(String setting, String lead, String rest, Code<Raise.Source> source) {}
+
+    static ProblemJson of(Problem problem, boolean withLog) {
+        return new ProblemJson(
+                problem.id(),
+                problem.severity(),
+                problem.container(),
+                problem.containerId(),
+                problem.title(),
+                problem.evidence(),
+                problem.suspicion(),
+                problem.fix(),
+                problem.fixedBy(),
+                problem.resource(),
+                problem.chart(),
+                problem.time(),
+                problem.count(),
+                problem.before(),
+                problem.edits(),
+                problem.changed(),
+                withLog ? problem.log() : List.of(),
+                problem.commands(),
+                new CauseJson(Code.of(problem.cause().kind()), problem.cause().detail()),
+                problem.steps().stream().map(StepJson::of).toList());
+    }
+
+    Problem toProblem() {
+        Problem problem = new Problem(
+                id,
+                severity,
+                container,
+                containerId,
+                title,
+                evidence,
+                suspicion,
+                cause == null ? Cause.UNKNOWN : cause.toCause(),
+                steps.stream().map(StepJson::toStep).toList(),
+                fixedBy,
+                resource,
+                chart,
+                time,
+                count,
+                before,
+                changed,
+                log,
+                commands);
+        return cause == null ? ReleasedSentences.read(problem, Objects.toString(fix, ""), edits) : problem;
+    }
+}

@@ -1,0 +1,59 @@
+package io.kubepods.plugin.check;
+
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.report.ContainerReport;
+import io.kubepods.report.PodReport;
+import io.kubepods.report.TerminationReport;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the agent of its node has said about one pod. Each command fetches other parts.
+ *
+ * @param report for {@code explain}
+ * @param rows for {@code top}. They have no notes
+ * @param records the terminations of a pod without a report, the newest first
+ * @param ooms the OOM kills of a pod without a report or records
+ * @param isAbsent true if the node has no agent, or none was asked
+ */
+public record AgentView(
+        @Nullable PodReport report,
+        List<ContainerReport> rows,
+        List<TerminationReport.Entry> records,
+        List<Problem> ooms,
+        boolean isAbsent) {
+    public static final AgentView SILENT = of(null);
+
+    public static AgentView of(@Nullable PodReport report) {
+        return new AgentView(report, List.of(), List.of(), List.of(), false);
+    }
+
+    List<TerminationReport.Entry> terminations() {
+        return report == null ? records : report.terminations();
+    }
+
+    /** True if the agent records this pod's terminations. */
+    boolean isWatching() {
+        return report == null ? !rows.isEmpty() || !records.isEmpty() : report.time() != null;
+    }
+
+    Activity activity() {
+        return new Activity(
+                name -> cores(name)
+                        .filter(cores -> cores < KeptRunning.IDLE_CORES)
+                        .isPresent(),
+                name -> cores(name).isPresent(),
+                report == null ? List.of() : report.listening());
+    }
+
+    private Optional<Double> cores(String nameOrId) {
+        if (report != null) {
+            return Optional.ofNullable(KeptRunning.coresOfLastMinute(nameOrId, report));
+        }
+        return rows.stream()
+                .filter(row -> row.container().equals(nameOrId))
+                .findFirst()
+                .map(row -> row.cpu().cores());
+    }
+}

@@ -1,0 +1,54 @@
+package io.kubepods.plugin.command;
+
+import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Step;
+import io.kubepods.plugin.objects.Controller;
+import io.kubepods.plugin.objects.Kubectl;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the commands of a fix from its steps. */
+public final class FixCommands {
+    private static final String RECREATE = "{\"spec\":{\"strategy\":{\"type\":\"Recreate\",\"rollingUpdate\":null}}}";
+    private static final String NO_SURGE =
+            "{\"spec\":{\"strategy\":{\"rollingUpdate\":{\"maxSurge\":0,\"maxUnavailable\":1}}}}";
+
+    private FixCommands() {}
+
+    /** Adds those that need no template. */
+    public static Problem forActions(Problem problem) {
+        return problem.toBuilder()
+                .commands(problem.steps().stream().flatMap(FixCommands::of).toList())
+                .build();
+    }
+
+    /** @param stuckPod a pod that the workload would not replace by itself; null if there is none */
+    public static Problem forEdits(Problem problem, Controller workload, @Nullable ObjectRef stuckPod) {
+        String edit =
+                EditCommand.of(workload, problem.container(), problem.edits()).orElse(null);
+        if (edit == null) {
+            return problem;
+        }
+        Problem.Builder result = problem.toBuilder();
+        if (edit.contains(OptionCommand.OVERRIDES_JVM + "=")) {
+            result.then("The command's " + OptionCommand.OVERRIDES_JVM
+                    + " overrides all other options, so remove it when your manifest has the value.");
+        }
+        return result.commands(stuckPod == null ? List.of(edit) : List.of(edit, Kubectl.command("delete", stuckPod)))
+                .build();
+    }
+
+    private static Stream<String> of(Step step) {
+        if (step instanceof Step.Undo undo) {
+            return Stream.of(Kubectl.command("rollout undo", undo.workload(), "--to-revision=" + undo.revision()));
+        } else if (step instanceof Step.Delete delete) {
+            return Stream.of(Kubectl.command("delete", delete.object()));
+        } else if (step instanceof Step.SetStrategy set) {
+            return Stream.of(Kubectl.command(
+                    "patch", set.deployment(), "-p", set.strategy() == Step.Strategy.RECREATE ? RECREATE : NO_SURGE));
+        }
+        return Stream.empty();
+    }
+}

@@ -1,0 +1,144 @@
+package io.kubepods.plugin.judge;
+
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.plugin.check.AgentView;
+import io.kubepods.plugin.check.CompletedJob;
+import io.kubepods.plugin.check.PodDiagnosis;
+import io.kubepods.plugin.check.Related;
+import io.kubepods.plugin.check.WorkloadProblems;
+import io.kubepods.plugin.check.workload.ReplacedPods;
+import io.kubepods.plugin.check.workload.RolloutVerdict;
+import io.kubepods.plugin.command.FixCommands;
+import io.kubepods.plugin.fetch.Snapshot;
+import io.kubepods.plugin.fetch.Snapshot.ListedPod;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Controller;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** The only way from a snapshot to verdicts. The commands differ only in what they fetch, select and print. */
+public final class Judge {
+    private static final Diagnosis NOTHING = new Diagnosis(List.of(), List.of(), List.of());
+
+    private final Snapshot snapshot;
+    private final Snapshot.Surroundings surroundings;
+
+    /** Each pod on its own, before it is compared with its workload. */
+    private final List<Verdict> alone;
+
+    private Judge(Snapshot snapshot) {
+        this.snapshot = snapshot;
+        surroundings = snapshot.api().surroundings();
+        alone = PodInputs.all(snapshot).stream().map(this::ofPod).toList();
+    }
+
+    public static Verdicts judge(Snapshot snapshot) {
+        return new Judge(snapshot).verdicts();
+    }
+
+    private Verdicts verdicts() {
+        List<Verdict> pods = new ArrayList<>(alone);
+        RolloutVerdict.Summary rollout = compareRevisions(pods);
+        pods.replaceAll(each -> each.map("replaced pods", problem -> settled(problem, each.pod()))
+                .map("fixes", problem -> FixCommands.forActions(Estimates.addTo(problem, each.pod()))));
+        return new Verdicts(
+                snapshot.api().workloads().stream().map(this::ofWorkload).toList(), pods, rollout);
+    }
+
+    private Verdict ofPod(PodInputs pod) {
+        try {
+            JsonNode json = pod.json();
+            PodDiagnosis checks = new PodDiagnosis(
+                    json, pod.events(), surroundings.of(pod.name().name(), pod.node()), pod.agent(), snapshot.time());
+            Verdict verdict = new Verdict(pod.name(), pod, checks.diagnosis(), checks.terminations());
+            return CompletedJob.owns(surroundings.owners(), pod.name(), json)
+                    ? verdict.map("its Job", CompletedJob::settle)
+                    : verdict;
+        } catch (RuntimeException bug) {
+            return new Verdict(pod.name(), pod, NOTHING, List.of()).failed("all problems", bug);
+        }
+    }
+
+    private Verdict ofWorkload(Snapshot.NamedWorkload workload) {
+        Controller controller = workload.controller();
+        try {
+            List<Problem> found =
+                    WorkloadProblems.of(controller, workload.events(), workload.dependents(), snapshot.time());
+            return new Verdict(controller.ref(), null, Diagnosis.ordered(found, List.of()), List.of())
+                    .map("fixes", FixCommands::forActions);
+        } catch (RuntimeException bug) {
+            return new Verdict(controller.ref(), null, NOTHING, List.of()).failed(controller.toString(), bug);
+        }
+    }
+
+    /** Adds what a failing rollout has changed to its pods. Returns null if there is none. */
+    private RolloutVerdict.@Nullable Summary compareRevisions(List<Verdict> pods) {
+        try {
+            Optional<RolloutVerdict> failing = Optional.ofNullable(surroundings.rollout())
+                    .flatMap(each -> RolloutVerdict.of(each, this::problemsOf, snapshot.time()));
+            failing.ifPresent(rollout -> pods.replaceAll(pod -> pod.map(
+                    "the rollout",
+                    problem -> rollout.addTo(problem, pod.subject().name()))));
+            return failing.map(RolloutVerdict::summary).orElse(null);
+        } catch (RuntimeException bug) {
+            pods.replaceAll(pod -> pod.failed("the rollout", bug));
+            return null;
+        }
+    }
+
+    /** Only the status is known of a pod that the user has not asked about. */
+    private List<Problem> problemsOf(ApiPod pod) {
+        return alone.stream()
+                .filter(each ->
+                        each.subject().equals(pod.ref()) && each.pod().node().equals(pod.node()))
+                .findFirst()
+                .map(Verdict::diagnosis)
+                .orElseGet(() -> new PodDiagnosis(
+                                pod.json(), pod.events(), Related.NONE, AgentView.SILENT, snapshot.time())
+                        .diagnosis())
+                .problems();
+    }
+
+    /** A pod is named after its ReplicaSet or Job, which outlives it. */
+    private Problem settled(Problem problem, PodInputs pod) {
+        ListedPod listed = pod.listed();
+        if (listed == null
+                ? !pod.agent().rows().isEmpty()
+                : !listed.pod().spec().terminating()) {
+            return problem;
+        }
+        if (alone.stream().anyMatch(other -> isHealthySuccessor(other, pod))) {
+            return ReplacedPods.settleBySuccessor(problem);
+        }
+        for (Snapshot.NamedWorkload workload : snapshot.api().workloads()) {
+            for (Controller owner : workload.dependents()) {
+                if (isNamedAfter(pod, owner.namespace(), owner.name()) && owner.isOwnedBy(workload.controller())) {
+                    return ReplacedPods.settle(
+                            problem, owner.template(), workload.controller().template());
+                }
+            }
+        }
+        return problem;
+    }
+
+    /** A DaemonSet has one pod on each node. */
+    private static boolean isHealthySuccessor(Verdict other, PodInputs pod) {
+        ListedPod listed = other.pod().listed();
+        return listed != null
+                && listed.pod().node().equals(pod.node())
+                && listed.pod().workload().kind().equals("DaemonSet")
+                && isNamedAfter(
+                        pod, listed.pod().namespace(), listed.pod().workload().name())
+                && listed.pod().status().equals("Running")
+                && !listed.pod().spec().terminating()
+                && other.diagnosis().problems().isEmpty();
+    }
+
+    private static boolean isNamedAfter(PodInputs pod, String namespace, String owner) {
+        return pod.name().namespace().equals(namespace) && pod.name().name().startsWith(owner + "-");
+    }
+}

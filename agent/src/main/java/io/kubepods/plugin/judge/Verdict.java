@@ -1,0 +1,56 @@
+package io.kubepods.plugin.judge;
+
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.plugin.check.JudgedEnd;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is wrong with one workload, or with one pod on one node.
+ *
+ * @param inputs what was known about a pod; null for a workload
+ * @param terminations one by one, if the snapshot has the agent's records or there is no agent
+ */
+public record Verdict(
+        ObjectRef subject, @Nullable PodInputs inputs, Diagnosis diagnosis, List<JudgedEnd> terminations) {
+    /** Only for a pod. */
+    public PodInputs pod() {
+        return Objects.requireNonNull(inputs);
+    }
+
+    /** The problems, and then the notes. */
+    public Stream<Problem> all() {
+        return Stream.concat(diagnosis.problems().stream(), diagnosis.notes().stream());
+    }
+
+    /** A problem may become a note. A step with a bug changes nothing, and is listed as not checked. */
+    Verdict map(String step, UnaryOperator<Problem> change) {
+        try {
+            List<Problem> changed = all().map(change).toList();
+            Diagnosis next = new Diagnosis(
+                    changed.stream().filter(each -> !each.isNote()).toList(),
+                    changed.stream().filter(Problem::isNote).toList(),
+                    diagnosis.notChecked());
+            return new Verdict(
+                    subject,
+                    inputs,
+                    next,
+                    terminations.stream().map(end -> end.map(change)).toList());
+        } catch (RuntimeException bug) {
+            return failed(step, bug);
+        }
+    }
+
+    Verdict failed(String step, RuntimeException bug) {
+        List<String> notChecked = Stream.concat(
+                        diagnosis.notChecked().stream(), Stream.of(Diagnosis.failure(step, bug)))
+                .toList();
+        return new Verdict(
+                subject, inputs, new Diagnosis(diagnosis.problems(), diagnosis.notes(), notChecked), terminations);
+    }
+}

@@ -1,0 +1,35 @@
+package io.kubepods.plugin.judge;
+
+import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.plugin.check.workload.RolloutVerdict;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The verdicts on everything in a snapshot.
+ *
+ * @param rollout null unless the snapshot has a rollout whose newest revision fails
+ */
+public record Verdicts(List<Verdict> workloads, List<Verdict> pods, RolloutVerdict.@Nullable Summary rollout) {
+    /** Includes the notes. */
+    public List<Problem> of(ObjectRef subject) {
+        return (subject.isPod() ? pods : workloads)
+                .stream()
+                        .filter(each -> each.subject().equals(subject))
+                        .flatMap(Verdict::all)
+                        .toList();
+    }
+
+    /** The subjects for which a check has failed because of a bug. */
+    public Set<String> failed() {
+        return Stream.concat(workloads.stream(), pods.stream())
+                .filter(each -> each.diagnosis().hasFailure())
+                .map(each -> each.subject().path())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

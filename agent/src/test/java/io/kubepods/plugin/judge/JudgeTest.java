@@ -1,0 +1,60 @@
+package io.kubepods.plugin.judge;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.plugin.check.Scene;
+import io.kubepods.plugin.fetch.Coverage;
+import io.kubepods.plugin.fetch.Snapshot;
+import io.kubepods.plugin.objects.Controller;
+import io.kubepods.plugin.objects.Events;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class JudgeTest {
+    private static Snapshot.NamedWorkload workload(
+            String kind, String name, String fields, List<Controller> dependents) {
+        return new Snapshot.NamedWorkload(
+                new Controller(kind, Scene.yaml("{metadata: {namespace: shop, name: " + name + "}, " + fields + "}")),
+                Events.UNREADABLE,
+                dependents);
+    }
+
+    @Test
+    void aBugInTheChecksOfOneWorkloadCostsOnlyItsVerdict() {
+        Snapshot.FromApi api = new Snapshot.FromApi(
+                List.of(),
+                Map.of(),
+                List.of(
+                        workload("Deployment", "odd", "spec: {}", Collections.singletonList(null)),
+                        workload("Deployment", "idle", "spec: {replicas: 0}", List.of())),
+                new Snapshot.Surroundings(Map.of(), List.of(), Map.of(), Map.of(), null),
+                List.of(),
+                "");
+        Verdicts verdicts = Judge.judge(new Snapshot(
+                Scene.NOW,
+                new Coverage(0, Map.of(), List.of(), null),
+                api,
+                new Snapshot.FromAgents(List.of(), List.of(), List.of(), Snapshot.Rows.NONE)));
+        assertEquals(Set.of("shop/odd"), verdicts.failed());
+        assertEquals(
+                "workload_idle",
+                verdicts.of(new ObjectRef("Deployment", "shop", "idle")).get(0).id());
+    }
+
+    @Test
+    void aBugInAFixKeepsTheProblem() {
+        List<Problem> problems = List.of(Problem.titled("failed").severity(80).build());
+        Verdict verdict =
+                new Verdict(ObjectRef.pod("shop", "web"), null, Diagnosis.ordered(problems, List.of()), List.of());
+        assertEquals(
+                new Diagnosis(problems, List.of(), List.of("fixes (please report this bug: NoSuchElementException)")),
+                verdict.map("fixes", problem -> problem.with(problem.raise().orElseThrow()))
+                        .diagnosis());
+    }
+}

@@ -1,0 +1,38 @@
+package io.kubepods.diagnosis;
+
+/**
+ * Why a problem has happened, as far as code needs to know. Problems of one kind with equal causes are one entry.
+ *
+ * @param detail tells two causes of one kind apart; "" if there is none
+ */
+public record Cause(Kind kind, String detail) {
+    public static final Cause UNKNOWN = of(Kind.UNKNOWN);
+
+    public enum Kind {
+        /** The problem's id says all that is known. */
+        UNKNOWN,
+        /** The detail is the code. */
+        EXIT_CODE,
+        /** The detail has whose limit was hit, and its bytes. */
+        MEMORY_LIMIT,
+        OWN_STORAGE_LIMIT,
+        HEAP_EXHAUSTED,
+        /** Its log names another resource that has run out. The detail says which. */
+        RESOURCE_EXHAUSTED,
+        /** The detail is a hash of the error in its log. */
+        LOGGED_ERROR,
+        /** The detail is the kubelet's reason, such as ErrImagePull. */
+        CONTAINER_WAITS,
+        MISSING_VOLUME_SOURCE,
+        VOLUME_OF_OLD_POD,
+        PROGRESS_DEADLINE
+    }
+
+    public static Cause of(Kind kind) {
+        return new Cause(kind, "");
+    }
+
+    public boolean is(Kind other) {
+        return kind == other;
+    }
+}

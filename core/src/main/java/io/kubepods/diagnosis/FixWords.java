@@ -1,0 +1,60 @@
+package io.kubepods.diagnosis;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes the sentences of a fix. */
+public final class FixWords {
+    private FixWords() {}
+
+    public static String of(List<Step> steps) {
+        List<String> sentences = new ArrayList<>();
+        String remark = "";
+        int afterRemedy = 0;
+        for (Step step : steps) {
+            sentences.add(of(step));
+            remark = step instanceof Raise raise ? remark(raise.source()) : remark;
+            afterRemedy = step instanceof Step.Action ? afterRemedy : sentences.size();
+        }
+        sentences.add(afterRemedy, remark); // the words of a last action lead to its command
+        sentences.removeIf(String::isEmpty);
+        return String.join(" ", sentences);
+    }
+
+    public static String of(Step step) {
+        if (step instanceof Step.Advice advice) {
+            return advice.text();
+        } else if (step instanceof Step.Change change) {
+            return change.text();
+        } else if (step instanceof Raise raise) {
+            return raise.lead() + " " + values(raise) + raise.rest();
+        } else if (step instanceof Step.Undo undo) {
+            return undo.isHealthy()
+                    ? "Go back to revision " + undo.revision() + " with the command below. Before the next rollout:"
+                    : "If revision " + undo.revision() + " was healthy, go back to it:";
+        } else if (step instanceof Step.Delete delete) {
+            return delete.text();
+        }
+        return ((Step.SetStrategy) step).text();
+    }
+
+    private static String values(Raise raise) {
+        if (raise.edits().isEmpty()) {
+            return (raise.isOfPod() ? "the pod's " : "its ") + raise.setting();
+        }
+        return HumanUnits.listed(raise.edits().stream()
+                .map(each -> each.from() == null && each.field().equals(raise.setting())
+                        ? each.field() + " from 0 to " + each.to()
+                        : each.words())
+                .toList());
+    }
+
+    /** Released plugins remove these very words when they have a better value. */
+    private static String remark(Raise.Source source) {
+        return switch (source) {
+            case ESTIMATE -> "The value is an estimate, so look again afterwards.";
+            case NOT_YET -> "kubectl kubepods advise has a value after ten minutes.";
+            case NONE, ADVICE -> "";
+        };
+    }
+}

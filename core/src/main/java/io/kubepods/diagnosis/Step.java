@@ -1,0 +1,28 @@
+package io.kubepods.diagnosis;
+
+import java.util.List;
+
+/** One step of a fix. {@link FixWords} writes the sentences, and the plugin writes the commands. No code looks into a step's text. */
+public sealed interface Step permits Step.Advice, Step.Change, Step.Action, Raise {
+    /** Something that only a person can do. */
+    record Advice(String text) implements Step {}
+
+    /** Sets fields of the pod's spec, or options of its runtime, to known values. */
+    record Change(String text, List<Edit> edits) implements Step {}
+
+    /** A step with a command that leaves the pod's template as it is, or replaces all of it. A fix with one gets no command for its edits. */
+    sealed interface Action extends Step {}
+
+    /** @param isHealthy false if it is not known whether that revision worked */
+    record Undo(ObjectRef workload, long revision, boolean isHealthy) implements Action {}
+
+    /** @param text "" if the step only completes the one before */
+    record Delete(String text, ObjectRef object) implements Action {}
+
+    record SetStrategy(String text, ObjectRef deployment, Strategy strategy) implements Action {}
+
+    enum Strategy {
+        RECREATE,
+        NO_SURGE
+    }
+}

@@ -1,0 +1,148 @@
+package io.kubepods.sizing;
+
+import static io.kubepods.model.kubelet.Quantities.ABSENT;
+
+import io.kubepods.measure.growth.Trend;
+import io.kubepods.measure.needs.Basis;
+import io.kubepods.measure.needs.Needs;
+import io.kubepods.measure.needs.PodRecommendation;
+import io.kubepods.measure.needs.Resource;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.NodeState;
+import io.kubepods.model.kubelet.ContainerSpec;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.sizing.EndedInstances.Ended;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the recommendation for one pod from its running containers, ended instances and OOM kills. */
+final class PodAdvisor {
+    /** The restarts from which a replica keeps the others from being lowered. */
+    private static final int CRASH_LOOP = 3;
+
+    private final NodeModel model;
+    private final NeedsReader reader;
+    private final KnownKills kills;
+    private final NodeRoom room;
+
+    /**
+     * What a pod's recommendation is made of, besides its measurements and the node.
+     *
+     * @param observed the number of running containers that were observed long enough
+     * @param growing the number of those whose memory grows
+     * @param ended of its workload, like killedRuns
+     */
+    record Inputs(
+            Pod pod,
+            List<ContainerState> running,
+            int observed,
+            int growing,
+            List<Ended> ended,
+            List<Pod> killedRuns) {}
+
+    PodAdvisor(NodeModel model, NeedsReader reader, KnownKills kills, NodeRoom room) {
+        this.model = model;
+        this.reader = reader;
+        this.kills = kills;
+        this.room = room;
+    }
+
+    @Nullable
+    PodRecommendation recommend(Inputs inputs, long now) {
+        Pod pod = inputs.pod;
+        List<ContainerState> running = inputs.running;
+        PodSpec spec = pod.info().spec();
+        if (spec.isTooLarge()) {
+            return null;
+        }
+        NodeState node = model.node().get(0);
+        PodSizer sizer = null;
+        boolean hasBusySidecar = running.stream()
+                .anyMatch(each -> each.isHeldByPod()
+                        && BusySidecar.is(spec, each.name(), each.history().coresLastMinute()));
+        // The spec has no ephemeral containers, for which the API forbids resources.
+        Stream<String> names = spec.containers().isEmpty()
+                ? running.stream().map(ContainerState::name)
+                : spec.allContainers().map(ContainerSpec::name);
+        for (String name : names.toList()) {
+            Set<Resource> heldByPod = EnumSet.noneOf(Resource.class);
+            ContainerState container = named(running, name);
+            Needs needs = Needs.UNKNOWN;
+            if (container != null && container.observer().isEnough()) {
+                needs = reader.ofRunning(container, now);
+                if (container.isHeldByPod() && !hasBusySidecar) {
+                    heldByPod.add(Resource.CPU);
+                }
+            }
+            needs = kills.addTo(withEnded(needs, inputs, name, container, now), spec, pod, name, container, heldByPod);
+            for (Pod run : inputs.killedRuns) {
+                if (!run.uid().equals(pod.uid()) && names(run).contains(name)) {
+                    needs = kills.addTo(needs, spec, run, name, null, heldByPod);
+                }
+            }
+            needs = RuntimeNeeds.afterKill(needs, container, spec.container(name));
+            Trend trend = container == null || container.forecast() == null ? null : container.trend();
+            needs = trend == null ? needs : needs.withGrowth(trend.bytesPerSecond());
+            boolean isNew = container != null && container.cgroup().isSeenFromBirth();
+            if (needs.equals(Needs.UNKNOWN) && isNew && pod.restarts(name) >= CRASH_LOOP) {
+                needs = reader.ofRunning(Objects.requireNonNull(container), now).inCrashLoop();
+            }
+            for (Ended each : inputs.ended) {
+                if (each.isLike(pod, name)
+                        && each.isShort()
+                        && each.needs().memoryLimit().amount() != ABSENT) {
+                    needs = needs.andShortRun(each.needs());
+                }
+            }
+            if (!needs.equals(Needs.UNKNOWN)) {
+                sizer = sizer != null
+                        ? sizer
+                        : new PodSizer(spec, room.of(pod), node.memory().total());
+                sizer.setKillBelowLimit(kills.hasKillBelowLimitOf(pod));
+                sizer.add(
+                        name,
+                        hasBusySidecar ? needs.withoutCpu(Basis.Kind.HAS_PROBLEM) : needs,
+                        heldByPod,
+                        container == null ? null : container.observer().runtime());
+            }
+        }
+        return sizer == null ? null : sizer.result(pod.namespace(), pod.name(), pod.workload());
+    }
+
+    private static @Nullable ContainerState named(List<ContainerState> containers, String name) {
+        return containers.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Adds earlier instances with the same resources. Their page cache may still serve this one, without being charged to it. */
+    private Needs withEnded(Needs own, Inputs inputs, String name, @Nullable ContainerState container, long now) {
+        Needs needs = own;
+        for (Ended each : inputs.ended) {
+            if (each.isLike(inputs.pod, name) && isSameWork(inputs.pod, each.pod()) && !each.isShort()) {
+                needs = needs.and(each.needs());
+            }
+        }
+        if (container != null && !container.observer().isEnough() && !needs.equals(own)) {
+            return needs.and(reader.ofRunning(container, now)); // it may need more already
+        }
+        return needs;
+    }
+
+    /** Pods of one job may differ, like Spark's driver and executors. */
+    static List<String> names(Pod pod) {
+        return pod.info().spec().allContainers().map(ContainerSpec::name).toList();
+    }
+
+    static boolean isSameWork(Pod one, Pod other) {
+        return one.uid().equals(other.uid())
+                || (one.workload().runsToCompletion() && WorkloadId.of(one).equals(WorkloadId.of(other)));
+    }
+}
