@@ -241,6 +241,7 @@ class EndProofsTest {
         Scene scene = new Scene()
                 .event(
                         "involvedObject: {uid: u}, source: {}, reason: Preempted, message: Preempted by pod 7 on node oak, eventTime: @20, related: {namespace: ml, name: urgent}");
+        scene.event("Killing", "Stopping container app", 19, 19, 1);
         scene.pod.removeAll();
         scene.expect("preempted", "by the pod ml/urgent");
     }
@@ -426,6 +427,7 @@ class EndProofsTest {
         Scene scene = new Scene()
                 .event("reason: Evicted, message: Why, lastTimestamp: @20, source: {host: oak, component: " + source
                         + "}");
+        scene.event("Killing", "Stopping container app", 19, 19, 1);
         scene.pod.removeAll();
         scene.expect(id);
     }

@@ -269,9 +269,9 @@ class PodDiagnosisTest {
                 .status("resources: {limits: {cpu: 50m}}")
                 .agent(THROTTLED)
                 .set("/status", status);
-        scene.expect("throttled resize_deferred", "raise of its limits.cpu to 500m waits for room", "!Raise its");
+        scene.expect("throttled resize_deferred", "raise of its limits.cpu to 500m waits for room", "!Raise ");
         scene.spec("resources: {limits: {cpu: 50m, memory: 1Gi}}")
-                .expect("throttled resize_deferred", "Raise its limits.cpu");
+                .expect("throttled resize_deferred", "Raise limits.cpu from 50m to 1.");
     }
 
     @Test

@@ -106,10 +106,9 @@ public final class Scene {
     }
 
     Diagnosis diagnosis() {
-        Snapshot.ListedPod listed = Snapshot.ListedPod.of(pod).orElseThrow();
-        String nodeName = listed.pod().node();
+        String nodeName = pod.isEmpty() ? "oak" : pod.at("/spec/nodeName").asString("");
         Snapshot.FromApi api = new Snapshot.FromApi(
-                List.of(listed),
+                Snapshot.ListedPod.of(pod).stream().toList(),
                 canListEvents ? Map.of("shop/web", Events.of(events)) : Map.of(),
                 List.of(),
                 new Snapshot.Surroundings(
