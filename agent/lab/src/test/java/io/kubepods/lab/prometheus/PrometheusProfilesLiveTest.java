@@ -107,7 +107,8 @@ class PrometheusProfilesLiveTest {
         List<String> problems = new ArrayList<>();
         for (JsonNode rule : Rules.all()) {
             String name = rule.path("alert").asString("");
-            Map<Point, Double> essential = name.isEmpty() ? Map.of() : history(alert(name, "essential"));
+            Map<Point, Double> essential =
+                    name.isEmpty() || name.startsWith("KubepodsAgent") ? Map.of() : history(alert(name, "essential"));
             if (!essential.isEmpty()) {
                 kept.add(name.replace("Kubepods", ""));
                 compare(name, history(alert(name, "full")), essential, problems);
@@ -117,6 +118,10 @@ class PrometheusProfilesLiveTest {
         assertEquals(
                 "MemoryGrows NodeNearEviction NodeOom NodeOomVictim Oom OomInUnknownPod PodEvicted Problem RestartsWhileThrottled ThrottledTooLong",
                 String.join(" ", kept));
+
+        // The alerts about the agent need ranges of recorded series, which only the running rules have.
+        String aboutAgent = "ALERTS{alertname=~\"KubepodsAgent.*\"}";
+        assertEquals(current(of("full", aboutAgent)), current(of("essential", aboutAgent)));
     }
 
     @Test
