@@ -197,9 +197,10 @@ class ReleasesLiveTest {
 
             cluster.run("top -A").has("shop/cart-.*throttled");
             cluster.run("incidents -A").has("OOM");
-            cluster.run("explain deploy/cart")
-                    .has("Not checked")
-                    .has(commit.equals("7c3463d") ? "older\\s+agent" : "throttled");
+            Result cart =
+                    cluster.run("explain deploy/cart").has(commit.equals("7c3463d") ? "older\\s+agent" : "throttled");
+            boolean lacksAbilities = !commit.equals("1ed7e784");
+            assertEquals(lacksAbilities, cart.out().contains("Not checked"), cart.out());
 
             Result advice = cluster.run("advise -A");
             if (commit.equals("7c3463d")) {
