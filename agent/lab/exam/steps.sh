@@ -40,3 +40,5 @@ enlarge_log() {
   truncate --size=1GB "${file[0]}"
   { yes "${text%% *} stdout F $(printf '%01000d' 0)" | head -n 3000; echo "$text"; } >>"${file[0]}"
 }
+
+later() { (sleep "$1" && "${@:2}") >/dev/null 2>&1 & } # SECONDS COMMAND ...

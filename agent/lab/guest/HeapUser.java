@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** A program for runtimes.sh, in Java 8: {@code heap} and {@code direct} leak once the file "leak" exists,
- * {@code churn MIB} keeps so much and makes garbage, {@code launch COMMAND} starts a child, {@code idle} sleeps. */
+ * {@code keep MIB} keeps so much, {@code churn MIB} also makes garbage, {@code launch COMMAND} starts a child, {@code idle} sleeps. */
 class HeapUser {
     private static final List<Object> kept = new ArrayList<>();
     private static volatile Object garbage;
@@ -25,6 +25,10 @@ class HeapUser {
             }
             while (true) {
                 garbage = new byte[100];
+            }
+        } else if (task.equals("keep")) {
+            while (kept.size() < 4 * Integer.parseInt(arguments[1])) {
+                kept.add(new byte[1 << 18]);
             }
         } else if (task.equals("launch")) {
             new ProcessBuilder(Arrays.copyOfRange(arguments, 1, arguments.length)).inheritIO().start();

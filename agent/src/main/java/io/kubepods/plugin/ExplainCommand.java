@@ -8,7 +8,6 @@ import io.kubepods.plugin.fetch.RolloutCollector;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Target;
 import io.kubepods.plugin.fix.FixCollector;
-import io.kubepods.plugin.objects.Kubectl;
 import io.kubepods.plugin.print.ExplanationText;
 import java.io.IOException;
 import java.time.Instant;
@@ -22,9 +21,14 @@ record ExplainCommand(
         if (!options.waits) {
             return explain(target, null);
         }
-        RolloutWatcher watcher = new RolloutWatcher(new RolloutCollector(cluster, collector.clock()), output.terminal);
+        RolloutWatcher watcher =
+                new RolloutWatcher(new RolloutCollector(cluster, collector.clock()), output.terminal, Thread::sleep);
         Gate gate = watcher.await(target, options.timeout);
-        explain(target, gate);
+        try {
+            explain(target, gate);
+        } catch (IOException e) {
+            output.terminal.error("No details: " + e.getMessage()); // the gate's outcome still holds
+        }
         return watcher.finish(gate);
     }
 
@@ -33,16 +37,14 @@ record ExplainCommand(
                 target,
                 options.extras(
                         cluster.logs(kubectl.agentTimeout()), collector.clock().instant()));
-        String flags = Kubectl.arguments(kubectl.flagsForCommands());
+
         Explanation report = FixCollector.addFixes(
                         Explanation.of(snapshot, target, options.container), snapshot, collector)
                 .with(gate)
                 .map(problem -> problem.toBuilder()
                         .log(options.allowsLogs() ? problem.log() : List.of()) // a termination message can be a log too
-                        .commands(problem.commands().stream()
-                                .map(command -> command + flags)
-                                .toList())
-                        .build());
+                        .build())
+                .map(output.destination()::addTo);
         int columns = output.terminal.size().columns();
         return output.print(
                 report,
@@ -53,7 +55,8 @@ record ExplainCommand(
 
     static void printText(Output output, Explanation report, int columns, String container, Instant now) {
 
-        new ExplanationText(output.terminal, output.isWide(), columns, container, now).print(report);
+        new ExplanationText(output.terminal, output.destination(), output.isWide(), columns, container, now)
+                .print(report);
         output.text().coverage(report.coverage());
     }
 }

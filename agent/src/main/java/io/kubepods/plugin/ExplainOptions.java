@@ -36,7 +36,11 @@ final class ExplainOptions {
                     "Follow the rollout. Exit with 0 when the new pods are healthy, 3 if they cannot become so, and 4 at the timeout.")
     boolean waits;
 
-    @Option(names = "--timeout", paramLabel = "DURATION", description = "For --wait. Default: 15m")
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            converter = KubectlOptions.Timeout.class,
+            description = "For --wait; 0 for no limit. Default: 15m")
     Duration timeout = USUAL_TIMEOUT;
 
     boolean asksForLogs() {

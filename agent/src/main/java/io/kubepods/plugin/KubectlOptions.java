@@ -5,6 +5,7 @@ import io.kubepods.agent.kubernetes.kube.KubeconfigFiles;
 import io.kubepods.agent.kubernetes.kube.KubectlSettings;
 import io.kubepods.agent.kubernetes.kube.Kuberc;
 import io.kubepods.plugin.fetch.Cluster;
+import io.kubepods.plugin.objects.Destination;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -241,15 +242,30 @@ final class KubectlOptions {
         return hasNamespace() ? namespace : config().namespace();
     }
 
-    /** The flags with which a printed command reaches the same cluster. Credentials are left out. */
-    List<String> flagsForCommands() {
-        return Stream.of(
-                        "--kubeconfig=" + kubeconfig,
-                        "--context=" + context,
-                        "--cluster=" + cluster,
-                        "--server=" + server.replaceFirst("//[^/]*@", "//"))
-                .filter(flag -> flag.indexOf('=') < flag.length() - 1)
-                .toList();
+    Destination destination(List<String> agentFlags) {
+        boolean isDefault = kubeconfig.isEmpty() && paths().equals(List.of(inHome("config")));
+        List<String> configs = isDefault
+                ? List.of()
+                : existingPaths().stream()
+                        .map(path -> path.toAbsolutePath().toString())
+                        .toList();
+        List<String> flags = new ArrayList<>(List.of(
+                "--kubeconfig=" + (configs.size() == 1 ? configs.get(0) : ""),
+                "--context=" + context,
+                "--cluster=" + cluster,
+                "--server=" + server.replaceFirst("^(\\w+://)?.*@", "$1"),
+                "--tls-server-name=" + serverName,
+                "--insecure-skip-tls-verify=" + (isInsecure ? "true" : ""),
+                "--certificate-authority=" + absolute(authority),
+                "--user=" + user,
+                "--client-certificate=" + absolute(certificate),
+                "--client-key=" + absolute(key),
+                "--as=" + as,
+                "--as-uid=" + uid));
+        groups.forEach(group -> flags.add("--as-group=" + group));
+        extras.forEach(extra -> flags.add("--as-user-extra=" + extra));
+        flags.removeIf(flag -> flag.indexOf('=') == flag.length() - 1);
+        return new Destination(configs.size() > 1 ? String.join(File.pathSeparator, configs) : "", flags, agentFlags);
     }
 
     Duration agentTimeout() {

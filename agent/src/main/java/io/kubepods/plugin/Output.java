@@ -2,8 +2,10 @@ package io.kubepods.plugin;
 
 import io.kubepods.agent.view.ReportJson;
 import io.kubepods.plugin.fetch.Coverage;
+import io.kubepods.plugin.objects.Destination;
 import io.kubepods.plugin.print.ClusterText;
 import io.kubepods.plugin.print.Terminal;
+import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
 /** Prints an answer in the format of {@code -o}, and decides on the exit code. */
@@ -28,8 +30,16 @@ final class Output {
 
     final Terminal terminal;
 
-    Output(Terminal terminal) {
+    private final Supplier<Destination> destination;
+
+    /** @param destination is known only after the flags are parsed */
+    Output(Terminal terminal, Supplier<Destination> destination) {
         this.terminal = terminal;
+        this.destination = destination;
+    }
+
+    Destination destination() {
+        return destination.get();
     }
 
     boolean isWide() {

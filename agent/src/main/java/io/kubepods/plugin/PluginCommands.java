@@ -91,7 +91,7 @@ final class PluginCommands {
     PluginCommands(Map<String, String> environment, Terminal terminal) {
         kubectl = new KubectlOptions(environment, terminal::error);
         this.terminal = terminal;
-        output = new Output(terminal);
+        output = new Output(terminal, () -> kubectl.destination(finder.flags()));
     }
 
     @Command(
@@ -172,7 +172,7 @@ final class PluginCommands {
         try (Cluster cluster = connect()) {
             Instant start = CLOCK.instant().minus(since).truncatedTo(ChronoUnit.SECONDS);
             Snapshot snapshot = collector(cluster).collect(selection, start);
-            Incidents report = Incidents.of(snapshot, start);
+            Incidents report = Incidents.of(snapshot, start).map(output.destination()::addTo);
             selection.checkIfEmpty(report.incidents(), cluster);
             int columns = terminal.size().columns();
             return output.print(
@@ -240,7 +240,7 @@ final class PluginCommands {
                 return Output.exitCode(report.coverage());
             }
             return output.print(report, report.coverage(), () -> {
-                new WorkloadText(terminal, target != null || output.isWide())
+                new WorkloadText(terminal, output.destination(), target != null || output.isWide())
                         .print(report, target == null ? selection.words() : "");
                 output.text().coverage(report.coverage());
             });

@@ -11,21 +11,22 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** Follows a rollout for {@code explain --wait}, and prints its progress to stderr. */
-record RolloutWatcher(RolloutCollector collector, Terminal terminal) {
+record RolloutWatcher(RolloutCollector collector, Terminal terminal, Sleeper sleeper) {
     private static final Duration INTERVAL = Duration.ofSeconds(3);
 
-    /** A restart of the API server must not fail a pipeline. */
-    private static final Duration LONGEST_OUTAGE = Duration.ofMinutes(1);
+    interface Sleeper {
+        void sleep(long millis) throws InterruptedException;
+    }
 
-    /** Returns a gate that still waits if the time is over. */
+    /** Returns a gate that still waits if the time is over. An outage of the API server is an error only at the start and at the timeout. */
     Gate await(Target target, Duration timeout) throws IOException, InterruptedException {
         Instant deadline = now().plus(timeout);
         Gate last = Gate.of(collector.collect(target));
-        Instant answeredAt = now();
+
         Revision followed = null;
         show(last);
         while (true) {
-            Thread.sleep(INTERVAL.toMillis());
+            sleeper.sleep(INTERVAL.toMillis());
             try {
                 Snapshot snapshot = collector.collect(target);
                 Revision current = snapshot.rollout().current().orElse(followed);
@@ -44,11 +45,16 @@ record RolloutWatcher(RolloutCollector collector, Terminal terminal) {
                     show(gate);
                 }
                 last = gate;
-                answeredAt = now();
+
             } catch (IOException e) {
-                if (now().isAfter(deadline) || now().isAfter(answeredAt.plus(LONGEST_OUTAGE))) {
+                if (now().isAfter(deadline)) {
                     throw e;
                 }
+                Gate away = new Gate(Gate.State.WAITING, "the API server gives no answer");
+                if (!away.equals(last)) {
+                    terminal.error("Waiting: " + e.getMessage());
+                }
+                last = away;
             }
         }
     }

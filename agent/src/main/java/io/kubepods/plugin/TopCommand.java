@@ -56,7 +56,8 @@ final class TopCommand {
     }
 
     private TopReport fetch(Consumer<Supplier<Snapshot>> preview) throws IOException, InterruptedException {
-        TopReport report = TopReport.of(collector.collect(selection, order, limit, preview), order, limit);
+        TopReport report = TopReport.of(collector.collect(selection, order, limit, preview), order, limit)
+                .map(output.destination()::addTo);
         selection.checkIfEmpty(report.containers(), collector.cluster());
         return report;
     }

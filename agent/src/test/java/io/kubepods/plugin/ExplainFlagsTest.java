@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
@@ -24,12 +27,13 @@ class ExplainFlagsTest {
     private final String log = endedAt + " \033[2JFATAL bad password hunter2\007\n";
 
     private SimulatedCluster cluster;
+    private ObjectNode deployment;
 
     @BeforeEach
     void start(@TempDir Path directory) throws Exception {
         cluster = new SimulatedCluster(directory);
         cluster.logs = query -> log;
-        cluster.add("{kind: Deployment, metadata: {namespace: shop, name: web}}");
+        deployment = cluster.add("{kind: Deployment, metadata: {namespace: shop, name: web}}");
         for (int revision : List.of(1, 2)) {
             cluster.add("""
                     kind: ReplicaSet
@@ -62,7 +66,7 @@ class ExplainFlagsTest {
         addCrashLoop("web-0");
         cluster.run("explain web-0 --context shop")
                 .has("Changed +args; KEY\n +Log +FATAL bad password hunter2\\?\n")
-                .has("--to-revision=1 --context=shop\n");
+                .has("--to-revision=1 --kubeconfig=\\S+ --context=shop\n");
         cluster.run("explain web -o json --logs").has("password hunter2");
         for (String command : List.of("explain web -o json", "explain web -o yaml", "explain web --no-logs")) {
             assertFalse(cluster.run(command).has("exit code 1").out().contains("hunter"), command);
@@ -131,5 +135,69 @@ class ExplainFlagsTest {
         cluster.addAgent("elm", Map.of());
         cluster.add("{kind: Node, metadata: {name: oak}, status: {conditions: [{type: Ready, status: Unknown}]}}");
         cluster.run("top").exits(2).has("its node has not been ready").has("oak: the node is not ready");
+    }
+
+    @Test
+    void everyCommandReachesTheSameCluster(@TempDir Path directory) throws IOException {
+        addCrashLoop("web-0");
+        addCrashLoop("web-1");
+        String files = cluster.environment.get("KUBECONFIG") + ":" + Files.createFile(directory.resolve("a b"));
+        cluster.environment.put("KUBECONFIG", files);
+        for (String command : List.of("explain web", "explain web -o json", "incidents", "top -o json")) {
+            String text = cluster.run(command + " --no-agents --context shop --as ops --as-group a --token "
+                            + SimulatedCluster.USER_TOKEN)
+                    .has("kubectl logs web-")
+                    .out();
+            assertFalse(text.contains(SimulatedCluster.USER_TOKEN), text);
+            assertEquals(
+                    List.of(),
+                    text.lines()
+                            .filter(line -> line.contains("kubectl "))
+                            .filter(line -> !line.contains("KUBECONFIG='" + files + "' kubectl")
+                                    || !line.contains("--context=shop --as=ops --as-group=a"))
+                            .toList());
+        }
+    }
+
+    @Test
+    void aHelmReleaseGoesBackThroughHelm() {
+        addCrashLoop("web-0");
+        deployment
+                .withObject("/metadata/annotations")
+                .put("meta.helm.sh/release-name", "a")
+                .put("meta.helm.sh/release-namespace", "b");
+        assertFalse(cluster.run("explain web --context shop")
+                .has("roll the Helm release b/a back")
+                .has("helm history a -n b --kubeconfig=\\S+ --kube-context=shop\n")
+                .out()
+                .contains("rollout undo"));
+        assertFalse(cluster.run("explain web --cluster a").out().contains("helm history"));
+        assertEquals(3, cluster.run("explain deploy/web --wait --timeout=0s").code());
+    }
+
+    /** The old pod took 150 s. */
+    @ParameterizedTest
+    @CsvSource({"40, false", "400, true"})
+    void aNewPodMayWarmUpAsLongAsTheOldOneDid(int age, boolean isFailing) {
+        String status =
+                "{phase: Running, conditions: [{type: Ready, status: '%s', lastTransitionTime: '%s'}], containerStatuses: [{name: app, ready: %s, state: {running: {startedAt: '%s'}}}]}";
+        String spec = "containers: [{name: app, readinessProbe: {}}]";
+        Instant start = Instant.now().minusSeconds(age);
+        ObjectNode old = cluster.addPod("web", "web-0", "oak", spec);
+        old.withObject("/metadata/labels").put("pod-template-hash", "g");
+        old.withObject("/metadata/ownerReferences/0").put("name", "web-g");
+        old.set(
+                "status",
+                YAMLMapper.shared()
+                        .readTree(status.formatted("True", start.minusSeconds(850), true, start.minusSeconds(1_000))));
+        cluster.addPod("web", "web-1", "oak", spec)
+                .set("status", YAMLMapper.shared().readTree(status.formatted("False", start, false, start)));
+        assertEquals(
+                isFailing,
+                cluster.run("explain web --no-agents")
+                        .has(isFailing ? "is failing" : "starting for")
+                        .out()
+                        .contains("Go back"));
+        assertEquals(isFailing, cluster.run("top --no-agents").out().contains("not ready"));
     }
 }

@@ -183,11 +183,12 @@ class PluginTest {
             cluster.addPod("web", "web-" + i, "n" + i, "");
         }
         cluster.addPod("web", "web-3", "bare", "");
-        assertEquals("""
+        assertEquals(
+                """
                 2 of 4 pods (Running): web-1, web-2
                 For example web-1 on node n1: Running
 
-                Throttled in 40 % of periods.
+                Throttled in 40 %% of periods.
 
                 Not checked: what only a newer agent checks (upgrade the agent).
 
@@ -203,10 +204,11 @@ class PluginTest {
 
                 Not checked: CPU, memory and the kernel's OOM kills (no report from the agent of its node).
 
-                Details: kubectl kubepods explain web-1 -n shop
+                Details: kubectl kubepods explain web-1 -n shop --kubeconfig=%s
                 INCOMPLETE: no full answer from 1 of 4 nodes.
                   bare: no agent runs there
-                """, cluster.run("explain deploy/web").exits(2).out());
+                """.formatted(cluster.environment.get("KUBECONFIG")),
+                cluster.run("explain deploy/web").exits(2).out());
     }
 
     @Test

@@ -105,8 +105,10 @@ class WithoutAgentsTest {
     }
 
     @Test
-    void anOomKillGetsASmallerHeapIfThatCannotFit() {
-        answer("explain deploy/web --no-agents").has("from -Xmx75m to -Xmx50m").has("Details: .* --no-agents");
+    void anOomKillGetsALimitThatHoldsTheHeap() {
+        answer("explain deploy/web --no-agents")
+                .has("limits.memory from 100Mi to 208Mi")
+                .has("Details: .* --no-agents");
     }
 
     @Test

@@ -34,6 +34,8 @@ public final class FixWords {
                     : "If revision " + undo.revision() + " was healthy, go back to it:";
         } else if (step instanceof Step.Delete delete) {
             return delete.text();
+        } else if (step instanceof Step.Revert revert) {
+            return revert.text();
         }
         return ((Step.SetStrategy) step).text();
     }

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param changed what a rollout has changed. Only the plugin sets this and the following components
  * @param log the lines of the container's log that hold the cause. They may have secrets
  * @param commands for a shell, which apply the fix
+ * @param lookups commands that show more, and change nothing
  */
 public record Problem(
         String id,
@@ -47,7 +48,8 @@ public record Problem(
         List<Problem> before,
         List<String> changed,
         List<String> log,
-        List<String> commands) {
+        List<String> commands,
+        List<String> lookups) {
     /** Who can change the pod's spec or its program. */
     public static final String OWNER = "owner";
 
@@ -150,7 +152,8 @@ public record Problem(
                 .before(before)
                 .changed(changed)
                 .log(log)
-                .commands(commands);
+                .commands(commands)
+                .lookups(lookups);
         evidence.forEach(copy::evidence);
         return copy;
     }
@@ -175,6 +178,7 @@ public record Problem(
         private List<String> changed = List.of();
         private List<String> log = List.of();
         private List<String> commands = List.of();
+        private List<String> lookups = List.of();
 
         private Builder() {}
 
@@ -321,6 +325,17 @@ public record Problem(
             return this;
         }
 
+        public Builder lookups(List<String> value) {
+            lookups = List.copyOf(value);
+            return this;
+        }
+
+        public Builder lookup(String command) {
+            return lookups(Stream.concat(lookups.stream(), Stream.of(command))
+                    .distinct()
+                    .toList());
+        }
+
         public Problem build() {
             return new Problem(
                     id,
@@ -340,7 +355,8 @@ public record Problem(
                     before,
                     changed,
                     log,
-                    commands);
+                    commands,
+                    lookups);
         }
     }
 }

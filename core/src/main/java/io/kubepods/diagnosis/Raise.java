@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A step that asks for more CPU or memory. A check gives it no value, because that depends on the advice for the whole pod. {@link RaiseValues}
+ * A step that asks for more CPU or memory. A check rarely gives it a value, because that depends on the advice for the whole pod. {@link RaiseValues}
  * adds one, and the plugin fits it to the workload.
  *
  * @param setting such as {@code limits.cpu} or {@code spec.resources.limits.cpu}

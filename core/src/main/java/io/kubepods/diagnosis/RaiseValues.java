@@ -35,6 +35,9 @@ public final class RaiseValues {
         if (raise.isAmong(edits)) {
             return problem.with(raise.with(edits, Raise.Source.ADVICE));
         }
+        if (!raise.edits().isEmpty()) {
+            return problem;
+        }
         boolean needsTime = advice.isEmpty() && problem.time() == null && problem.raisesFirst();
         return estimated(needsTime ? problem.with(raise.with(List.of(), Raise.Source.NOT_YET)) : problem, spec);
     }

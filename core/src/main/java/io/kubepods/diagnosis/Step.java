@@ -10,7 +10,7 @@ public sealed interface Step permits Step.Advice, Step.Change, Step.Action, Rais
     /** Sets fields of the pod's spec, or options of its runtime, to known values. */
     record Change(String text, List<Edit> edits) implements Step {}
 
-    /** A step with a command that leaves the pod's template as it is, or replaces all of it. A fix with one gets no command for its edits. */
+    /** A step that leaves the pod's template as it is, or replaces all of it. A fix with one gets no command for its edits. */
     sealed interface Action extends Step {}
 
     /** @param isHealthy false if it is not known whether that revision worked */
@@ -18,6 +18,9 @@ public sealed interface Step permits Step.Advice, Step.Change, Step.Action, Rais
 
     /** @param text "" if the step only completes the one before */
     record Delete(String text, ObjectRef object) implements Action {}
+
+    /** Goes back through the tool that manages the workload, which has its own revisions. */
+    record Revert(String text) implements Action {}
 
     record SetStrategy(String text, ObjectRef deployment, Strategy strategy) implements Action {}
 

@@ -68,7 +68,7 @@ final class RuntimeNeeds {
         return need.amount() < 0 ? need : need.atLeast(new Need(now > 0 ? Math.min(least, now) : least, basis, null));
     }
 
-    /** A fifth more may not hold the heap. Twice the limit is the most, because the option may be the mistake. */
+    /** A fifth more may not hold the heap. */
     static Needs afterKill(Needs needs, @Nullable ContainerState container, ContainerSpec spec) {
         Need limit = needs.memoryLimit();
         long limitNow = spec.limits().memoryBytes();
@@ -81,7 +81,7 @@ final class RuntimeNeeds {
         if (heap == null || !heap.isFixed() || !heap.isTooLargeFor(limitNow)) {
             return needs;
         }
-        Need whole = limit.withAmount(Math.max(limit.amount(), Math.min(2 * limitNow, heap.fittingLimit())));
+        Need whole = limit.withAmount(Math.max(limit.amount(), heap.nextLimit(limitNow)));
         return new Needs(needs.cpuRequest(), needs.cpuLimit(), whole, whole, needs.observed());
     }
 }

@@ -18,8 +18,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Keeps the OOM counts and the terminations across restarts in one JSON file, which is read once. It is not synced
- * to disk: after a crash of the machine all cgroups are new, so the counts are useless anyway.
+ * Keeps the OOM counts and the terminations across restarts and reboots in one JSON file, which is read once. It is not synced
+ * to disk, because that can block for long on a node in trouble. So a loss of power can cost the last changes, or the file.
  *
  * <p>Written by one thread at a time.
  */
@@ -86,7 +86,7 @@ public final class StateFile {
     }
 
     /**
-     * Returns the state that the previous agent saved. Empty if there is none, or it is from an earlier boot. An
+     * Returns the state that the previous agent saved. Empty if there is none. An
      * invalid file is renamed.
      */
     public Optional<State> read() {
@@ -116,10 +116,7 @@ public final class StateFile {
         LaterState unknown = new LaterState();
         JsonNode readable = unknown.readable(written);
         OomState ooms = StateJson.MAPPER.treeToValue(readable.required("ooms"), OomState.class);
-        if (!ooms.bootId().equals(bootId)) {
-            log.info("State file {} is from an earlier boot. OOM counts start from zero.", file);
-            return Optional.empty();
-        }
+
         State state = new State(ooms, terminations(readable));
         if (state.terminations.equals(TerminationLog.State.EMPTY)) {
             written.asObject().remove("terminations"); // damage is not written back
@@ -132,7 +129,11 @@ public final class StateFile {
                     unknown.unreadRecords());
         }
         later = unknown;
-        return Optional.of(state);
+        if (ooms.bootId().equals(bootId)) {
+            return Optional.of(state);
+        }
+        log.info("State file {} is from an earlier boot. Its records are kept.", file);
+        return Optional.of(new State(ooms.afterReboot(), state.terminations.afterReboot()));
     }
 
     private static byte[] json(State state) {

@@ -39,6 +39,7 @@ record ProblemJson(
         @JsonInclude(Include.NON_EMPTY) List<String> changed,
         @JsonInclude(Include.NON_EMPTY) List<String> log,
         @JsonInclude(Include.NON_EMPTY) List<String> commands,
+        @JsonInclude(Include.NON_EMPTY) List<String> lookups,
         @Nullable CauseJson cause,
         @JsonInclude(Include.NON_EMPTY) List<StepJson> steps) {
 
@@ -106,6 +107,7 @@ record ProblemJson(
                 problem.changed(),
                 withLog ? problem.log() : List.of(),
                 problem.commands(),
+                problem.lookups(),
                 new CauseJson(Code.of(problem.cause().kind()), problem.cause().detail()),
                 problem.steps().stream().map(StepJson::of).toList());
     }
@@ -129,7 +131,8 @@ record ProblemJson(
                 before,
                 changed,
                 log,
-                commands);
+                commands,
+                List.of()); // no agent may choose a command
         return cause == null ? ReleasedSentences.read(problem, Objects.toString(fix, ""), edits) : problem;
     }
 }

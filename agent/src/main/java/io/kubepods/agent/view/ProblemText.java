@@ -86,6 +86,7 @@ public record ProblemText(int columns, Instant now, List<Timeline> history) {
         });
         // A command stays on one line, so that it can be pasted.
         problem.commands().forEach(command -> lines.add(LABEL.formatted("") + SafeText.of(command)));
+        problem.lookups().forEach(command -> lines.add(LABEL.formatted("More") + SafeText.of(command)));
         return lines;
     }
 

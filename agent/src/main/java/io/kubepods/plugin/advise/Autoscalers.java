@@ -73,7 +73,10 @@ final class Autoscalers {
     /** An operator's object may be scaled instead of the workload that it owns. */
     private Stream<JsonNode> of(Kind kind, WorkloadNeeds needs) {
         Map<String, List<JsonNode>> all = byTarget.getOrDefault(kind, Map.of());
-        String owner = needs.manifest == null ? "" : needs.manifest.owner();
+        String owner = Optional.ofNullable(needs.manifest)
+                .map(Manifest::deployer)
+                .map(each -> each.kind() + "/" + each.name())
+                .orElse("");
         return Stream.of(needs.workload.kind() + "/" + needs.workload.name(), owner)
                 .flatMap(target -> all.getOrDefault(needs.namespace + "/" + target, List.of()).stream());
     }

@@ -12,6 +12,7 @@ import io.kubepods.model.kubelet.ResourceAmounts;
 import io.kubepods.model.kubelet.Resources;
 import io.kubepods.model.kubelet.Workload;
 import io.kubepods.plugin.command.TemplatePatch;
+import io.kubepods.plugin.objects.Deployer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,10 +29,11 @@ import tools.jackson.databind.node.ObjectNode;
  * The pod template of a workload.
  *
  * @param path of the pod's spec in the object, as a JSON pointer
- * @param owner the object that controls it, or ""
+ * @param deployer null if only kubectl has written it
  * @param inComponent the containers that an earlier Kustomize component has patched
  */
-public record Manifest(String path, PodSpec template, String owner, List<String> inComponent) {
+public record Manifest(
+        String path, PodSpec template, @Nullable Deployer deployer, List<String> inComponent) {
     /** A component replaces the earlier one. It must repeat its values, or the containers would return to those of the base. */
     private static final String IN_COMPONENT = "kubepods-exporter/sized";
 
@@ -51,11 +53,11 @@ public record Manifest(String path, PodSpec template, String owner, List<String>
 
     static Manifest of(String kind, JsonNode object) {
         String template = kind.equals("CronJob") ? "/spec/jobTemplate/spec/template" : "/spec/template";
-        JsonNode owner = KubernetesJson.find(object.path("metadata"), "ownerReferences", "controller", "true");
+
         return new Manifest(
                 template + "/spec",
                 PodSpecReader.read(object.at(template), false),
-                owner.isMissingNode() ? "" : text(owner, "kind") + "/" + text(owner, "name"),
+                Deployer.of(object).orElse(null),
                 List.of(text(object.at("/metadata/annotations"), IN_COMPONENT).split(",", -1)));
     }
 

@@ -12,6 +12,7 @@ import io.kubepods.model.kubelet.QosClass;
 import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.kubelet.ResourceAmounts;
 import io.kubepods.model.kubelet.Resources;
+import io.kubepods.plugin.command.DeployedFix;
 import io.kubepods.plugin.fetch.ClusterPod;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -344,9 +345,10 @@ final class WorkloadSizer {
 
     private List<String> notes() {
         List<String> notes = new ArrayList<>(autoscalerFixes);
-        if (needs.manifest != null && !needs.manifest.owner().isEmpty()) {
-            notes.add(needs.manifest.owner() + " controls it and may undo a patch. Change the values there.");
-        }
+        Optional.ofNullable(needs.manifest)
+                .map(Manifest::deployer)
+                .map(DeployedFix::aboutPatch)
+                .ifPresent(notes::add);
         pairs.stream()
                 .filter(pair -> isOnlyInPods(pair) && pair.limit.value != pair.limit.now)
                 .forEach(pair -> notes.add("Only the pods have " + pair.resource.limitName + " for " + pair.container

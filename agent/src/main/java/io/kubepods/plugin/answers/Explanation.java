@@ -124,7 +124,7 @@ public record Explanation(
         return new Explanation(
                 coverage,
                 problems.stream().map(change).toList(),
-                notes,
+                notes.stream().map(change).toList(),
                 notChecked,
                 pods.stream().map(pod -> pod.map(change)).toList(),
                 error,

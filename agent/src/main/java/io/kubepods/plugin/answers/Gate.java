@@ -36,6 +36,9 @@ public record Gate(State state, String reason) {
 
     private static final Duration LONGEST_WATCH = Duration.ofMinutes(3);
 
+    /** A kubelet sends 25 about a pod, and the gate lists only those of probes. */
+    private static final int MANY_EVENTS = 15;
+
     /** A run of this length ends the kubelet's back-off. */
     private static final Duration LONG_RUN = Duration.ofMinutes(10);
 
@@ -63,16 +66,20 @@ public record Gate(State state, String reason) {
                     rollout + " has the strategy OnDelete, so there is no rollout to wait for. Leave out --wait.");
         }
         Revision current = rollout.current().orElse(null);
-        if (current == null || rollout.isPaused()) {
-            return new Gate(
-                    State.WAITING,
-                    rollout.isPaused() ? "the rollout is paused" : "the controller has not seen the change yet");
+        if (rollout.isPaused()
+                && (current == null
+                        || !rollout.hasTemplateOf(current)
+                        || !rollout.oldPods().isEmpty())) {
+            return new Gate(State.WAITING, "the rollout is paused");
+        }
+        if (current == null) {
+            return new Gate(State.WAITING, "the controller has not created the new revision yet");
         }
         Verdicts verdicts = Judge.judge(snapshot);
         List<ApiPod> pods = rollout.podsOf(current);
         return pods.stream()
                 .flatMap(pod -> verdicts.of(pod.ref()).stream()
-                        .flatMap(problem -> failure(problem, pod).stream())
+                        .flatMap(problem -> failure(problem, pod, new Dependencies(snapshot)).stream())
                         .map(why -> "pod " + pod.parsed().name() + ": " + why))
                 .findFirst()
                 .or(() -> failure(verdicts.of(rollout.workload().ref()), rollout, pods, snapshot.time()))
@@ -93,33 +100,53 @@ public record Gate(State state, String reason) {
         if (rollout.oldPods().size() > kept) {
             return new Gate(State.WAITING, state + ", and old pods are left");
         }
-        return pods.stream().filter(pod -> isStable(pod, minReady)).count() < wanted
+        // A workload that grows always has a young pod. The older half shows that the template works.
+        long proven = pods.stream().filter(Gate::isProven).count();
+        long available = pods.stream()
+                .filter(pod -> pod.isReady() && pod.isOlder(pod.readySince(), minReady))
+                .filter(pod -> isProven(pod) || (pod.restarts() == 0 && !failsLiveness(pod)))
+                .count();
+        return available < wanted || 2 * proven < wanted
                 ? new Gate(State.WAITING, state + "; checking that they stay up")
                 : new Gate(State.PASSED, state);
     }
 
-    private static boolean isStable(ApiPod pod, Duration minReady) {
-        Instant readySince = Api.time(Api.condition(pod.json(), "Ready", "True"), "lastTransitionTime", pod.now());
+    private static boolean isProven(ApiPod pod) {
         return pod.isReady()
-                && pod.isOlder(readySince, minReady)
-                && pod.statuses().stream().allMatch(each -> hasLasted(pod, each) && passesLiveness(pod, each));
+                && !failsLiveness(pod)
+                && pod.statuses().stream()
+                        .allMatch(each -> hasLasted(pod, each) && hasTriedLiveness(pod, text(each, "name")));
     }
 
     /** A container stays ready while its liveness probe fails, and during the grace period of the kill. */
-    private static boolean passesLiveness(ApiPod pod, JsonNode status) {
-        String name = text(status, "name");
-        Probe probe = Probe.of("liveness", pod.specOf(name), pod.events().ofContainer(name));
-        Duration twoTries =
-                Duration.ofSeconds(2L * probe.spec().path("periodSeconds").asInt(10));
-        Duration firstTries =
-                twoTries.plusSeconds(probe.spec().path("initialDelaySeconds").asInt(0));
-        return !probe.exists()
-                || (pod.isOlder(
-                                Api.time(status.at("/state/running"), "startedAt", Instant.EPOCH),
-                                Collections.min(List.of(firstTries, LONGEST_WATCH)))
-                        && probe.failures()
-                                .since(pod.now().minus(twoTries).minus(LEAST_RUN))
-                                .isEmpty());
+    private static boolean failsLiveness(ApiPod pod) {
+        return pod.statuses().stream()
+                .map(status -> liveness(pod, text(status, "name")))
+                .anyMatch(probe -> !probe.failures()
+                        .since(pod.now().minus(twoTries(probe)).minus(LEAST_RUN))
+                        .isEmpty());
+    }
+
+    /** The probe begins after its delay and after the startup probe. If the kubelet may be dropping Events, only a restart shows its failure. */
+    private static boolean hasTriedLiveness(ApiPod pod, String container) {
+        Probe probe = liveness(pod, container);
+        Instant startedAt = pod.specOf(container).has("startupProbe") ? pod.readySince() : pod.runningSince(container);
+        Duration watch = pod.events().isReadable() && pod.events().occurrences() < MANY_EVENTS
+                ? twoTries(probe)
+                        .plusSeconds(probe.spec().path("initialDelaySeconds").asInt(0))
+                : probe.times()
+                        .latestFirstFailure()
+                        .plusSeconds(
+                                pod.spec().path("terminationGracePeriodSeconds").asInt(0));
+        return !probe.exists() || pod.isOlder(startedAt, Collections.min(List.of(watch, LONGEST_WATCH)));
+    }
+
+    private static Probe liveness(ApiPod pod, String container) {
+        return Probe.of("liveness", pod.specOf(container), pod.events().ofContainer(container));
+    }
+
+    private static Duration twoTries(Probe probe) {
+        return Duration.ofSeconds(2L * probe.spec().path("periodSeconds").asInt(10));
     }
 
     /** After a crash, a container must run twice as long as it did before. */
@@ -133,21 +160,24 @@ public record Gate(State state, String reason) {
     }
 
     /** A pod without a node is not among these, because an autoscaler may add one. */
-    private static Optional<String> failure(Problem problem, ApiPod pod) {
+    private static Optional<String> failure(Problem problem, ApiPod pod, Dependencies dependencies) {
         Cause cause = problem.cause();
         String container = String.valueOf(problem.container());
         if (cause.is(Cause.Kind.VOLUME_OF_OLD_POD)) {
             return Optional.of("it waits for the volume of an old pod");
         }
-        if (cause.is(Cause.Kind.MISSING_VOLUME_SOURCE) && hasRetried(pod)) {
+        if (cause.is(Cause.Kind.MISSING_VOLUME_SOURCE) && hasRetried(pod) && !dependencies.isBeingInstalled(pod)) {
             return Optional.of("the Secret or ConfigMap of a volume does not exist");
         }
+        boolean mayGetSecret =
+                cause.detail().equals("CreateContainerConfigError") && dependencies.isBeingInstalled(pod);
         if (cause.is(Cause.Kind.CONTAINER_WAITS)
+                && !mayGetSecret
                 && pod.parsed().lifecycle().unready().stream()
                         .anyMatch(each -> each.container().equals(container) && cannotStart(pod, each))) {
             return Optional.of("container " + container + " has " + cause.detail());
         }
-        return problem.time() != null && keepsCrashing(pod, pod.statusOf(container))
+        return problem.time() != null && keepsCrashing(pod, pod.statusOf(container), dependencies)
                 ? Optional.of("container " + container + " keeps crashing")
                 : Optional.empty();
     }
@@ -160,7 +190,7 @@ public record Gate(State state, String reason) {
                 .isPresent();
     }
 
-    private static boolean keepsCrashing(ApiPod pod, JsonNode status) {
+    private static boolean keepsCrashing(ApiPod pod, JsonNode status, Dependencies dependencies) {
         JsonNode exit = ApiPod.lastExit(status);
         boolean runs = status.path("state").has("running");
         int crashes = status.path("restartCount").asInt(0) + (runs ? 0 : 1);
@@ -177,7 +207,10 @@ public record Gate(State state, String reason) {
                 && pod.isOlder(
                         Api.time(status.at("/state/running"), "startedAt", pod.now()),
                         lastRun(status).multipliedBy(2));
-        return isDown && !hasGotFurther && ((crashes > 2 && !runs) || pod.isOlder(endedAt, THIRD_TRY));
+        return isDown
+                && !hasGotFurther
+                && ((crashes > 2 && !runs) || pod.isOlder(endedAt, THIRD_TRY))
+                && !dependencies.mayExplain(pod, exit);
     }
 
     /** The status keeps its error while the next pull runs, which may succeed. */

@@ -21,6 +21,7 @@ import io.kubepods.report.TerminationReport;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +75,19 @@ public record Incidents(Instant since, Coverage coverage, List<Incident> inciden
                     List.of(problem));
         }
 
+        private Incident map(UnaryOperator<Problem> change) {
+            return new Incident(
+                    time,
+                    node,
+                    namespace,
+                    pod,
+                    containers,
+                    cause,
+                    oomCause,
+                    sentence,
+                    problems.stream().map(change).toList());
+        }
+
         static Incident of(String node, IncidentReport.Incident oom) {
             return new Incident(
                     oom.time(),
@@ -103,5 +117,12 @@ public record Incidents(Instant since, Coverage coverage, List<Incident> inciden
         return Stream.concat(
                 verdict.terminations().stream().map(end -> Incident.of(pod, end)),
                 pod.ooms().stream().map(oom -> Incident.of(pod.node(), oom)));
+    }
+
+    public Incidents map(UnaryOperator<Problem> change) {
+        return new Incidents(
+                since,
+                coverage,
+                incidents.stream().map(each -> each.map(change)).toList());
     }
 }

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -46,9 +47,23 @@ public record TopReport(
     private static final String EVICTION_ORDER =
             "This is the order of evictions if memory gets short. Running pods within their memory request go only after all others.";
 
-    public record Row(String node, @JsonUnwrapped ContainerReport container) {}
+    public record Row(String node, @JsonUnwrapped ContainerReport container) {
+        private Row map(UnaryOperator<Problem> change) {
+            List<Problem> changed = container.problems().stream().map(change).toList();
+            return new Row(
+                    node,
+                    container.toBuilder()
+                            .verdict(container.trouble(), container.reasons(), changed)
+                            .build());
+        }
+    }
 
-    public record TroubledWorkload(String kind, String namespace, String name, List<Problem> problems) {}
+    public record TroubledWorkload(String kind, String namespace, String name, List<Problem> problems) {
+        private TroubledWorkload map(UnaryOperator<Problem> change) {
+            return new TroubledWorkload(
+                    kind, namespace, name, problems.stream().map(change).toList());
+        }
+    }
 
     public static TopReport of(Snapshot snapshot, ContainerOrder order, int limit) {
         Snapshot.Rows fetched = snapshot.agents().rows();
@@ -82,6 +97,18 @@ public record TopReport(
                         .limit(limit)
                         .toList(),
                 workloads);
+    }
+
+    public TopReport map(UnaryOperator<Problem> change) {
+        return new TopReport(
+                time,
+                coverage,
+                total,
+                inTrouble,
+                nodeMemory,
+                podsWithoutData,
+                containers.stream().map(each -> each.map(change)).toList(),
+                workloads.stream().map(each -> each.map(change)).toList());
     }
 
     /** Counts the containers that have neither an agent nor a problem. */

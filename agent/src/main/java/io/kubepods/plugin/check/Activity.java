@@ -5,22 +5,38 @@ import io.kubepods.model.kubelet.ContainerSpec;
 import io.kubepods.plugin.check.probe.ProbeFix;
 import io.kubepods.plugin.objects.ApiPod;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the agent saw of a pod's processes.
  *
- * @param isIdle tests the name of a running container, or the id of an instance that has ended, like {@code isMeasured}
+ * @param cores the samples of the last minute, for the name of a running container or the id of an instance that has ended; empty if they are not known
  * @param listening the pod's addresses; empty if they are not known
  */
-record Activity(Predicate<String> isIdle, Predicate<String> isMeasured, List<String> listening) {
-    static final Activity UNKNOWN = new Activity(name -> false, name -> false, List.of());
+record Activity(Function<String, List<Double>> cores, List<String> listening) {
+    static final Activity UNKNOWN = new Activity(name -> List.of(), List.of());
+
+    private static final double IDLE_CORES = 0.01;
+
+    /** The timers of a runtime go on while its program hangs. A probe that lacks a second of CPU time every 10 s takes twice as much. */
+    private static final double BACKGROUND_CORES = 0.05;
+
+    boolean isIdle(String nameOrId) {
+        return cores.apply(nameOrId).stream()
+                        .mapToDouble(each -> each)
+                        .average()
+                        .orElse(IDLE_CORES)
+                < IDLE_CORES;
+    }
 
     ProbeFix.Seen seen(String nameOrId, List<Problem> problems, @Nullable ApiPod pod) {
         boolean isAlone = pod != null
                 && pod.parsed().info().spec().containers().size() == 1
                 && pod.parsed().info().spec().initContainers().stream().noneMatch(ContainerSpec::sidecar);
-        return new ProbeFix.Seen(problems, isIdle.test(nameOrId), isMeasured.test(nameOrId), listening, isAlone);
+        List<Double> samples = cores.apply(nameOrId).stream().sorted().toList();
+        // The median leaves out the program's start, and its work before it hung.
+        boolean waits = !samples.isEmpty() && samples.get((samples.size() - 1) / 2) < BACKGROUND_CORES;
+        return new ProbeFix.Seen(problems, waits, !samples.isEmpty(), listening, isAlone);
     }
 }

@@ -1,11 +1,13 @@
 package io.kubepods.plugin.check;
 
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.measure.history.Timeline;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,21 +41,24 @@ public record AgentView(
     }
 
     Activity activity() {
-        return new Activity(
-                name -> cores(name)
-                        .filter(cores -> cores < KeptRunning.IDLE_CORES)
-                        .isPresent(),
-                name -> cores(name).isPresent(),
-                report == null ? List.of() : report.listening());
+        return new Activity(this::cores, report == null ? List.of() : report.listening());
     }
 
-    private Optional<Double> cores(String nameOrId) {
-        if (report != null) {
-            return Optional.ofNullable(KeptRunning.coresOfLastMinute(nameOrId, report));
+    private List<Double> cores(String nameOrId) {
+        if (report == null) {
+            return rows.stream()
+                    .filter(row -> row.container().equals(nameOrId))
+                    .flatMap(row -> Stream.ofNullable(row.cpu().cores()))
+                    .toList();
         }
-        return rows.stream()
-                .filter(row -> row.container().equals(nameOrId))
-                .findFirst()
-                .map(row -> row.cpu().cores());
+        return report.history().stream()
+                .filter(each ->
+                        each.container().equals(nameOrId) || each.containerId().equals(nameOrId))
+                .limit(1)
+                .map(Timeline::millicores)
+                .flatMap(cpu -> IntStream.range(0, cpu.size())
+                        .filter(i -> cpu.secondsAgo()[i] < 60)
+                        .mapToObj(i -> cpu.values()[i] / 1_000.0))
+                .toList();
     }
 }

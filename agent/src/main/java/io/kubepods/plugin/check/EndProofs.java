@@ -313,7 +313,12 @@ final class EndProofs {
         ContainerExit exit = instance.exit();
         Problem plain = problem.build();
         if (exit != null && plain.id().equals(Failed.ID) && !plain.hasSuspicion()) {
-            ExitCodes.explain(problem, exit.code(), ExitHints.runtime(pod.specOf(instance.container())));
+            // An agent that has measured its memory has already judged the heap.
+            ExitCodes.explain(
+                    problem,
+                    exit.code(),
+                    ExitHints.runtime(pod.specOf(instance.container())),
+                    instance.memory() == null ? null : false);
         }
     }
 

@@ -7,17 +7,12 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.measure.history.Series;
-import io.kubepods.measure.history.Timeline;
 import io.kubepods.plugin.objects.ApiPod;
-import io.kubepods.report.PodReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** A pod that runs to completion waits for all its main containers. If the last ones are busy, they may be workers too. */
@@ -29,9 +24,6 @@ final class KeptRunning implements PodCheck {
             "Make a sidecar an init container with `restartPolicy: Always`.");
 
     private static final Duration LONG = Duration.ofMinutes(1);
-
-    /** A container below this waits rather than works. */
-    static final double IDLE_CORES = 0.01;
 
     @Override
     public List<Kind> kinds() {
@@ -51,8 +43,7 @@ final class KeptRunning implements PodCheck {
                 || running.isEmpty()) {
             return Stream.empty();
         }
-        boolean isStuck = pod.isOlder(last, LONG)
-                && running.stream().allMatch(known.activity().isIdle());
+        boolean isStuck = pod.isOlder(last, LONG) && running.stream().allMatch(known.activity()::isIdle);
         String names = HumanUnits.listed(running);
         return Stream.of(KEPT_RUNNING
                 .problem(
@@ -68,22 +59,5 @@ final class KeptRunning implements PodCheck {
 
     private static List<String> names(List<JsonNode> statuses, Predicate<JsonNode> which) {
         return statuses.stream().filter(which).map(each -> text(each, "name")).toList();
-    }
-
-    static @Nullable Double coresOfLastMinute(String container, PodReport report) {
-        Series cpu = report.history().stream()
-                .filter(each ->
-                        each.container().equals(container) || each.containerId().equals(container))
-                .map(Timeline::millicores)
-                .findFirst()
-                .orElse(null);
-        if (cpu == null || cpu.size() == 0) {
-            return null;
-        }
-        return IntStream.range(0, cpu.size())
-                .filter(i -> cpu.secondsAgo()[i] < LONG.toSeconds())
-                .mapToDouble(i -> cpu.values()[i] / 1_000.0)
-                .average()
-                .orElse(0);
     }
 }

@@ -7,6 +7,7 @@ import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Kubectl;
 import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -38,7 +39,8 @@ final class NodeNotReady implements PodCheck {
                                 + pod.since(Api.time(ready, "lastTransitionTime", pod.now())))
                 .evidence(Api.says(text(ready, "message")))
                 .evidence(text(ready, "status").equals("Unknown") ? "The pod's status may be out of date." : "")
-                .fix("Look at the node and its kubelet: kubectl describe node " + pod.node() + ".")
+                .fix("Look at the node and its kubelet.")
+                .lookup(Kubectl.describeNode(pod.node()))
                 .fixedBy(Problem.OPERATOR)
                 .build());
     }

@@ -42,7 +42,7 @@ final class PendingResize implements Amendment {
             problems.add(RESIZE_FAILED
                     .problem(30, "a resize cannot be applied")
                     .evidence(Api.says(text(progress, "message")))
-                    .fix("Fix what the message names, or undo the resize. The kubelet keeps trying.")
+                    .fix("Fix the error in this message, or undo the resize. The kubelet keeps trying.")
                     .build());
         }
         // Before 1.33, the status has a field instead of the condition.

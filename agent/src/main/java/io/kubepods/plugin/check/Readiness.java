@@ -12,6 +12,7 @@ import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.objects.Kubectl;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,7 +50,8 @@ final class Readiness implements PodCheck {
             found.add(notReady(pod, Api.time(ready, "lastTransitionTime", pod.now()), ", although its containers are")
                     .evidence(pod.events().withReason("NodeNotReady").sentence(pod.now()))
                     .suspicion("Its node is or was not ready.")
-                    .fix("Look at the node: kubectl describe node " + pod.node() + ".")
+                    .fix("Look at the node.")
+                    .lookup(Kubectl.describeNode(pod.node()))
                     .fixedBy(Problem.OPERATOR)
                     .build());
         }
@@ -81,7 +83,8 @@ final class Readiness implements PodCheck {
                         .problem(Startup.SLOW, "this sidecar has been starting for " + pod.since(startedAt))
                         .evidence("The pod's other containers start only when its startup probe has succeeded.")
                         .evidence(probe.failures().sentence(pod.now()))
-                        .fix("If that is longer than usual, see what it waits for: kubectl logs -c " + name + "."));
+                        .fix("If that is longer than usual, see what it waits for.")
+                        .lookup(Kubectl.logs(pod.ref(), name, false)));
             }
             return Optional.of(Startup.STARTING
                     .note("starting for " + pod.since(unready.since()) + ", not ready yet")

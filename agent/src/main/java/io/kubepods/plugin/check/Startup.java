@@ -18,6 +18,7 @@ import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.objects.Kubectl;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,14 +30,14 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Says why the containers of a pod on a node have not started. */
-final class Startup implements PodCheck {
+public final class Startup implements PodCheck {
     static final Kind NOT_STARTED = new Kind(
             NotRunning.NOT_STARTED,
             Check.Scope.POD,
             "A container cannot start because of its image, its configuration, a volume or the pod's sandbox. Also reported if the setup"
                     + " takes two minutes, an init container five, or the start of a sidecar one.",
             "The verdict quotes the kubelet, which keeps trying.");
-    static final Kind STARTING =
+    public static final Kind STARTING =
             new Kind("starting", Check.Scope.POD, "A note: the pod is starting, and is not late.", "Wait.");
 
     /** A first failed attempt to mount a volume or to create the sandbox is common. */
@@ -50,7 +51,7 @@ final class Startup implements PodCheck {
     /** runc says this with the driver systemd, if the kubelet uses cgroupfs (libcontainer/specconv/spec_linux.go). */
     private static final String NOT_A_SLICE = "expected cgroupsPath to be of format";
 
-    private static final String RETRIES = "Fix what the message names. The kubelet keeps trying.";
+    private static final String RETRIES = "Fix the error in this message. The kubelet keeps trying.";
 
     @Override
     public List<Kind> kinds() {
@@ -189,7 +190,8 @@ final class Startup implements PodCheck {
                     ? NOT_STARTED.problem(SLOW, title)
                     : problem.suspicion("It is still at work, or it waits for something.");
             problem.evidence("The pod's other containers start only when it has completed.")
-                    .fix("If that is longer than usual, see what it waits for: kubectl logs -c " + name + ".");
+                    .fix("If that is longer than usual, see what it waits for.")
+                    .lookup(Kubectl.logs(pod.ref(), name, false));
         }
         return Optional.of(problem.container(name, null).build());
     }

@@ -35,7 +35,7 @@ public final class WorkloadProblems {
                     "workload_failed",
                     Check.Scope.POD,
                     "A Job has failed, a rollout has passed its progress deadline or waits without pods, or a CronJob cannot start its Jobs.",
-                    "Fix the problems of its pods, or what the controller's message names.")
+                    "Fix the problems of its pods, or the error in the controller's message.")
             .with(Trait.FOLLOWS_PODS);
     public static final Kind PODS_NOT_CREATED = new Kind(
             "pods_not_created",
@@ -117,7 +117,7 @@ public final class WorkloadProblems {
                     .evidence(Api.quote(text(stalled, "reason"), text(stalled, "message")))
                     .evidence("It has " + ready + " Pods with the new template: "
                             + status.path("updatedReplicas").asInt(0) + ".")
-                    .fix("Fix the problems of its new pods, or go back: kubectl rollout undo."));
+                    .fix("Fix the problems of its new pods, or go back to a revision that worked."));
         } else if (wanted > 0 && waitsForOldPods()) {
             add(WORKLOAD_FAILED
                     .problem(WAITS, workload + " starts no new pod while an old one is left")
@@ -231,7 +231,7 @@ public final class WorkloadProblems {
             add(WORKLOAD_FAILED
                     .problem(FAILED, workload + " has not started its Job")
                     .evidence(obstacles.sentence(now))
-                    .fix("Fix what the message names."));
+                    .fix("Fix the error in this message."));
         } else if (status.path("active").isEmpty()) {
             idle("runs no Job now; its schedule is " + text(spec, "schedule"));
         } else if (!since.withReason("JobAlreadyActive").isEmpty()) {

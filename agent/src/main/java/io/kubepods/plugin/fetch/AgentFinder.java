@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
@@ -49,6 +50,15 @@ public final class AgentFinder {
 
     @Option(names = "--no-agents", description = "Ask only Kubernetes. Missing agents are then no error.")
     private boolean isOff;
+
+    /** Those that are set. */
+    public List<String> flags() {
+        return isOff
+                ? List.of("--no-agents")
+                : Stream.of("--agent-namespace=" + namespace, "--agent-selector=" + selector)
+                        .filter(flag -> !flag.endsWith("="))
+                        .toList();
+    }
 
     public boolean isOff() {
         return isOff;

@@ -249,7 +249,7 @@ final class ObjectCollector {
         Listing listing = kind.equals(AutoscalerProblems.AUTOSCALER)
                 ? new Listing("autoscalers", "autoscaling/v2/horizontalpodautoscalers", namespace)
                 : new Listing(kind + "s", Objects.requireNonNull(RESOURCES.get(kind)), namespace);
-        list(listing, fields, json -> items.accept(new Controller(kind, Api.withoutManagedFields(json))));
+        list(listing, fields, json -> items.accept(new Controller(kind, Api.withShortManagedFields(json))));
     }
 
     /** Returns the workloads that the target names. It may have no pods. */

@@ -60,7 +60,7 @@ public interface ObjectSource {
                 list(kind + "s", "", "", "metadata.name=" + name, found::add);
                 if (found.isEmpty()) {
                     throw new IOException(
-                            "The cluster has no " + kind + " " + name + ". See kubectl get " + kind + "s.");
+                            "The cluster has no " + kind + " " + name + ". Check the name and the context.");
                 }
             }
         } catch (Cluster.ForbiddenException e) {

@@ -2,6 +2,7 @@ package io.kubepods.plugin.fetch;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
+import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.model.kubelet.Workload;
 import io.kubepods.plugin.check.workload.Revision;
 import io.kubepods.plugin.check.workload.Rollout;
@@ -9,15 +10,21 @@ import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Events;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /** Fetches the revisions and the pods of a workload. */
 public record RolloutCollector(ObjectSource cluster, InstantSource clock) {
+    /** The default progress deadline of a Deployment. */
+    private static final Duration YOUNG = Duration.ofMinutes(10);
+
     /** For {@code explain --wait}, which asks again and again. So it lists Events only if the gate needs them. */
     public Snapshot collect(Target target) throws IOException, InterruptedException {
         ObjectCollector objects = new ObjectCollector(cluster);
@@ -40,7 +47,25 @@ public record RolloutCollector(ObjectSource cluster, InstantSource clock) {
         Events events = needsEvents
                 ? objects.podEvents(target.namespace(), isPending ? "" : ",reason=Unhealthy", name -> true)
                 : Events.UNREADABLE;
-        return Snapshot.of(rollout(workload, revisions, pods, events), clock.instant());
+        Rollout rollout = rollout(workload, revisions, pods, events);
+        return Snapshot.of(rollout, neighbours(rollout), clock.instant());
+    }
+
+    /** Returns the young pods of other workloads, while a pod of this one crashes. */
+    private List<ApiPod> neighbours(Rollout rollout) throws IOException, InterruptedException {
+        List<ApiPod> found = new ArrayList<>();
+        if (rollout.pods().stream().anyMatch(pod -> pod.restarts() > 0 && !pod.isReady())) {
+            Set<ObjectRef> own = rollout.pods().stream().map(ApiPod::ref).collect(Collectors.toSet());
+            cluster.list(
+                    "pods",
+                    rollout.workload().namespace(),
+                    "",
+                    "",
+                    json -> ApiPod.of(json, Events.UNREADABLE, clock.instant())
+                            .filter(pod -> !own.contains(pod.ref()) && !pod.isOlder(pod.created(), YOUNG))
+                            .ifPresent(found::add));
+        }
+        return found;
     }
 
     Rollout collect(Controller workload, Events events) throws IOException, InterruptedException {

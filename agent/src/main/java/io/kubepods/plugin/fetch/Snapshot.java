@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,10 +32,14 @@ import tools.jackson.databind.json.JsonMapper;
  * @param coverage also has notes on what could not be fetched
  */
 public record Snapshot(Instant time, Coverage coverage, FromApi api, FromAgents agents) {
-    /** For the gate, which asks no agent. */
-    public static Snapshot of(Rollout rollout, Instant time) {
+    /**
+     * For the gate, which asks no agent.
+     *
+     * @param neighbours pods of other workloads, for which the new pods may be waiting
+     */
+    public static Snapshot of(Rollout rollout, List<ApiPod> neighbours, Instant time) {
         FromApi api = new FromApi(
-                rollout.pods().stream()
+                Stream.concat(rollout.pods().stream(), neighbours.stream())
                         .flatMap(pod -> ListedPod.of(pod.json()).stream())
                         .toList(),
                 rollout.pods().stream()

@@ -97,7 +97,7 @@ final class TargetCollector {
         addSurroundings(events);
         if (skipped.get() > 0) {
             coverage = coverage.with("Older deleted pods with terminations are left out: " + skipped
-                    + ". See kubectl kubepods incidents.");
+                    + ". The command incidents lists them.");
         }
         if (!events.isReadable()) {
             coverage = coverage.with("Deleted pods may be missing without the permission to list events.");

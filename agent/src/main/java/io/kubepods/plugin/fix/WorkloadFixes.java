@@ -5,6 +5,7 @@ import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.plugin.advise.WorkloadAdvice;
+import io.kubepods.plugin.command.DeployedFix;
 import io.kubepods.plugin.command.FixCommands;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
 import io.kubepods.plugin.objects.Api;
@@ -91,17 +92,10 @@ record WorkloadFixes(
         if (problem.edits().isEmpty()) {
             return problem;
         }
-        if (workload.hasOwner()) {
-            return problem.toBuilder()
-                    .then("Change it in the object that controls " + workload + ".")
-                    .build();
-        }
-        return FixCommands.forEdits(
-                problem,
-                workload,
-                pod != null && isKept(pod)
-                        ? ObjectRef.pod(workload.namespace(), pod.pod().pod())
-                        : null);
+        ObjectRef stuckPod = pod != null && isKept(pod)
+                ? ObjectRef.pod(workload.namespace(), pod.pod().pod())
+                : null;
+        return DeployedFix.of(problem, FixCommands.forEdits(problem, workload, stuckPod), workload);
     }
 
     private boolean isKept(ListedPod pod) {

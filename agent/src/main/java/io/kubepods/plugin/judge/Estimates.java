@@ -1,7 +1,6 @@
 package io.kubepods.plugin.judge;
 
 import io.kubepods.diagnosis.Cause;
-import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.RaiseValues;
@@ -65,12 +64,11 @@ final class Estimates {
         }
         Heap heap = heap(container);
         if (heap != null && heap.isTooLargeFor(limit)) {
-            Edit edit = HeapFixes.edit(heap, heap.fittingBytes(limit), limit);
-            return problem.toBuilder()
-                    .fix(
-                            "A full heap does not fit this limit. Lower the heap" + edit.range()
-                                    + ", or give it more memory.",
-                            edit)
+            return HeapFixes.fit(
+                            problem.toBuilder().lacks(Problem.MEMORY).evidence("A full heap does not fit this limit."),
+                            heap,
+                            limit,
+                            limit)
                     .build();
         }
         Raise raise = Raise.limit(Resource.MEMORY)

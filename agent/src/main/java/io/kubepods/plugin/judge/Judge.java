@@ -2,13 +2,16 @@ package io.kubepods.plugin.judge;
 
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Step;
 import io.kubepods.plugin.check.AgentView;
 import io.kubepods.plugin.check.CompletedJob;
 import io.kubepods.plugin.check.PodDiagnosis;
 import io.kubepods.plugin.check.Related;
 import io.kubepods.plugin.check.WorkloadProblems;
 import io.kubepods.plugin.check.workload.ReplacedPods;
+import io.kubepods.plugin.check.workload.Rollout;
 import io.kubepods.plugin.check.workload.RolloutVerdict;
+import io.kubepods.plugin.command.DeployedFix;
 import io.kubepods.plugin.command.FixCommands;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
@@ -33,7 +36,10 @@ public final class Judge {
     private Judge(Snapshot snapshot) {
         this.snapshot = snapshot;
         surroundings = snapshot.api().surroundings();
-        alone = PodInputs.all(snapshot).stream().map(this::ofPod).toList();
+        WarmUp warmUp = new WarmUp(snapshot);
+        alone = PodInputs.all(snapshot).stream()
+                .map(pod -> ofPod(pod).map("its start", problem -> warmUp.settle(problem, pod)))
+                .toList();
     }
 
     public static Verdicts judge(Snapshot snapshot) {
@@ -44,9 +50,17 @@ public final class Judge {
         List<Verdict> pods = new ArrayList<>(alone);
         RolloutVerdict.Summary rollout = compareRevisions(pods);
         pods.replaceAll(each -> each.map("replaced pods", problem -> settled(problem, each.pod()))
-                .map("fixes", problem -> FixCommands.forActions(Estimates.addTo(problem, each.pod()))));
+                .map("fixes", problem -> withCommands(Estimates.addTo(problem, each.pod()))));
         return new Verdicts(
                 snapshot.api().workloads().stream().map(this::ofWorkload).toList(), pods, rollout);
+    }
+
+    private Problem withCommands(Problem problem) {
+        Problem complete = FixCommands.forActions(problem);
+        Rollout rollout = surroundings.rollout();
+        return rollout != null && problem.steps().stream().anyMatch(Step.SetStrategy.class::isInstance)
+                ? DeployedFix.of(problem, complete, rollout.workload())
+                : complete;
     }
 
     private Verdict ofPod(PodInputs pod) {

@@ -1,6 +1,7 @@
 package io.kubepods.plugin.objects;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.find;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.agent.text.SafeText;
@@ -44,9 +45,9 @@ public final class Api {
         return quote("Kubernetes says", message);
     }
 
-    /** Returns one line. A long message loses its middle, because a log ends with the error. */
+    /** Returns one line without secrets. A long message loses its middle, because a log ends with the error. */
     public static String bounded(String message) {
-        String line = SafeText.joined(message, Integer.MAX_VALUE);
+        String line = SafeText.joined(Secrets.hide(message), Integer.MAX_VALUE);
         int half = MAX_MESSAGE / 2;
         return line.length() <= MAX_MESSAGE
                 ? line
@@ -57,6 +58,13 @@ public final class Api {
     public static String quote(String source, String message) {
         String line = bounded(message);
         return line.isEmpty() ? "" : source + ": " + line + (line.endsWith(".") ? "" : ".");
+    }
+
+    /** Keeps only the names of those who have written the object. */
+    public static JsonNode withShortManagedFields(JsonNode object) {
+        objects(object.path("metadata"), "managedFields")
+                .forEach(entry -> entry.asObject().retain("manager"));
+        return object;
     }
 
     /** Removes the field that takes most of an object's memory. */

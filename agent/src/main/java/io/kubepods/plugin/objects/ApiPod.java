@@ -111,6 +111,22 @@ public record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
         return !Api.condition(json, "Ready", "True").isMissingNode();
     }
 
+    /** Returns now if it is not ready. */
+    public Instant readySince() {
+        return Api.time(Api.condition(json, "Ready", "True"), "lastTransitionTime", now);
+    }
+
+    /** Returns now if the container does not run. */
+    public Instant runningSince(String container) {
+        return Api.time(statusOf(container).at("/state/running"), "startedAt", now);
+    }
+
+    public int restarts() {
+        return statuses().stream()
+                .mapToInt(each -> each.path("restartCount").asInt(0))
+                .sum();
+    }
+
     /** The names of its PersistentVolumeClaims. That of an ephemeral volume is named after the pod. */
     public List<String> claims() {
         return objects(spec(), "volumes")

@@ -5,6 +5,7 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.diagnosis.ObjectRef;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
@@ -53,6 +54,10 @@ public record Controller(String kind, JsonNode json) {
     public boolean keepsUnreadyPods() {
         return updatesOnlyDeletedPods()
                 || text(json.path("spec"), "podManagementPolicy").equals("OrderedReady");
+    }
+
+    public Optional<Deployer> deployer() {
+        return Deployer.of(json);
     }
 
     /** True if an operator owns it, which would revert a change. */

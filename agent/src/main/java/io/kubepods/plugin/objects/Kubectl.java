@@ -20,12 +20,21 @@ public final class Kubectl {
                 + arguments(List.of(flags));
     }
 
+    public static String logs(ObjectRef pod, String container, boolean isPrevious) {
+        return "kubectl logs" + arguments(List.of(pod.name(), "-n", pod.namespace(), "-c", container))
+                + (isPrevious ? " --previous" : "");
+    }
+
+    public static String describeNode(String name) {
+        return "kubectl describe node " + quoted(name);
+    }
+
     /** Returns each word after a space. */
     public static String arguments(List<String> words) {
         return words.stream().map(word -> " " + quoted(word)).collect(Collectors.joining());
     }
 
-    private static String quoted(String word) {
+    static String quoted(String word) {
         return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

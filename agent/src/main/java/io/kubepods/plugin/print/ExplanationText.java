@@ -17,8 +17,10 @@ import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.Explanation.Replica;
 import io.kubepods.plugin.check.PluginCatalogue;
 import io.kubepods.plugin.check.PodDiagnosis;
+import io.kubepods.plugin.check.Startup;
 import io.kubepods.plugin.check.TemplateDifference;
 import io.kubepods.plugin.check.workload.RolloutVerdict;
+import io.kubepods.plugin.objects.Destination;
 import io.kubepods.plugin.objects.Events;
 import io.kubepods.report.PodReport;
 import java.time.Instant;
@@ -37,7 +39,8 @@ import java.util.stream.Stream;
  *
  * @param container "" for all
  */
-public record ExplanationText(Terminal terminal, boolean isWide, int columns, String container, Instant now) {
+public record ExplanationText(
+        Terminal terminal, Destination destination, boolean isWide, int columns, String container, Instant now) {
     private static final int MAX_PODS = 5;
 
     /** "No problem found" would read like the verdict on the whole workload. */
@@ -71,7 +74,7 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
                 isAfterProblem |= !pod.problems().isEmpty();
             }
         } else {
-            replicas(pods, hasProblem, explanation.coverage().lacksAllAgents() ? " --no-agents" : "");
+            replicas(pods, hasProblem);
         }
         if (isConsequence && !explanation.problems().isEmpty()) {
             terminal.problems(ofWorkload(text, explanation));
@@ -117,7 +120,7 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
     }
 
     /** The agent knows only the pod's values. Its block could lower those of the template, or change the ratio that an autoscaler keeps. */
-    private static List<String> block(Replica pod, PodReport.Recommended advice) {
+    private List<String> block(Replica pod, PodReport.Recommended advice) {
         boolean differs = Stream.concat(pod.problems().stream(), pod.notes().stream())
                 .anyMatch(each -> each.id().equals(TemplateDifference.DIFFERS_FROM_TEMPLATE.id())
                         && advice.container().equals(each.container()));
@@ -126,7 +129,7 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
         }
         return List.of(
                 "  No values to copy, because the template has other ones than the pod.",
-                "  Run: kubectl kubepods advise " + pod.pod() + " -n " + pod.namespace());
+                "  Run: " + destination.plugin("advise", pod.pod(), "-n", pod.namespace()));
     }
 
     private void verdict(Replica pod, boolean isAfterProblem) {
@@ -146,7 +149,7 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
         return pod.status() + (pod.restarts() == 0 ? "" : ", " + count(pod.restarts(), "restart"));
     }
 
-    private void replicas(List<Replica> pods, boolean hasProblem, String flags) {
+    private void replicas(List<Replica> pods, boolean hasProblem) {
         List<Replica> worstFirst = pods.stream()
                 .sorted(Comparator.comparing((Replica pod) -> -pod.diagnosis().severity())
                         .thenComparing(pod -> pod.diagnosis().first().isEmpty()))
@@ -167,7 +170,7 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
             verdict(first, hasProblem);
         }
         Replica worst = worstFirst.get(0);
-        terminal.line("Details: kubectl kubepods explain " + worst.pod() + " -n " + worst.namespace() + flags);
+        terminal.line("Details: " + destination.plugin("explain", worst.pod(), "-n", worst.namespace()));
     }
 
     /** If all logs that were read agree, the other pods probably have the same cause. */
@@ -209,7 +212,8 @@ public record ExplanationText(Terminal terminal, boolean isWide, int columns, St
     /** A pod that was not checked must not be counted among the healthy ones. */
     private static Object kindOfVerdict(Replica pod) {
         if (pod.diagnosis().first().isEmpty()) {
-            return Arrays.asList(pod.status(), pod.report() == null);
+            return Arrays.asList(
+                    pod.status(), pod.report() == null, pod.notes().stream().anyMatch(Startup.STARTING::matches));
         }
         return pod.diagnosis().first().stream()
                 .filter(each -> !isPhaseOfLoop(each, pod))

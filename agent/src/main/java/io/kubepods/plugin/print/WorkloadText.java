@@ -6,6 +6,7 @@ import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.plugin.advise.WorkloadAdvice;
 import io.kubepods.plugin.advise.WorkloadAdvice.Container;
 import io.kubepods.plugin.advise.WorkloadAdvice.Setting;
+import io.kubepods.plugin.objects.Destination;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param showsAll false to show only what should change
  */
-public record WorkloadText(Terminal terminal, boolean showsAll) {
+public record WorkloadText(Terminal terminal, Destination destination, boolean showsAll) {
     public void print(WorkloadAdvice.Report report, String scope) {
         List<WorkloadAdvice> all = report.workloads();
         all.stream()
@@ -42,8 +43,8 @@ public record WorkloadText(Terminal terminal, boolean showsAll) {
         all.stream()
                 .filter(each -> each.patch() != null && !each.patch().isEmpty())
                 .findFirst()
-                .ifPresent(first -> terminal.line("For kubectl patch, add -o patch to: kubectl kubepods advise "
-                        + name(first) + " -n " + first.namespace()));
+                .ifPresent(first -> terminal.line("For kubectl patch, add -o patch to: "
+                        + destination.plugin("advise", name(first), "-n", first.namespace())));
     }
 
     /** What a patch cannot say. */

@@ -15,13 +15,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The code of each commit wrote its state file, with OOMs and terminations of many causes. The files must not be regenerated. */
 @ParameterizedClass
-@ValueSource(strings = {"493012cb", "91f658b8"})
+@ValueSource(strings = {"493012cb", "91f658b8", "1ed7e784"})
 class ReleasedStateTest {
     private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -61,8 +62,10 @@ class ReleasedStateTest {
         }
     }
 
-    @Test
-    void anAgentServesEveryRecordAndCount() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"the-boot", "a-later-boot"})
+    void anAgentServesEveryRecordAndCount(String boot) throws Exception {
+        node.bootId(boot);
         try (Agent agent = Agent.start(new ConfigBuilder(node.root)
                 .interval(Duration.ofSeconds(10))
                 .stateFile(file)

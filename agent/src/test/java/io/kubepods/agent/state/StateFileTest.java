@@ -153,12 +153,17 @@ class StateFileTest {
     }
 
     @Test
-    void anotherBootsCountsAreNotUsed() throws IOException {
+    void anotherBootsCgroupsAreNotUsed() throws IOException {
         file.write(STATE, 0);
         bootId("another");
-        assertEquals(
-                Optional.empty(),
-                StateFile.open(path, directory.resolve("proc")).read());
+        OomState read = StateFile.open(path, directory.resolve("proc"))
+                .read()
+                .orElseThrow()
+                .ooms();
+        assertEquals(List.of(), read.accounts());
+        assertEquals(null, read.clock());
+        assertEquals(OOMS.pods(), read.pods());
+        assertEquals(0, Objects.requireNonNull(read.incidents().get(0).victim()).report());
     }
 
     @ParameterizedTest

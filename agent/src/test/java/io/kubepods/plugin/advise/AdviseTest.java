@@ -70,7 +70,8 @@ class AdviseTest extends AdviseFixture {
         addOlderReplica(spec);
         assertEquals("1 1Gi 4 3Gi", values(patch().json().at("/spec/template/spec/containers/0")));
         cluster.addDeployment("idle", spec);
-        assertEquals("""
+        assertEquals(
+                """
                 shop/Deployment/web, 3 pods
                   Container c, observed for 40 min
                     limits.cpu     2 → 4      why
@@ -79,8 +80,9 @@ class AdviseTest extends AdviseFixture {
 
                 2 workloads in the namespace shop: 1 too small, 1 not observed yet. -o wide shows all values.
                 Values only rise, because lower ones need days of history from a store (--prometheus).
-                For kubectl patch, add -o patch to: kubectl kubepods advise Deployment/web -n shop
-                """, cluster.run("advise").out());
+                For kubectl patch, add -o patch to: kubectl kubepods advise Deployment/web -n shop --kubeconfig=%s
+                """.formatted(cluster.environment.get("KUBECONFIG")),
+                cluster.run("advise").out());
     }
 
     @Test

@@ -49,8 +49,9 @@ class LogsTest {
 
     @Test
     void theLogRefutesTheExitCode() {
-        crashed(139, 0, "loading the native module").expect("error", "!heap");
-        crashed(139, 0, "").expect("error", "Its log is empty", "Node.js ran out of heap");
+        crashed(134, 0, "loading the native module").expect("error", "!heap");
+        crashed(139, 0, "").expect("error", "Its log is empty", "!heap");
+        crashed(134, 0, "").expect("error", "Node.js ran out of heap");
     }
 
     @Test
@@ -73,7 +74,10 @@ class LogsTest {
         for (int i = 0; i < 100; i++) {
             String log = random.ints(300, 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());
             List<String> lines = new Excerpt(LogLine.of(END, log)).lines();
-            assertTrue(lines.size() <= 8 && lines.stream().allMatch(line -> line.length() < 310), lines::toString);
+            assertTrue(
+                    lines.stream().filter(line -> !line.equals("…")).count() <= 8
+                            && lines.stream().allMatch(line -> line.length() < 310),
+                    lines::toString);
         }
     }
 }

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A fix has the safeguards of advise. */
 class WorkloadFixesTest {
@@ -48,7 +50,7 @@ class WorkloadFixesTest {
         cluster.addDeployment("web", GUARANTEED);
         cluster.run("explain web-0")
                 .has("Raise limits.cpu from 200m to 1 and requests.cpu from 200m to 1\\.")
-                .has("-c app --limits=cpu=1 --requests=cpu=1\n");
+                .has("-c app --limits=cpu=1 --requests=cpu=1 --kubeconfig=\\S+\n");
         assertEquals(
                 "{\"field\":\"limits.cpu\",\"from\":\"200m\",\"to\":\"1\"}",
                 cluster.run("explain web -o json")
@@ -91,5 +93,25 @@ class WorkloadFixesTest {
                 .exits(0)
                 .has("limits.memory +1Gi → 1280Mi")
                 .has("1 too small");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            labels: {app.kubernetes.io/managed-by: Helm, app.kubernetes.io/instance: a}                | true  | afterwards. kubectl set
+            annotations: {meta.helm.sh/release-name: a, meta.helm.sh/release-namespace: b}             | true  | Helm release b/a.*emergency.*--force-conflicts
+            annotations: {meta.helm.sh/release-name: a}, labels: {helm.toolkit.fluxcd.io/name: c}      | false | Flux HelmRelease c
+            labels: {kustomize.toolkit.fluxcd.io/name: a, kustomize.toolkit.fluxcd.io/namespace: b}    | false | Flux Kustomization b/a
+            annotations: {argocd.argoproj.io/tracking-id: "a:apps/Deployment:shop/web"}                | false | Argo CD application a
+            labels: {app.kubernetes.io/instance: a}, managedFields: [{manager: argocd-controller}]     | false | Argo CD application a
+            ownerReferences: [{kind: Shop, name: a, controller: true}]                                 | false | in the Shop a
+            """)
+    void theFixGoesThroughWhoeverHasDeployedIt(String metadata, boolean hasCommand, String words) {
+        cluster.add("{kind: Deployment, metadata: {namespace: shop, name: web, %s}, spec: {template: {spec: {%s}}}}"
+                .formatted(metadata, GUARANTEED));
+        String text = cluster.run("explain web")
+                .has("limits.cpu from 200m to 1")
+                .has("(?s)" + words.replace(" ", "\\s+"))
+                .out();
+        assertEquals(hasCommand, text.contains("set resources"), text);
     }
 }

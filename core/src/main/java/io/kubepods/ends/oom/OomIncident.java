@@ -67,4 +67,21 @@ public record OomIncident(
                 victim,
                 laterCause);
     }
+
+    OomIncident afterReboot() {
+        return new OomIncident(
+                time,
+                namespace,
+                pod,
+                podUid,
+                container,
+                containerId,
+                cause,
+                kills,
+                limitBytes,
+                limitSource,
+                unattributedBytes,
+                victim == null ? null : victim.withoutPosition(),
+                laterCause);
+    }
 }

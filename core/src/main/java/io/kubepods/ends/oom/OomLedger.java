@@ -174,7 +174,7 @@ public final class OomLedger {
 
     /** Continues the counts of a saved state. Call before the first tick. */
     public void restore(OomState state, long nanos) {
-        saved = new SavedCgroups(state);
+        saved = state.knowsCgroups() ? new SavedCgroups(state) : null;
         totals.restore(state, nanos);
         history.restore(state, nanos);
     }

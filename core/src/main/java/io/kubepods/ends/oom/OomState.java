@@ -1,5 +1,6 @@
 package io.kubepods.ends.oom;
 
+import io.kubepods.ends.oom.log.OomLogReader;
 import io.kubepods.model.Gap;
 import java.time.Instant;
 import java.util.List;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The saved state with which a restarted agent continues to count: how much of each cgroup's memory.events is recorded, and all
  * counts. The values of memory.events are the kernel's.
  *
- * @param bootId from {@code /proc/sys/kernel/random/boot_id}. After a reboot all cgroups are new, and the state is useless.
+ * @param bootId from {@code /proc/sys/kernel/random/boot_id}. It is "" in the result of {@link #afterReboot}
  * @param logPosition the last processed record of the kernel log
  * @param slices counts by path
  * @param incidents the last incidents, the newest first
@@ -42,6 +43,26 @@ public record OomState(
         if (pods.stream().map(Pod::uid).distinct().count() < pods.size()) {
             throw new IllegalArgumentException("duplicate pod uid");
         }
+    }
+
+    /** Keeps the incidents and the pods' counts. The cgroups, the kernel log and the monotonic clock start again. */
+    public OomState afterReboot() {
+        return new OomState(
+                "",
+                OomLogReader.FROM_THE_BEGINNING,
+                List.of(),
+                pods,
+                Map.of(),
+                incidents.stream().map(OomIncident::afterReboot).toList(),
+                null,
+                null,
+                gaps,
+                null,
+                null);
+    }
+
+    boolean knowsCgroups() {
+        return !bootId.isEmpty();
     }
 
     List<Account> allAccounts() {

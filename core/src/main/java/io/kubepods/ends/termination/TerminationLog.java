@@ -70,6 +70,10 @@ public final class TerminationLog {
             @Nullable Clock clock,
             @Nullable Instances instances) {
         public static final State EMPTY = new State(List.of(), List.of(), UNKNOWN_TIME, null, null, null, null);
+
+        public State afterReboot() {
+            return new State(records, counts, forgottenUntil, gaps, inheritedUntil, null, null);
+        }
     }
 
     /** The same moment on CLOCK_MONOTONIC and the wall clock. */

@@ -30,6 +30,7 @@ record Cure(Trouble trouble, Function<List<String>, String> explain, Path transc
 
     Grade apply() throws IOException, InterruptedException {
         List<List<String>> done = new ArrayList<>();
+        List<String> failedSpecs = new ArrayList<>();
         Duration quiet = Collections.max(List.of(LEAST_QUIET, trouble.within()));
         Instant deadline = Instant.now().plus(PATIENCE);
         Instant troubledAt = Instant.now();
@@ -47,7 +48,12 @@ record Cure(Trouble trouble, Function<List<String>, String> explain, Path transc
                 return result(Grade.Mark.RIGHT, "cured by command " + done.size());
             }
             if (commands != null && done.size() < MAX_COMMANDS) {
+                failedSpecs.add(spec());
                 run(commands);
+                String next = spec();
+                if (failedSpecs.contains(next) && !next.equals(failedSpecs.get(done.size()))) {
+                    return result(Grade.Mark.WRONG, "returns to a spec that has failed");
+                }
                 done.add(commands);
                 deadline = Instant.now().plus(PATIENCE);
             }
@@ -70,6 +76,10 @@ record Cure(Trouble trouble, Function<List<String>, String> explain, Path transc
                         ? runsForEver && each.id().equals("starting")
                         : !each.id().equals("cpu_contention"))
                 .toList();
+    }
+
+    private String spec() throws IOException, InterruptedException {
+        return Stage.run(List.of("kubectl", "get", trouble.target(), "-n", trouble.name(), "-o", "jsonpath={.spec}"));
     }
 
     private void run(List<String> commands) throws IOException, InterruptedException {

@@ -31,6 +31,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -80,14 +81,20 @@ public final class Examiner {
 
     public static void main(String[] arguments) throws Exception {
         Logging.configure(Level.ERROR, Logging.Format.LOGFMT);
-        Map<String, List<Trouble>> waves = Trouble.readAll(Path.of("agent/lab/exam/troubles")).stream()
-                .filter(trouble -> trouble.isSelectedBy(arguments[1]))
-                .collect(Collectors.groupingBy(Trouble::wave, LinkedHashMap::new, Collectors.toList()));
+        boolean isGate = Boolean.getBoolean("exam.gate");
+        Map<String, List<Trouble>> waves =
+                Trouble.readAll(Path.of("agent/lab/exam", isGate ? "gates" : "troubles")).stream()
+                        .filter(trouble -> trouble.isSelectedBy(arguments[1]))
+                        .collect(Collectors.groupingBy(Trouble::wave, LinkedHashMap::new, Collectors.toList()));
         if (waves.isEmpty()) {
             throw new IllegalArgumentException("No trouble matches " + arguments[1]);
         }
         Examiner examiner = new Examiner(Path.of(arguments[0]), arguments[2]);
         List<String> install = List.of(arguments).subList(3, arguments.length);
+        if (isGate) {
+            examiner.tryGates(waves.values().stream().flatMap(List::stream).toList());
+            return;
+        }
         if (Boolean.getBoolean("exam.cure")) {
             Stage.run(install);
             examiner.cure(waves.values().stream()
@@ -132,8 +139,20 @@ public final class Examiner {
     private void cure(List<Trouble> troubles) throws IOException, InterruptedException, ExecutionException {
         Stage.run(List.of("bash", "-ec", "give_pods 5000"));
         Predicate<Trouble> isBusy = each -> BUSY_WAVES.contains(each.wave());
-        inParallel(troubles.stream().filter(isBusy.negate()).toList(), TROUBLES_AT_ONCE, this::cure);
-        inParallel(troubles.stream().filter(isBusy).toList(), 2, this::cure);
+        inParallel(troubles.stream().filter(isBusy.negate()).toList(), TROUBLES_AT_ONCE, this::runTrial);
+        inParallel(troubles.stream().filter(isBusy).toList(), 2, this::runTrial);
+        countReasons();
+    }
+
+    /** An outage would disturb the others. */
+    private void tryGates(List<Trouble> rollouts) throws IOException, InterruptedException, ExecutionException {
+        Predicate<Trouble> isOutage = each -> each.wave().equals("outage");
+        inParallel(rollouts.stream().filter(isOutage.negate()).toList(), TROUBLES_AT_ONCE, this::runTrial);
+        inParallel(rollouts.stream().filter(isOutage).toList(), 1, this::runTrial);
+        countReasons();
+    }
+
+    private void countReasons() throws IOException {
         append(
                 "score",
                 grades.values().stream()
@@ -142,15 +161,15 @@ public final class Examiner {
                         .toString());
     }
 
-    private void cure(Trouble trouble) throws IOException, InterruptedException {
+    private void runTrial(Trouble trouble) throws IOException, InterruptedException {
         Grade grade;
         try {
             stage.cause(trouble);
-            grade = new Cure(
-                            trouble,
-                            flags -> explain(trouble, flags.toArray(String[]::new)),
-                            out.resolve(trouble.name() + ".txt"))
-                    .apply();
+            Function<List<String>, String> explain = flags -> explain(trouble, flags.toArray(String[]::new));
+            Path transcript = out.resolve(trouble.name() + ".txt");
+            grade = trouble.gate() == null
+                    ? new Cure(trouble, explain, transcript).apply()
+                    : new GateTrial(trouble, explain, transcript).apply();
         } catch (IOException e) {
             grade = new Grade(Grade.Mark.WRONG, List.of(String.valueOf(e.getMessage())));
         }

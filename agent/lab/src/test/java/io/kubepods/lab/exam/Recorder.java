@@ -41,6 +41,7 @@ public final class Recorder {
     /** Pods and Events come from {@link ClusterState}. */
     private static final List<String> OTHER_RESOURCES = List.of(
             "/api/v1/nodes",
+            "/api/v1/services",
             "/api/v1/persistentvolumeclaims",
             "/apis/autoscaling/v2/horizontalpodautoscalers",
             "/apis/apps/v1/controllerrevisions",

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The exam of {@code agent/lab/exam}. {@code -Dexam.only=REGEX} selects troubles by WAVE/NAME, and {@code -Dexam.cure} applies their fixes. */
+/** The exam of {@code agent/lab/exam}. {@code -Dexam.only=REGEX} selects troubles by WAVE/NAME. Its README has {@code -Dexam.cure} and {@code -Dexam.gate}. */
 @Order(SharedCluster.FIRST) // some troubles happen before the agent's first start
 class ExamLiveTest {
     @Test
@@ -25,8 +25,10 @@ class ExamLiveTest {
         String only = System.getProperty("exam.only", ".*");
         Files.writeString(lab.share.resolve("only"), only);
         Files.writeString(lab.share.resolve("cure"), System.getProperty("exam.cure", "false"));
-        if (Trouble.readAll(Lab.DIRECTORY.resolve("exam/troubles")).stream()
-                .anyMatch(each -> each.isSelectedBy(only) && each.runsRealPrograms())) {
+        Files.writeString(lab.share.resolve("gate"), System.getProperty("exam.gate", "false"));
+        if (!Boolean.getBoolean("exam.gate")
+                && Trouble.readAll(Lab.DIRECTORY.resolve("exam/troubles")).stream()
+                        .anyMatch(each -> each.isSelectedBy(only) && each.runsRealPrograms())) {
             Lab.run(
                     new ProcessBuilder(
                             Lab.DIRECTORY.resolve("exam/build-programs").toString(),

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -18,7 +19,7 @@ final class SavedCluster {
     final RecordedCluster objects = new RecordedCluster();
     final Commands commands;
 
-    /** The last heartbeat of a node. */
+    /** The newest time in its objects. */
     final Instant time;
 
     SavedCluster(Path folder) throws IOException {
@@ -26,7 +27,8 @@ final class SavedCluster {
                 .readTree(Files.readString(folder.resolve("objects.json")))
                 .path("items");
         items.forEach(object -> objects.apply(new Change(object, false)));
-        time = items.findValuesAsString("lastHeartbeatTime").stream()
+        time = Stream.of("lastHeartbeatTime", "startedAt", "lastTimestamp")
+                .flatMap(field -> items.findValuesAsString(field).stream())
                 .map(Instant::parse)
                 .max(Instant::compareTo)
                 .orElseThrow();

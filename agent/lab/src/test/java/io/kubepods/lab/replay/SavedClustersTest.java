@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
@@ -67,5 +68,26 @@ class SavedClustersTest {
         problems.stream()
                 .filter(each -> !PluginCatalogue.has(each, Trait.FOLLOWS_PODS))
                 .forEach(each -> all.add(subject + " " + each.id()));
+    }
+
+    /** A part after "!" must be missing. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            log-first-error-is-the-cause   | spring   | password authentication failed~…~kubectl logs spring -n shop -c app --previous
+            log-first-error-is-the-cause   | mysql    | Unable to lock
+            log-first-error-is-the-cause   | rabbitmq | disk_free_limt
+            log-json-with-nested-fields    | reason   | Operation not permitted
+            log-json-with-nested-fields    | key      | is too open
+            log-error-of-npm-itself        | npm      | Missing script
+            log-without-an-error           | web      | log has no error~!…
+            log-secrets-in-common-forms    | web      | postgres://shop:***@db/shop~Encrypt=true~requirepass~!MadeUp
+            log-name-of-a-secret-is-masked | klog     | shop/web-tls
+            """)
+    void theAnswerHasTheCause(String folder, String name, String parts) throws Exception {
+        String text =
+                new SavedCluster(OWN.resolve(folder)).explain("shop", name).replaceAll("\\s+", " ");
+        for (String part : parts.split("~", -1)) {
+            assertEquals(!part.startsWith("!"), text.contains(part.replaceFirst("^!", "")), part + " in " + text);
+        }
     }
 }

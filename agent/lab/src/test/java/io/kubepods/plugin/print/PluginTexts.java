@@ -5,9 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.Incidents;
 import io.kubepods.plugin.answers.TopReport;
+import io.kubepods.plugin.fetch.Coverage;
+import io.kubepods.plugin.objects.Destination;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -19,7 +22,8 @@ public final class PluginTexts {
 
     public static String of(Explanation explanation, Instant now) {
         return printed(terminal -> {
-            new ExplanationText(terminal, false, COLUMNS, "", now).print(explanation);
+            new ExplanationText(terminal, destination(explanation.coverage()), false, COLUMNS, "", now)
+                    .print(explanation);
             new ClusterText(terminal, false).coverage(explanation.coverage());
         });
     }
@@ -31,6 +35,10 @@ public final class PluginTexts {
 
     public static String of(Incidents incidents, Instant now) {
         return printed(terminal -> new ClusterText(terminal, false).incidents(incidents, "", COLUMNS, now));
+    }
+
+    private static Destination destination(Coverage coverage) {
+        return new Destination("", List.of(), coverage.lacksAllAgents() ? List.of("--no-agents") : List.of());
     }
 
     private static String printed(Consumer<Terminal> print) {

@@ -79,7 +79,11 @@ public record ContainerLog(
                     .cause(excerpt.hashOfError()
                             .map(hash -> new Cause(Cause.Kind.LOGGED_ERROR, hash))
                             .orElse(Cause.UNKNOWN))
-                    .fix("Fix what its log names.");
+                    .evidence(excerpt.hasError() ? "" : "Its log has no error that the plugin recognises.")
+                    .fix(
+                            excerpt.hasError()
+                                    ? "Fix the error in its log."
+                                    : "If its last lines do not explain the exit, check its command and configuration.");
         }
     }
 }

@@ -1,12 +1,15 @@
 package io.kubepods.plugin.check.log;
 
+import io.kubepods.plugin.objects.Secrets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,21 +30,19 @@ public final class Excerpt {
     private static final Pattern FATAL = Pattern.compile(
             "(?i:\\b(panic(ked)?|fatal|emerg|crit(ical)?|alert|uncaught|unhandled)\\b)|^F\\d{4} |^Caused by|^Exception in thread|^[\\w.$]*(Error|Exception)(:|$| \\[)");
     private static final Pattern ERROR = Pattern.compile(
-            "(?i:\\b(err|error|severe|failed|cannot|unable|denied|invalid|not found)\\b)|^E\\d{4} |\\w(Error|Exception)\\b");
+            "(?i:\\b(err|error|severe|failed|cannot|unable|denied|invalid|not found|refused|no such|unknown|missing)\\b)|^E\\d{4} |\\w(Error|Exception)\\b");
     private static final Pattern HARMLESS = Pattern.compile(
             "^.{0,50}?(\\b(TRACE|DEBUG|INFO|WARN|WARNING)\\b|(level=|\\[)(debug|info|notice|warn))|^[IW]\\d{4} ");
 
     /** A JVM prints these variables at each start, and they often have passwords. */
     private static final Pattern VARIABLE = Pattern.compile("(NOTE: )?Picked up \\w*JAVA_\\w*OPTIONS: ");
 
-    /** npm only repeats that the program has failed. */
-    private static final Pattern NPM = Pattern.compile("npm (error|ERR!|notice)");
+    /** If the program has printed an error, npm only repeats that it has failed. Otherwise the first lines of npm have the cause. */
+    private static final Pattern NPM = Pattern.compile("npm (error|ERR!)");
 
     private static final Pattern USAGE = Pattern.compile("Usage( of |:)");
 
-    /** The password of a URL, and the value of a setting whose name says that it is secret. */
-    private static final Pattern SECRET = Pattern.compile(
-            "(?i)(://[^\\s:/@]*:(?=[^\\s@]+@)|(?:password|passwd|secret|token|api_?key|secret_\\w*key)=)[^\\s@]+");
+    private static final String GAP = "…";
 
     private enum Level {
         PLAIN,
@@ -52,18 +53,19 @@ public final class Excerpt {
     private record Message(int index, LogLine line, Level level) {}
 
     private final List<LogLine> log;
+    private final boolean lacksEnd;
 
     /** Without frames and repeated lines, the newest first. */
     private final List<Message> messages = new ArrayList<>();
 
     public Excerpt(List<LogLine> all) {
-        boolean hasOwnLines =
-                all.stream().anyMatch(line -> !NPM.matcher(line.text()).lookingAt());
-        log = all.stream()
-                .filter(line -> !hasOwnLines || !NPM.matcher(line.text()).lookingAt())
+        List<LogLine> own = all.stream()
                 .filter(line -> line.text().codePoints().anyMatch(Character::isLetterOrDigit))
-                .filter(line -> !VARIABLE.matcher(line.text()).lookingAt())
+                .filter(line -> !VARIABLE.matcher(line.text()).lookingAt()
+                        && !line.text().startsWith("npm notice"))
                 .toList();
+        log = withoutRepetitionByNpm(own);
+        lacksEnd = log.size() < own.size();
         Set<String> seen = new HashSet<>();
         for (int i = log.size() - 1; i >= 0; i--) {
             LogLine line = log.get(i);
@@ -76,6 +78,26 @@ public final class Excerpt {
                 messages.add(new Message(i, line, level(i)));
             }
         }
+    }
+
+    private static List<LogLine> withoutRepetitionByNpm(List<LogLine> all) {
+        Predicate<LogLine> isOfNpm = line -> NPM.matcher(line.text()).lookingAt();
+        if (all.stream().noneMatch(isOfNpm)) {
+            return all;
+        }
+        boolean hasOwnError = new Excerpt(all.stream().filter(isOfNpm.negate()).toList()).hasError();
+        List<LogLine> kept =
+                all.stream().filter(isOfNpm).limit(hasOwnError ? 0 : MAX_ERRORS).toList();
+        return all.stream().filter(isOfNpm.negate().or(kept::contains)).toList();
+    }
+
+    boolean hasError() {
+        return firstError().isPresent();
+    }
+
+    /** The later errors of a crash are often only consequences. */
+    private Optional<Message> firstError() {
+        return messages.stream().filter(each -> each.level != Level.PLAIN).min(Comparator.comparingInt(Message::index));
     }
 
     private Level level(int index) {
@@ -97,15 +119,21 @@ public final class Excerpt {
         return messages.stream().filter(each -> each.level == level);
     }
 
-    /** Returns them in the order of the log. */
+    /** Returns them in the order of the log, without secrets, and with a mark where lines are left out. */
     public List<String> lines() {
-        return byImportance()
-                .distinct()
-                .limit(MAX_LINES)
-                .sorted()
-                .map(index ->
-                        LogLine.shortened(SECRET.matcher(log.get(index).text()).replaceAll("$1***"), MAX_LENGTH))
-                .toList();
+        List<String> lines = new ArrayList<>();
+        int next = 0;
+        for (int index : byImportance().distinct().limit(MAX_LINES).sorted().toList()) {
+            if (index > next) {
+                lines.add(GAP);
+            }
+            lines.add(LogLine.shortened(Secrets.hide(log.get(index).text()), MAX_LENGTH));
+            next = index + 1;
+        }
+        if (next < log.size() || lacksEnd) {
+            lines.add(GAP);
+        }
+        return lines;
     }
 
     private Stream<Integer> byImportance() {
@@ -122,6 +150,7 @@ public final class Excerpt {
         List<Integer> all = messages.stream().map(Message::index).toList();
         return Stream.of(
                         fatal.stream().map(Message::index),
+                        firstError().stream().map(Message::index),
                         errors.stream().map(Message::index),
                         all.stream().limit(LAST_LINES),
                         Stream.of(origin).filter(index -> index >= 0),

@@ -1,9 +1,11 @@
 package io.kubepods.plugin.check.log;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -11,10 +13,10 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Turns a line of a structured log into text. It knows the fields of slog, zap, logrus, pino, Logback, ECS, Serilog and structlog. */
+/** Turns a line of a structured log into text. It knows the fields of slog, zap, logrus, pino, Logback, ECS, Serilog, structlog and MongoDB. */
 final class JsonLine {
     private static final List<String> LEVELS =
-            List.of("/level", "/severity", "/log.level", "/log/level", "/levelname", "/LogLevel", "/@l");
+            List.of("/level", "/severity", "/log.level", "/log/level", "/levelname", "/LogLevel", "/@l", "/s");
     private static final List<String> MESSAGES = List.of("/msg", "/message", "/Message", "/event", "/@m", "/@mt");
     private static final List<String> ERRORS =
             List.of("/error", "/err", "/error.message", "/error/message", "/err/message", "/attr/error");
@@ -30,18 +32,24 @@ final class JsonLine {
             "/error/stack_trace",
             "/error/stack",
             "/err/stack");
-    private static final Map<String, String> PINO_LEVELS =
-            Map.of("10", "trace", "20", "debug", "30", "info", "40", "warn", "50", "error", "60", "fatal");
+    private static final Map<String, String> SHORT_LEVELS = Map.of(
+            "I", "info", "W", "warn", "E", "error", "F", "fatal", "10", "trace", "20", "debug", "30", "info", "40",
+            "warn", "50", "error", "60", "fatal");
 
-    private static final Pattern ROUTINE = Pattern.compile("(?i)@.*|ts|.*time.*|caller|logger.*|thread.*|hostname");
-    private static final int MAX_DETAILS = 3;
+    private static final Pattern ROUTINE =
+            Pattern.compile("(?i)@.*|ts?|c|ctx|svc|.*time.*|caller|logger.*|thread.*|hostname");
+    private static final int MAX_DETAILS = 5;
+
+    private static final Pattern ABOUT_ERROR = Pattern.compile("(?i)err|exception|reason|cause|message|msg|detail");
+
+    private record Field(String path, String name, JsonNode value) {}
 
     private JsonLine() {}
 
     /** Returns any other line unchanged. */
     static String toText(String line) {
         try {
-            return line.startsWith("{\"")
+            return line.startsWith("{")
                     ? toText(JsonMapper.shared().readTree(line)).orElse(line)
                     : line;
         } catch (JacksonException e) {
@@ -56,21 +64,40 @@ final class JsonLine {
         }
         String level = first(json, LEVELS);
         String error = first(json, ERRORS);
-        String headline = PINO_LEVELS.getOrDefault(level, level).toUpperCase(Locale.ROOT) + " " + message
+        String headline = SHORT_LEVELS.getOrDefault(level, level).toUpperCase(Locale.ROOT) + " " + message
                 + (message.contains(error) ? "" : ": " + error);
-        return Optional.of(headline.strip() + (error.isEmpty() ? details(json) : "") + "\n" + first(json, TRACES));
+        return Optional.of(headline.strip() + details(json, !error.isEmpty()) + "\n" + first(json, TRACES));
     }
 
-    /** Without an error, the cause is often in a field of its own. */
-    private static String details(JsonNode json) {
-        return json.propertyStream()
-                .filter(field -> field.getValue().isString()
-                        && !ROUTINE.matcher(field.getKey()).matches())
+    /** The cause is often in a field of its own, at any depth. A value with odd characters keeps its quotes, which show where a secret ends. */
+    private static String details(JsonNode json, boolean hasError) {
+        Predicate<Field> isAboutError = field -> ABOUT_ERROR.matcher(field.path).find();
+        return strings(new Field("", "", json))
                 .filter(field ->
-                        Stream.of(LEVELS, MESSAGES, TRACES).noneMatch(known -> known.contains("/" + field.getKey())))
+                        Stream.of(LEVELS, MESSAGES, ERRORS, TRACES).noneMatch(known -> known.contains(field.path)))
+                .filter(field -> !hasError || isAboutError.test(field))
+                .sorted(Comparator.comparing(field -> !isAboutError.test(field)))
                 .limit(MAX_DETAILS)
-                .map(field -> " " + field.getKey() + "=" + field.getValue().asString())
+                .map(field -> " " + field.name + "="
+                        + (field.value.asString().matches("[\\w./:-]+")
+                                ? field.value.asString()
+                                : field.value.toString()))
                 .collect(Collectors.joining());
+    }
+
+    private static Stream<Field> strings(Field parent) {
+        if (parent.value.isArray()) {
+            return parent.value
+                    .valueStream()
+                    .flatMap(item -> strings(new Field(parent.path + "/-", parent.name, item)));
+        }
+        return parent.value.isString()
+                ? Stream.of(parent)
+                : parent.value
+                        .propertyStream()
+                        .filter(each -> !ROUTINE.matcher(each.getKey()).matches())
+                        .flatMap(each ->
+                                strings(new Field(parent.path + "/" + each.getKey(), each.getKey(), each.getValue())));
     }
 
     private static String first(JsonNode json, List<String> pointers) {

@@ -6,12 +6,13 @@ import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Kubectl;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** Adds a container's log to its problems, or says how to get it. */
+/** Adds a container's log to its problems, and the command for all of it. */
 public final class LogEvidence {
 
     private LogEvidence() {}
@@ -23,7 +24,7 @@ public final class LogEvidence {
                     .findFirst()
                     .orElse(null);
             if (log != null && log.failure().isEmpty()) {
-                return log.addTo(problem);
+                return log.lines().isEmpty() ? log.addTo(problem) : withCommand(pod, log.addTo(problem));
             }
             if (log != null) {
                 notChecked.add("the log of " + log.container() + " (" + log.failure() + ")");
@@ -48,11 +49,18 @@ public final class LogEvidence {
         Instant endedAt = Api.time(exit, "finishedAt", pod.now());
         if (hasLogInStatus(pod, container) && !text(exit, "message").isBlank()) {
             return new ContainerLog(container, id, endedAt, LogLine.of(endedAt, text(exit, "message")), "")
-                    .addTo(problem);
+                    .addTo(withCommand(pod, problem));
         }
-        boolean isCurrent = exit.equals(pod.statusOf(container).at("/state/terminated"));
-        String command = "kubectl logs -n " + pod.parsed().namespace() + " "
-                + pod.parsed().name() + " -c " + container + (isCurrent ? "" : " --previous");
-        return problem.toBuilder().evidence("For its log, run: " + command).build();
+        return withCommand(pod, problem);
+    }
+
+    private static Problem withCommand(ApiPod pod, Problem problem) {
+        String container = String.valueOf(problem.container());
+        JsonNode exit = pod.terminated(String.valueOf(problem.containerId()));
+        boolean isPrevious =
+                !exit.isMissingNode() && !exit.equals(pod.statusOf(container).at("/state/terminated"));
+        return problem.toBuilder()
+                .lookup(Kubectl.logs(pod.ref(), container, isPrevious))
+                .build();
     }
 }

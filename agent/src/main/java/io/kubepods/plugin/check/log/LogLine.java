@@ -43,8 +43,17 @@ public record LogLine(Instant time, String text) {
                         .replace("\t", "    ")
                         .stripTrailing())
                 .filter(line -> !line.isEmpty())
-                .map(line -> new LogLine(time, shortened(line, MAX_LENGTH)))
+                .map(line -> new LogLine(time, bounded(line)))
                 .toList();
+    }
+
+    /** The cut may remove the name of a secret, so the rest of that word goes too. */
+    private static String bounded(String line) {
+        int half = MAX_LENGTH / 2;
+        return line.length() <= MAX_LENGTH
+                ? line
+                : line.substring(0, half) + " … "
+                        + line.substring(line.length() - half).replaceFirst("^[^\\s,]+", "");
     }
 
     /** Cuts the middle, because a chain of wrapped errors ends with the cause. */

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
  * @param type liveness, startup or readiness
  * @param spec a missing node if the container has no such probe, or the pod no longer exists
  */
-public record Probe(String type, JsonNode spec, Events failures) {
+public record Probe(String type, JsonNode spec, Events failures, Events ofContainer) {
     /** How Go's HTTP client, a TCP dial, the container runtimes and gRPC report a timeout. */
     private static final Pattern TIMEOUT =
             Pattern.compile("context deadline exceeded|Client\\.Timeout|i/o timeout|command .*timed out|^timeout: ");
@@ -34,7 +34,8 @@ public record Probe(String type, JsonNode spec, Events failures) {
                 type,
                 container.path(type + "Probe"),
                 events.withReason("Unhealthy")
-                        .where(event -> event.message().regionMatches(true, 0, prefix, 0, prefix.length())));
+                        .where(event -> event.message().regionMatches(true, 0, prefix, 0, prefix.length())),
+                events);
     }
 
     static boolean timedOut(Event failure) {
@@ -64,6 +65,22 @@ public record Probe(String type, JsonNode spec, Events failures) {
 
     private static String output(Event failure) {
         return failure.message().substring(failure.message().indexOf(':') + 1).strip();
+    }
+
+    /** True if this probe has run while the other one failed, and has failed for much less time. Each restart makes any probe fail briefly. */
+    boolean passesBeside(Probe failing) {
+        if (!exists() || failing.times().isStartup()) {
+            return false;
+        }
+        boolean hasRun = failing.type.equals("readiness")
+                ? failing.secondsOfFailure() > times().earliestFailure().toSeconds()
+                : spec.path("initialDelaySeconds").asInt(0)
+                        < failing.times().earliestFailure().toSeconds();
+        return times().isStartup() || (hasRun && 2 * secondsOfFailure() < failing.secondsOfFailure());
+    }
+
+    private long secondsOfFailure() {
+        return failures.occurrences() * spec.path("periodSeconds").asInt(10);
     }
 
     public boolean exists() {

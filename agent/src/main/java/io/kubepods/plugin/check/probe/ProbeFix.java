@@ -1,6 +1,7 @@
 package io.kubepods.plugin.check.probe;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.find;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.diagnosis.Edit;
@@ -12,6 +13,7 @@ import io.kubepods.plugin.objects.Event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -58,11 +60,25 @@ public record ProbeFix(
             return problem.evidence(seen.listeners())
                     .fix("Let the program listen on 0.0.0.0. The kubelet and Services use the pod's address.");
         }
+        Probe passing = wasRefused && hasUndeclaredPort() ? passingProbe().orElse(null) : null;
+        if (passing != null) {
+            return changePort(
+                    problem.evidence(declaration())
+                            .evidence("Its " + passing.type() + " probe passes on port " + port(passing.spec()) + "."),
+                    port(passing.spec()));
+        }
         if (slow.isPresent()) {
             return ofSlowness(problem, slow.get(), isStarting);
         }
         if (wasRefused && !otherPorts().isEmpty()) {
             return ofOtherPort(problem.evidence(seen.listeners()));
+        }
+        if (wasRefused && hasUndeclaredPort()) {
+            return problem.evidence(declaration())
+                    .fix("Check the probe's port."
+                            + (isStarting
+                                    ? " If it is right, and the program needs longer to start, " + moreTime()
+                                    : ""));
         }
         if (mismatch.isPresent()) {
             return problem.fix(mismatch.get());
@@ -131,22 +147,51 @@ public record ProbeFix(
 
     /** A busy program may still be starting, and have opened only a port for metrics or a debugger. */
     private Problem.Builder ofOtherPort(Problem.Builder problem) {
+        return otherPorts().size() == 1 && seen.isIdle
+                ? changePort(problem, otherPorts().get(0))
+                : problem.fix(
+                        "Give the probe a port on which the program listens. If it is still starting, " + moreTime());
+    }
+
+    private Problem.Builder changePort(Problem.Builder problem, String right) {
         List<Edit> edits = new ArrayList<>();
         for (String name : PROBES) {
             handler(container.path(name))
                     .filter(handler -> port(container.path(name)).equals(port(probe.spec())))
-                    .ifPresent(handler -> edits.add(Edit.of(
-                            name + "." + handler + ".port",
-                            port(probe.spec()),
-                            otherPorts().get(0))));
+                    .ifPresent(
+                            handler -> edits.add(Edit.of(name + "." + handler + ".port", port(probe.spec()), right)));
         }
-        return otherPorts().size() == 1 && seen.isIdle
-                ? problem.fix(
-                        "Change the probe's port" + edits.get(0).range()
-                                + ", or the program's. Check the Service's targetPort too.",
-                        edits)
-                : problem.fix(
-                        "Give the probe a port on which the program listens. If it is still starting, " + moreTime());
+        return problem.fix(
+                "Change the probe's port" + edits.get(0).range()
+                        + ", or the program's. Check the Service's targetPort too.",
+                edits);
+    }
+
+    private List<String> declaredPorts() {
+        return objects(container, "ports")
+                .map(each -> text(each, "containerPort"))
+                .toList();
+    }
+
+    /** A program may listen on a port that its spec does not declare, so this alone proves nothing. */
+    private boolean hasUndeclaredPort() {
+        String port = port(probe.spec());
+        return !port.isEmpty()
+                && !declaredPorts().isEmpty()
+                && !declaredPorts().contains(port)
+                && atProbesPort().isEmpty();
+    }
+
+    private String declaration() {
+        return "The probe uses port " + port(probe.spec()) + ", but the container declares only "
+                + HumanUnits.listed(declaredPorts()) + ".";
+    }
+
+    private Optional<Probe> passingProbe() {
+        return Stream.of("readiness", "liveness", "startup")
+                .map(type -> Probe.of(type, container, probe.ofContainer()))
+                .filter(other -> declaredPorts().contains(port(other.spec())) && other.passesBeside(probe))
+                .findFirst();
     }
 
     private List<String> atProbesPort() {

@@ -8,8 +8,10 @@ import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.Controller;
+import io.kubepods.plugin.objects.Kubectl;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -63,15 +65,15 @@ public final class AutoscalerProblems {
                     .build();
         }
         if (reason.endsWith("ResourceMetric")) {
-            return problem.fix("Check that metrics-server runs and knows these pods: kubectl top pods -n "
-                            + autoscaler.namespace())
+            return problem.fix("Check that metrics-server runs and knows these pods.")
+                    .lookup("kubectl top pods" + Kubectl.arguments(List.of("-n", autoscaler.namespace())))
                     .fixedBy(Problem.OPERATOR)
                     .build();
         }
         return problem.fix(
                         reason.endsWith("Metric")
                                 ? "Check the metric's name, and the adapter that serves it."
-                                : "Fix what the message names.")
+                                : "Fix the error in this message.")
                 .build();
     }
 

@@ -1,5 +1,7 @@
 package io.kubepods.plugin.check.workload;
 
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
 import java.util.List;
@@ -16,12 +18,18 @@ import tools.jackson.databind.JsonNode;
 public record Rollout(Controller workload, List<Revision> revisions, List<ApiPod> pods) {
     public static final Set<String> KINDS = Set.of("Deployment", "StatefulSet", "DaemonSet");
 
-    /** Is empty until the controller has seen the last change. */
+    /** Is empty until the controller has seen the last change. With Recreate, the new revision exists only after the old pods are gone. */
     public Optional<Revision> current() {
         JsonNode json = workload.json();
         boolean isSeen = json.at("/status/observedGeneration").asLong(0)
                 >= json.at("/metadata/generation").asLong(0);
-        return revisions.stream().findFirst().filter(newest -> isSeen);
+        boolean recreates = text(json.at("/spec/strategy"), "type").equals("Recreate");
+        return revisions.stream().findFirst().filter(newest -> isSeen && (!recreates || hasTemplateOf(newest)));
+    }
+
+    public boolean hasTemplateOf(Revision revision) {
+        return TemplateChanges.between(revision.template(), workload.json().at("/spec/template"), null)
+                .isEmpty();
     }
 
     /** Leaves out pods that were deleted or have ended. */

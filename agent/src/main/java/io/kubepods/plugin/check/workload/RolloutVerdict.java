@@ -3,14 +3,17 @@ package io.kubepods.plugin.check.workload;
 import static io.kubepods.diagnosis.HumanUnits.ago;
 import static io.kubepods.diagnosis.HumanUnits.count;
 
+import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Step;
 import io.kubepods.diagnosis.checks.NotReady;
 import io.kubepods.diagnosis.checks.NotRunning;
 import io.kubepods.diagnosis.checks.ends.Killed;
+import io.kubepods.plugin.command.DeployedFix;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Deployer;
 import io.kubepods.report.OngoingProblem;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +33,8 @@ public final class RolloutVerdict {
 
     /** A revision has worked if a pod was ready at this age, and has not restarted this often. */
     private static final Duration LONG_RUN = Duration.ofMinutes(15);
+
+    private static final Duration SLOW_START = Duration.ofMinutes(5);
 
     private final Rollout rollout;
     private final Revision current;
@@ -52,7 +57,7 @@ public final class RolloutVerdict {
         this.now = now;
         for (ApiPod pod : rollout.activePods()) {
             problems.apply(pod).stream()
-                    .filter(each -> isFailure(each, pod))
+                    .filter(each -> isFailure(each, pod) && !mayBeStarting(each, pod))
                     .findFirst()
                     .ifPresent(worst -> failures.put(pod.parsed().name(), worst));
         }
@@ -75,6 +80,13 @@ public final class RolloutVerdict {
                 || problem.id().equals(NotRunning.NOT_STARTED);
         boolean isOwn = problem.time() == null || !problem.time().isBefore(pod.created());
         return problem.fixedBy().equals(Problem.OWNER) && isOwn && (isCritical || (keepsItDown && !pod.isReady()));
+    }
+
+    /** Without an old pod, nothing says how long a start takes. */
+    private boolean mayBeStarting(Problem problem, ApiPod pod) {
+        return problem.id().equals(NotReady.ID)
+                && !pod.isOlder(pod.created(), SLOW_START)
+                && rollout.oldPods().isEmpty();
     }
 
     private List<ApiPod> failingPods(Revision revision) {
@@ -167,7 +179,7 @@ public final class RolloutVerdict {
                     : "Only annotations have changed. If they just trigger a rollout, as a checksum does,";
             result.evidence(what
                     + " going back will not help. A ConfigMap, a Secret or the image behind its tag may have changed.");
-        } else if (canUndo(problem, changes)) {
+        } else if (canUndo(problem, changes) && !wasAbandoned(baseline)) {
             addUndo(result, baseline);
         }
         return result.build();
@@ -184,6 +196,7 @@ public final class RolloutVerdict {
         boolean hasSaferFix = lastHealthy().isEmpty()
                 && (problem.resource() != null
                         || problem.id().equals(Killed.ID)
+                        || problem.cause().is(Cause.Kind.HEAP_EXHAUSTED)
                         || !problem.edits().isEmpty());
         return mayFollow
                 && !hasSaferFix
@@ -192,15 +205,25 @@ public final class RolloutVerdict {
                 && !rollout.workload().hasOwner();
     }
 
+    /** A rollback reuses the object of the old revision. A second one would return to what the first has left. */
+    private boolean wasAbandoned(Revision baseline) {
+        return lastHealthy().isEmpty() && current.created().isBefore(baseline.created());
+    }
+
     private void addUndo(Problem.Builder problem, Revision baseline) {
         Step.Undo undo = new Step.Undo(
                 rollout.workload().ref(), baseline.number(), lastHealthy().isPresent());
+        Optional<Deployer> deployer = rollout.workload().deployer();
+        Step back = deployer.map(each -> DeployedFix.revert(undo, each)).orElse(undo);
+        deployer.flatMap(DeployedFix::history).ifPresent(problem::lookup);
         if (undo.isHealthy()) {
-            problem.firstStep(undo);
+            problem.firstStep(back);
         } else {
-            problem.then(undo);
+            problem.then(back);
         }
         if (rollout.workload().keepsUnreadyPods()) {
+            deployer.ifPresent(each ->
+                    problem.then("After going back, delete the pod, because its controller does not replace it:"));
             failingPods(current).forEach(pod -> problem.then(new Step.Delete("", pod.ref())));
         }
     }

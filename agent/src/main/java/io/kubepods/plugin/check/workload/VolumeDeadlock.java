@@ -55,7 +55,7 @@ record VolumeDeadlock(Rollout rollout, String holder) {
                     .build();
         }
         return result.fix(new Step.SetStrategy(
-                        "Use the strategy Recreate. It stops the old pod first, so each rollout has a short downtime:",
+                        "Use the strategy Recreate. It stops the old pod first, so each rollout has a short downtime.",
                         rollout.workload().ref(),
                         Step.Strategy.RECREATE))
                 .build();

@@ -130,7 +130,8 @@ class RolloutTest {
                         .formatted(restarts, isReady, state, age, age + 40, age));
         assertEquals(
                 expected,
-                Gate.of(Snapshot.of(rollout(60, "{}", pod), Scene.NOW)).state());
+                Gate.of(Snapshot.of(rollout(60, "{}", pod), List.of(), Scene.NOW))
+                        .state());
     }
 
     @ParameterizedTest
@@ -143,7 +144,8 @@ class RolloutTest {
                 event("Pulling", "image", pullAge));
         assertEquals(
                 expected,
-                Gate.of(Snapshot.of(rollout(60, "{}", pod), Scene.NOW)).state());
+                Gate.of(Snapshot.of(rollout(60, "{}", pod), List.of(), Scene.NOW))
+                        .state());
     }
 
     @ParameterizedTest
@@ -177,7 +179,8 @@ class RolloutTest {
         ApiPod pod = pod(3, RUNS, event("Unhealthy", "'Liveness probe failed: 404'", age));
         assertEquals(
                 expected,
-                Gate.of(Snapshot.of(rollout(60, "{}", pod), Scene.NOW)).state());
+                Gate.of(Snapshot.of(rollout(60, "{}", pod), List.of(), Scene.NOW))
+                        .state());
     }
 
     @Test
@@ -187,5 +190,15 @@ class RolloutTest {
                 .withObject("/metadata")
                 .put("creationTimestamp", Scene.NOW.minusSeconds(72_000).toString());
         assertEquals(Optional.empty(), commands(rollout(72_000, "spec: {hostNetwork: true}", pod)));
+    }
+
+    @Test
+    void aRollbackIsNotUndone() {
+        Rollout plain = rollout(60, "spec: {hostNetwork: true}", pod(3, DOWN));
+        Revision left = new Revision(2, "web-2", Scene.yaml("spec: {}"), Scene.NOW.minusSeconds(30));
+        assertEquals(Optional.of(1), commands(plain).map(List::size));
+        assertEquals(
+                Optional.of(List.of()),
+                commands(new Rollout(plain.workload(), List.of(plain.revisions().get(0), left), plain.pods())));
     }
 }

@@ -25,8 +25,12 @@ public final class ExitCodes {
 
     private ExitCodes() {}
 
-    /** @param runtime a name of {@link RuntimeFacts}; null if it is unknown */
-    public static Problem.Builder explain(Problem.Builder problem, int code, @Nullable String runtime) {
+    /**
+     * @param runtime a name of {@link RuntimeFacts}; null if it is unknown
+     * @param mayHaveFilledHeap by the memory that it used; null if that is not known
+     */
+    public static Problem.Builder explain(
+            Problem.Builder problem, int code, @Nullable String runtime, @Nullable Boolean mayHaveFilledHeap) {
         if (code == NOT_FOUND) {
             return problem.suspicion(
                             "A command or a shared library was not found. Shells and the dynamic linker exit with 127 for that.")
@@ -44,11 +48,16 @@ public final class ExitCodes {
                     .cause(Cause.of(Cause.Kind.HEAP_EXHAUSTED))
                     .fix(JVM_HEAP_FIX);
         }
-        if ((code == SIGABRT || code == SIGSEGV) && RuntimeFacts.NODE.equals(runtime)) {
-            return problem.title("failed with exit code " + code)
-                    .suspicion("Node.js ran out of heap. It then aborts with 134, or with 139 if it is process 1.")
-                    .cause(Cause.of(Cause.Kind.HEAP_EXHAUSTED))
-                    .fix(NODE_HEAP_FIX);
+        if ((code == SIGABRT || code == SIGSEGV)
+                && RuntimeFacts.NODE.equals(runtime)
+                && !Boolean.FALSE.equals(mayHaveFilledHeap)) {
+            problem.title("failed with exit code " + code);
+            // Native modules also end with SIGSEGV, so that code alone says nothing.
+            if (code == SIGABRT || mayHaveFilledHeap != null) {
+                problem.suspicion("Node.js ran out of heap. It then aborts with 134, or with 139 if it is process 1.")
+                        .cause(Cause.of(Cause.Kind.HEAP_EXHAUSTED))
+                        .fix(NODE_HEAP_FIX);
+            }
         }
         return problem;
     }

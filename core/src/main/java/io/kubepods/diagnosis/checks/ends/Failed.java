@@ -6,10 +6,21 @@ import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.measure.history.Growth;
+import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.kubelet.ContainerExit;
+import io.kubepods.model.runtime.Heap;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 public final class Failed implements Check {
     public static final String ID = "error";
+
+    /** By default, V8's heap gets half of the memory limit, and at least this much on a large machine. */
+    private static final long LARGE_HEAP = 2L << 30;
+
+    /** A heap can fill between the samples of a shorter course. */
+    private static final int LEAST_SECONDS = 10;
 
     @Override
     public Kind kind() {
@@ -33,8 +44,21 @@ public final class Failed implements Check {
         ContainerExit exit = container.exit();
         if (exit != null) {
             ExitCodes.explain(
-                    problem, exit.code(), facts.measured().runtimeOrUnknown().name());
+                    problem,
+                    exit.code(),
+                    facts.measured().runtimeOrUnknown().name(),
+                    mayHaveFilledHeap(container.memory(), facts.measured()));
         }
         return Result.of(LimitEvidence.add(ExitEvidence.add(problem, facts, container), facts));
+    }
+
+    private static @Nullable Boolean mayHaveFilledHeap(@Nullable Growth memory, Measurements measured) {
+        Heap heap = measured.runtimeOrUnknown().heap();
+        long limit = Objects.requireNonNullElse(measured.memory().limitBytes(), Long.MAX_VALUE);
+        long size = heap == null ? Math.min(limit / 2, LARGE_HEAP) : heap.bytes();
+        if (memory != null && memory.toBytes() >= size / 2) {
+            return true;
+        }
+        return memory == null || memory.seconds() < LEAST_SECONDS ? null : false;
     }
 }

@@ -1,10 +1,13 @@
 package io.kubepods.diagnosis.checks.runtime;
 
 import io.kubepods.diagnosis.Edit;
+import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.measure.needs.Resource;
+import io.kubepods.model.kubelet.QuantityText;
 import io.kubepods.model.runtime.Heap;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the option that sizes a heap. */
@@ -43,5 +46,35 @@ public final class HeapFixes {
         }
         Edit edit = edit(heap, larger, 0);
         return problem.fix("Raise the heap" + edit.range() + "." + more, edit);
+    }
+
+    /**
+     * Fixes a heap that is too large for its limit. The kernel cannot tell data from garbage, so a smaller heap is safe only if all memory in use fits
+     * into its old generation. GOMEMLIMIT is soft, and a higher limit does not help a heap that grows with it.
+     */
+    public static Problem.Builder fit(Problem.Builder problem, Heap heap, long limit, long usedBytes) {
+        long fitting = heap.fittingBytes(limit);
+        Edit edit = edit(heap, fitting, limit);
+        String lower = "Lower the heap with " + edit.to();
+        if (heap.isPercentage()) {
+            return problem.fix(lower + ".", edit);
+        }
+        if (fitting >= heap.bytes()) {
+            return problem.fix(raise(heap, limit, "."));
+        }
+        if (!heap.isFixed() && heap.bytes() <= limit) {
+            return problem.fix(lower + ". A higher limit helps only if the option is not computed from it.", edit);
+        }
+        if (heap.isWholeRuntime() || usedBytes <= fitting * 2 / 3) {
+            return problem.fix(
+                    lower + ", or raise limits.memory to " + HumanUnits.limit(heap.fittingLimit()) + ".", edit);
+        }
+        return problem.fix(raise(heap, limit, ". A smaller heap may not hold its data."));
+    }
+
+    private static Raise raise(Heap heap, long limit, String rest) {
+        Edit edit = Edit.of(
+                Resource.MEMORY.limitName, QuantityText.bytes(limit), QuantityText.bytes(heap.nextLimit(limit)));
+        return Raise.limit(Resource.MEMORY).between("Raise", rest).with(List.of(edit), Raise.Source.ESTIMATE);
     }
 }

@@ -4,12 +4,13 @@ import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 
 import io.kubepods.diagnosis.Check;
-import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
+import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.runtime.Heap;
 import io.kubepods.model.runtime.RuntimeFacts;
+import java.util.Objects;
 
 public final class HeapTooLarge implements Check {
     static final String UNPROVEN =
@@ -23,7 +24,7 @@ public final class HeapTooLarge implements Check {
                         "The heap of a JVM, Node.js or .NET may exceed the memory limit, or leaves too little beside it: less than a sixth of a small heap,"
                                 + " or about a tenth of a large one. Or `GOMEMLIMIT` is above the limit. The container is OOM-killed before its heap is full."
                                 + " A JVM that seems to have sized its heap by the node's memory is a suspicion.",
-                        "Lower the heap's maximum, or raise `limits.memory`.")
+                        "Raise `limits.memory`. Lower the heap's maximum only if the program's data still fits.")
                 .with(Trait.MAY_BE_UNPROVEN);
     }
 
@@ -48,7 +49,10 @@ public final class HeapTooLarge implements Check {
                 .evidence("The kernel would kill it before the heap is full.")
                 .suspicion(runtime.isProven() ? null : UNPROVEN);
         return Result.of(
-                byNode == null ? fix(problem, heap, limit) : IgnoredLimit.fix(problem, runtime, byNode, limit, ""));
+                byNode == null
+                        ? HeapFixes.fit(
+                                problem, heap, limit, used(facts.measured().memory(), limit))
+                        : IgnoredLimit.fix(problem, runtime, byNode, limit, ""));
     }
 
     private static Problem.Builder problem(boolean exceeds, long limit) {
@@ -65,22 +69,11 @@ public final class HeapTooLarge implements Check {
                 : maximum + ". That leaves " + bytes(limit - heap.bytes()) + " for code, threads and buffers.";
     }
 
-    /** A higher limit does not help a heap that grows with it. */
-    static Problem.Builder fix(Problem.Builder problem, Heap heap, long limit) {
-        long fitting = heap.fittingBytes(limit);
-        Edit edit = HeapFixes.edit(heap, fitting, limit);
-        String lower = "Lower the heap with " + edit.to();
-        String raise = "limits.memory to " + limit(heap.fittingLimit()) + ".";
-        if (heap.isPercentage()) {
-            return problem.fix(lower + ".", edit);
-        }
-        if (fitting >= heap.bytes()) {
-            return problem.fix("Raise " + raise);
-        }
-        return problem.fix(
-                heap.isFixed() || heap.bytes() > limit
-                        ? lower + ", or raise " + raise
-                        : lower + ". A higher limit helps only if the option is not computed from it.",
-                edit);
+    /** ZGC keeps its heap in shared memory. */
+    private static long used(Measurements.Memory memory, long ifUnknown) {
+        Long anon = memory.anonBytes();
+        return anon == null
+                ? Objects.requireNonNullElse(memory.workingSetBytes(), ifUnknown)
+                : anon + Objects.requireNonNullElse(memory.shmemBytes(), 0L);
     }
 }

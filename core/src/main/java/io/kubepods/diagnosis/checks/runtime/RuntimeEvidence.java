@@ -44,7 +44,7 @@ public final class RuntimeEvidence {
         if (heap != null && heap.isTooLargeFor(oom.limitBytes())) {
             problem.evidence(HeapTooLarge.evidence(heap, oom.limitBytes()))
                     .evidence(runtime.isProven() ? "" : HeapTooLarge.UNPROVEN);
-            HeapTooLarge.fix(problem, heap, oom.limitBytes());
+            HeapFixes.fit(problem, heap, oom.limitBytes(), oom.limitBytes());
         } else if (heap != null
                 && held - heap.bytes() > oom.limitBytes() / 10
                 && boundsVictim(runtime, heap, oom.victim())) {

@@ -131,4 +131,24 @@ public record OomKill(
                 taskMemcg,
                 memory);
     }
+
+    /** The log of the next boot uses the same sequence numbers again. No kill is its first record. */
+    public OomKill withoutPosition() {
+        return new OomKill(
+                0,
+                0,
+                timestampUsec,
+                role,
+                scope,
+                pid,
+                command,
+                uid,
+                oomScoreAdj,
+                anonRss,
+                fileRss,
+                shmemRss,
+                oomMemcg,
+                taskMemcg,
+                memory);
+    }
 }

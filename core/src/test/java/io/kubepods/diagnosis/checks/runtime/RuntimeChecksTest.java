@@ -29,15 +29,26 @@ class RuntimeChecksTest {
             -XX:MaxRAMPercentage | 29491 | 32768 | fine
             --max-old-space-size | 500   | 512   | 10 …with --max-old-space-size=384,…
             --max-old-space-size | 64    | 100   | fine
-            -Xmx                 | 32    | 64    | 10 …Raise limits.memory to 160Mi.
+            -Xmx                 | 32    | 64    | 10 …Raise limits.memory from 64Mi to 160Mi…
             DOTNET_GCHeapHardLimitPercent | 1000 | 1024 | 10 …with DOTNET_GCHeapHardLimitPercent=0x4B.
             --max-old-space-size-percentage | 1000 | 1024 | 10 …with --max-old-space-size-percentage=75.
             GOMEMLIMIT           | 2048  | 1024  | 14 …with GOMEMLIMIT=921MiB,…
             GOMEMLIMIT           | 1024  | 1024  | fine
             """)
     void aHeapMustLeaveRoom(String option, int heap, int limit, String expected) {
-        String facts = "isProven=true, heap.isFixed=true, heap.option=%s, heap.bytes=%dMi, memory.limitBytes=%dMi";
+        String facts =
+                "isProven=true, heap.isFixed=true, heap.option=%s, heap.bytes=%dMi, memory.limitBytes=%dMi, memory.anonBytes=20Mi";
         assertVerdict(expected, verdict(new HeapTooLarge(), runtime(facts.formatted(option, heap, limit))));
+    }
+
+    @Test
+    void aHeapThatMayBeInUseIsNotLowered() {
+        assertVerdict(
+                "14 …Raise limits.memory from 320Mi to 688Mi…",
+                verdict(
+                        new HeapTooLarge(),
+                        runtime(
+                                "heap.isFixed=true, heap.option=-Xmx, heap.bytes=512Mi, memory.limitBytes=320Mi, memory.anonBytes=170Mi")));
     }
 
     @ParameterizedTest
@@ -79,7 +90,7 @@ class RuntimeChecksTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            2048 | 99 | …exceeds the limit…with -Xmx50m, or raise limits.memory to 2736Mi.
+            2048 | 99 | …exceeds the limit…Raise limits.memory from 100Mi to 1124Mi…
             32   | 99 | …At least 67Mi of it were outside the heap…direct buffers…
             2048 | 20 | …find out what fills the memory…
             """)

@@ -1,0 +1,17 @@
+# An old pod goes before a new one comes.
+steps:
+- until: ready:true
+- run: kubectl set env deploy/main A=1
+until: ''
+gate: passed
+---
+kind: Deployment
+spec:
+  replicas: 2
+  strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}
+  template:
+    spec:
+      hostNetwork: false
+      containers:
+      - args: [serve 200]
+        readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 5, timeoutSeconds: 20}

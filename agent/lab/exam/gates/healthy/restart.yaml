@@ -1,0 +1,15 @@
+# Only an annotation changes.
+steps:
+- until: ready:true
+- run: kubectl rollout restart deploy/main
+until: ''
+gate: passed
+---
+kind: Deployment
+spec:
+  template:
+    spec:
+      hostNetwork: false
+      containers:
+      - args: [serve 200]
+        readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 5, timeoutSeconds: 20}

@@ -1,0 +1,16 @@
+# One replica after the other.
+steps:
+- until: ready:true
+- run: kubectl set env sts/main A=1
+until: ''
+gate: passed
+---
+kind: StatefulSet
+spec:
+  replicas: 2
+  template:
+    spec:
+      hostNetwork: false
+      containers:
+      - args: [serve 200]
+        readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 5, timeoutSeconds: 20}

@@ -1,0 +1,51 @@
+package io.kubepods.plugin.answers;
+
+import io.kubepods.plugin.fetch.Snapshot;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Events;
+import java.time.Duration;
+import java.time.Instant;
+import tools.jackson.databind.JsonNode;
+
+/** Decides for the gate whether a failing pod may only be waiting for something that was deployed with it, such as its database. */
+record Dependencies(Snapshot snapshot) {
+    /** What a new workload needs may also be outside its namespace, or come from an operator. */
+    private static final Duration INSTALLATION = Duration.ofMinutes(5);
+
+    /** For the endpoints of a Service to reach all nodes. */
+    private static final Duration ROUTING = Duration.ofSeconds(10);
+
+    private static final Duration START_WITHOUT_PROBE = Duration.ofMinutes(2);
+
+    boolean isBeingInstalled(ApiPod pod) {
+        return snapshot.rollout().revisions().stream().allMatch(each -> each.number() == 1)
+                && !pod.isOlder(pod.created(), INSTALLATION);
+    }
+
+    /** @param exit of its last crash, which proves nothing if that instance had started too early */
+    boolean mayExplain(ApiPod pod, JsonNode exit) {
+        Instant startedAt = Api.time(exit, "startedAt", pod.now());
+        return isBeingInstalled(pod)
+                || snapshot.api().pods().stream()
+                        .filter(each ->
+                                !each.pod().workload().equals(pod.parsed().workload()))
+                        .flatMap(each -> ApiPod.of(each.json(), Events.UNREADABLE, pod.now()).stream())
+                        .filter(other -> !other.isDeleted() && (other.isReady() || other.restarts() < 2))
+                        .filter(other -> !other.parsed().workload().kind().equals("CronJob"))
+                        .anyMatch(other -> usableSince(other).plus(ROUTING).isAfter(startedAt));
+    }
+
+    /** A Job, such as a migration, must have ended. */
+    private static Instant usableSince(ApiPod pod) {
+        if (pod.hasEnded()) {
+            return pod.parsed().lastExit().orElse(pod.created());
+        }
+        if (pod.parsed().workload().kind().equals("Job")) {
+            return pod.now();
+        }
+        return pod.spec().findValue("readinessProbe") == null
+                ? pod.readySince().plus(START_WITHOUT_PROBE)
+                : pod.readySince();
+    }
+}

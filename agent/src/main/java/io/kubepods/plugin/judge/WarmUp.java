@@ -1,0 +1,69 @@
+package io.kubepods.plugin.judge;
+
+import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.checks.NotReady;
+import io.kubepods.model.kubelet.Workload;
+import io.kubepods.plugin.check.Startup;
+import io.kubepods.plugin.check.workload.Rollout;
+import io.kubepods.plugin.fetch.Snapshot;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Events;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/** A readiness probe sets no deadline for a start. The ready pods of the same workload show how long one takes. */
+record WarmUp(Snapshot snapshot) {
+    /** A pod that became ready later than this had probably been ready before. */
+    private static final Duration LONGEST = Duration.ofMinutes(20);
+
+    private static final int MAX_REPLICAS = 20;
+
+    /** Turns "not ready" into a note, until the pod has taken half as long again as the others. */
+    Problem settle(Problem problem, PodInputs inputs) {
+        String container = problem.container();
+        if (container == null || !problem.id().equals(NotReady.ID)) {
+            return problem;
+        }
+        ApiPod pod = ApiPod.of(inputs.json(), inputs.events(), snapshot.time()).orElse(null);
+        if (pod == null || !isFirstStart(pod, container)) {
+            return problem;
+        }
+        Instant startedAt = pod.runningSince(container);
+        return replicas(pod)
+                .filter(ApiPod::isReady)
+                .map(other -> Duration.between(other.runningSince(container), other.readySince()))
+                .filter(start -> start.compareTo(LONGEST) <= 0)
+                .max(Comparator.naturalOrder())
+                .filter(usual -> !pod.isOlder(startedAt, usual.plus(usual.dividedBy(2))))
+                .map(usual -> Startup.STARTING
+                        .note("starting for " + pod.since(startedAt) + ", not ready yet")
+                        .container(container, null)
+                        .evidence("Another pod of its workload took " + HumanUnits.duration(usual) + " to get ready.")
+                        .build())
+                .orElse(problem);
+    }
+
+    private static boolean isFirstStart(ApiPod pod, String container) {
+        return pod.restarts() == 0
+                && pod.parsed().lifecycle().unready().stream()
+                        .anyMatch(each -> each.container().equals(container)
+                                && each.dueAt().isAfter(each.since()));
+    }
+
+    private Stream<ApiPod> replicas(ApiPod pod) {
+        Rollout rollout = snapshot.api().surroundings().rollout();
+        Workload workload = pod.parsed().workload();
+        if (rollout != null) {
+            return rollout.pods().stream();
+        }
+        return snapshot.api().pods().stream()
+                .filter(each -> each.pod().workload().equals(workload)
+                        && !workload.equals(Workload.NONE)
+                        && each.pod().namespace().equals(pod.parsed().namespace()))
+                .limit(MAX_REPLICAS)
+                .flatMap(each -> ApiPod.of(each.json(), Events.UNREADABLE, snapshot.time()).stream());
+    }
+}

@@ -1,0 +1,77 @@
+package io.kubepods.plugin.objects;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.agent.kubernetes.kube.KubernetesJson;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The tool that has deployed a workload, by the workload's metadata. A change must go through it.
+ *
+ * @param kind what the tool calls the source of the workload
+ * @param namespace of that source; "" if it is not known
+ */
+public record Deployer(Tool tool, String kind, String namespace, String name) {
+    public enum Tool {
+        HELM,
+        GITOPS,
+        OPERATOR
+    }
+
+    /** The outermost tool wins: Flux and some operators install Helm releases. The label managed-by proves nothing, because {@code helm template} writes it too. */
+    public static Optional<Deployer> of(JsonNode workload) {
+        JsonNode metadata = workload.path("metadata");
+        JsonNode labels = metadata.path("labels");
+        JsonNode annotations = metadata.path("annotations");
+        JsonNode owner = KubernetesJson.find(metadata, "ownerReferences", "controller", "true");
+        return Stream.of(
+                        new Deployer(Tool.OPERATOR, text(owner, "kind"), "", text(owner, "name")),
+                        named(Tool.GITOPS, "Flux HelmRelease", labels, "helm.toolkit.fluxcd.io/"),
+                        named(Tool.GITOPS, "Flux Kustomization", labels, "kustomize.toolkit.fluxcd.io/"),
+                        new Deployer(Tool.GITOPS, "Argo CD application", "", argoApplication(metadata)),
+                        named(Tool.HELM, "Helm release", annotations, "meta.helm.sh/release-"))
+                .filter(each -> !each.name.isEmpty())
+                .findFirst();
+    }
+
+    private static Deployer named(Tool tool, String kind, JsonNode keys, String prefix) {
+        return new Deployer(tool, kind, text(keys, prefix + "namespace"), text(keys, prefix + "name"));
+    }
+
+    /** Before 3.0, Argo CD tracks objects by a label that most charts set too. */
+    private static String argoApplication(JsonNode metadata) {
+        String tracked = text(metadata.path("annotations"), "argocd.argoproj.io/tracking-id");
+        JsonNode labels = metadata.path("labels");
+        if (!tracked.isEmpty()) {
+            return tracked.split(":", 2)[0].replace('_', '/');
+        }
+        boolean hasWritten = objects(metadata, "managedFields")
+                .anyMatch(each -> text(each, "manager").startsWith("argocd"));
+        return labels.path("argocd.argoproj.io/instance")
+                .asString(hasWritten ? text(labels, "app.kubernetes.io/instance") : "");
+    }
+
+    /** Says where a change belongs. */
+    public String advice() {
+        return switch (tool) {
+            case HELM -> "Make this change in the values or the chart of the " + this + ", and upgrade the release.";
+            case GITOPS -> "Make this change in the source of the " + this + ". A sync can revert a change by kubectl.";
+            case OPERATOR -> "Make this change in the " + this + ", which controls the workload.";
+        };
+    }
+
+    /** Continues a sentence. */
+    public String howToGoBack() {
+        return tool == Tool.HELM
+                ? "roll the " + this + " back to its last revision before this change"
+                : "revert this change in the source of the " + this;
+    }
+
+    @Override
+    public String toString() {
+        return kind + " " + (namespace.isEmpty() ? "" : namespace + "/") + name;
+    }
+}

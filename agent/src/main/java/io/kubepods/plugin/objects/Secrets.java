@@ -1,0 +1,78 @@
+package io.kubepods.plugin.objects;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Hides secrets in logs and messages. It knows them by the name before them or by their form, so it misses one in free text. */
+public final class Secrets {
+    private static final String HIDDEN = "***";
+
+    /** The end of a name. So secretName and token_file are no secrets. */
+    private static final String NAME =
+            "(?:pass(?:word|wd|phrase)|(?<![a-z])(?:pass|pw|auth|sig)|(?-i:Pass)|pwd|requirepass|masterauth|secret|token|credentials?|signature"
+                    + "|(?:api|access|account|secret|private|signing|encryption|master|license|app|auth)[_.-]?key(?:_base)?)";
+
+    /** JSON inside a string has escaped quotes. YAML and SQL double a quote. */
+    private static final String QUOTED =
+            "(?:\\\\\"(?:\\\\{3}.|(?!\\\\\").)*+(?:\\\\\")?|[bu]?(?:\"(?:\\\\.|\"\"|[^\"\\n])*+\"?|'(?:\\\\.|''|[^'\\n])*+'?))";
+
+    private static final String VALUE = "(?:" + QUOTED + "[^\\s,;)}\\]]*|\\S+)";
+    private static final String QUOTE = "\\\\?[\"']?";
+    private static final String IS = QUOTE + "]? {0,40}(?:=>|[:=]) *+";
+
+    /** An error often follows the name of what has failed, as in "token: no such file". */
+    private static final String NO_ERROR =
+            "(?!(?:no|not|is|was|has|must|cannot|could|unable|failed|error|invalid|missing|required|expired|empty|unexpected|unknown"
+                    + "|permission|unauthorized|forbidden|connection|context|timed|open|read|dial|get|post|parameter|unbound|secrets?|[45]\\d\\d)(?::? |$))";
+
+    private static final String NO_BLANK =
+            "(?!(?:true|false|yes|no|null|none|nil|<nil>|undefined|\\W|\"\"|'')[,)}]*(?: |$))";
+
+    private static final String NO_FILE = "(?!" + NAME + "(?<=/[\\w.-]{1,40}): )";
+
+    /** Controllers log a Secret as namespace/name, or as a name beside its namespace or the lack of it. */
+    private static final String NO_OBJECT = "(?!(?<![\\w.-])secret" + IS + QUOTE + "(?-i:[a-z][a-z0-9.-]*+)"
+            + "(?:/(?-i:[a-z][a-z0-9.-]*+)(?:[\\\\\"':, ]|$)|[\"', ].{0,80}(?:namespace|not found)))";
+
+    /** Each has what stays as its first group, and then the secret. */
+    private static final List<Pattern> FORMS = Stream.of(
+                    // URLs and connection strings. A password ends at the last @.
+                    "(://[^\\s:/]{0,200}:)(?!\\d{2,5}[/\",])\\S+(?=@)",
+                    "(://)[\\w-]{20,}(?=@)",
+                    "((?<![\\w.-])[\\w.-]++:)[^\\s\"]\\S{0,200}(?=@(?:tcp|unix)\\()",
+                    "(oracle:\\w+:\\w+/)\\S+(?=@)",
+                    "(; ?(?:password|pwd) ?= ?)(?![\"'])(?:\\{(?:}}|[^}\\n])*+}|.+?(?=;[a-z ]{3,}=|$))",
+                    // Headers
+                    "((?:authorization|cookie)" + IS + "\\[?)" + NO_ERROR + "(?:" + QUOTED + "|.+)",
+                    "(\\bbearer +)(?!token\\b)\\S{8,}",
+                    // A line of YAML or of the environment, and a setting anywhere
+                    "(^[ -]*+[\\w.-]{0,80}?" + NO_OBJECT + NAME + "(?:: ++|=))" + NO_ERROR + NO_BLANK
+                            + "(?![\"'])(?!.* [\\w.-]+=).+",
+                    "(" + NO_FILE + NO_OBJECT + NAME + IS + ")" + NO_ERROR + NO_BLANK + "(?!\\*{3};)" + VALUE,
+                    "(" + NAME + QUOTE + ",? *" + QUOTE + "value" + IS + ")" + VALUE,
+                    "(<\\w{0,40}" + NAME + ">)[^<\\n]+(?=</)",
+                    // Flags, also as items of a list
+                    "((?<![\\w-])--?[\\w.-]{0,40}" + NAME + "(?: ++|[\"'], ?))(?!--)" + NO_ERROR + VALUE,
+                    "(\\b(?:(?:mysql|mariadb)\\S* (?:.{0,200}? )?(?-i:-p)|redis-cli (?:.{0,200}? )?-a +|curl (?:.{0,200}? )?(?:-u|--user) +|(?:mongo\\w*|sqlcmd|sshpass|login) (?:.{0,200}? )?-p +))"
+                            + VALUE,
+                    // Redis and SQL
+                    "(\\b(?:requirepass|masterauth) +)" + NO_ERROR + VALUE,
+                    "(\\b(?:password|identified by) +)" + QUOTED,
+                    // Keys and tokens that have a form of their own
+                    "(BEGIN [A-Z ]*PRIVATE KEY-+)[^-]+",
+                    "(^ *)(?-i:(?=.*[A-Z])(?=.*\\d))[a-z0-9+/]{64,76}$",
+                    "(\\b)(?-i:eyJ[\\w-]{8,}\\.[\\w.-]+|(?:gh[pousr]_|github_pat_|glpat-|xox[abp]-|sk_live_|sk-|hvs\\.|AKIA)[\\w-]{16,})")
+            .map(form -> Pattern.compile(form, Pattern.CASE_INSENSITIVE | Pattern.MULTILINE))
+            .toList();
+
+    private Secrets() {}
+
+    public static String hide(String text) {
+        String result = text;
+        for (Pattern form : FORMS) {
+            result = form.matcher(result).replaceAll("$1" + HIDDEN);
+        }
+        return result;
+    }
+}
