@@ -26,7 +26,8 @@ rules:
 {{- $name := printf "%s-plugin" (include "kubepods-exporter.name" .) }}
 {{- if and .Values.rbac.create $plugin.rbac }}
 {{- include "kubepods-exporter.role" (list . $name "" $plugin.subjects) }}
-  - {apiGroups: [""], resources: [pods, nodes, namespaces, events, limitranges, services, persistentvolumeclaims], verbs: [list]}
+  - {apiGroups: [""], resources: [pods, nodes, namespaces, events, limitranges, services, persistentvolumeclaims, persistentvolumes], verbs: [list]}
+  - {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [list]}
 {{- if $plugin.logs }}
   - {apiGroups: [""], resources: [pods/log], verbs: [get]}
 {{- end }}

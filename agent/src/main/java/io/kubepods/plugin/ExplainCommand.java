@@ -1,15 +1,24 @@
 package io.kubepods.plugin;
 
+import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.Gate;
+import io.kubepods.plugin.answers.Incidents;
+import io.kubepods.plugin.answers.NodeSummary;
+import io.kubepods.plugin.answers.Overview;
 import io.kubepods.plugin.fetch.Cluster;
 import io.kubepods.plugin.fetch.Collector;
+import io.kubepods.plugin.fetch.LogSource;
 import io.kubepods.plugin.fetch.RolloutCollector;
+import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Target;
 import io.kubepods.plugin.fix.FixCollector;
 import io.kubepods.plugin.print.ExplanationText;
+import io.kubepods.plugin.print.OverviewText;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 record ExplainCommand(
         Cluster cluster, Collector collector, KubectlOptions kubectl, ExplainOptions options, Output output) {
     int run(Target target) throws IOException, InterruptedException {
+        if (target.isNode()) {
+            return run(new Selection("", "", target.name()));
+        }
         if (!options.waits) {
             return explain(target, null);
         }
@@ -38,19 +50,69 @@ record ExplainCommand(
                 options.extras(
                         cluster.logs(kubectl.agentTimeout()), collector.clock().instant()));
 
-        Explanation report = FixCollector.addFixes(
-                        Explanation.of(snapshot, target, options.container), snapshot, collector)
-                .with(gate)
-                .map(problem -> problem.toBuilder()
-                        .log(options.allowsLogs() ? problem.log() : List.of()) // a termination message can be a log too
-                        .build())
-                .map(output.destination()::addTo);
+        Explanation report =
+                withNeeded(explanation(snapshot, target, options.container)).with(gate);
         int columns = output.terminal.size().columns();
         return output.print(
                 report,
                 report.coverage(),
                 options.asksForLogs(),
                 () -> printText(output, report, columns, options.container, snapshot.time()));
+    }
+
+    private Explanation explanation(Snapshot snapshot, Target target, String container) throws InterruptedException {
+        return FixCollector.addFixes(Explanation.of(snapshot, target, container), snapshot, collector)
+                .map(this::printable);
+    }
+
+    /** Follows only one step. */
+    private Explanation withNeeded(Explanation found) throws InterruptedException {
+        ObjectRef service = found.brokenService().orElse(null);
+        if (service == null) {
+            return found;
+        }
+        Target target = Target.service(service.namespace(), service.name());
+        try {
+            return found.withNeeded(new Explanation.Needed(
+                    service,
+                    explanation(collector.collect(target, new Collector.Extras(logs(), "", null)), target, "")));
+        } catch (IOException e) {
+            return found.withNotChecked("the pods of the Service " + service.name() + " (" + e.getMessage() + ")");
+        }
+    }
+
+    /** For a namespace, a node or the cluster. */
+    int run(Selection selection) throws IOException, InterruptedException {
+        options.checkWithoutWorkload();
+        Snapshot snapshot = collector.overview(selection, logs());
+        Instant since = snapshot.time().minus(Duration.ofHours(1));
+        NodeSummary node = selection.node().isEmpty()
+                ? null
+                : NodeSummary.of(
+                        selection.node(),
+                        snapshot,
+                        Incidents.of(collector.collect(selection, since), since).map(this::printable));
+        Overview report = Overview.of(snapshot, node).map(this::printable);
+        OverviewText text = new OverviewText(
+                output.terminal,
+                output.destination(),
+                output.isWide(),
+                output.terminal.size().columns(),
+                selection);
+        return output.print(report, report.coverage(), options.asksForLogs(), () -> text.print(report));
+    }
+
+    private @Nullable LogSource logs() {
+        return options.allowsLogs() ? cluster.logs(kubectl.agentTimeout()) : null;
+    }
+
+    /** A termination message can be a log too. */
+    private Problem printable(Problem problem) {
+        return output.destination()
+                .addTo(
+                        options.allowsLogs()
+                                ? problem
+                                : problem.toBuilder().log(List.of()).build());
     }
 
     static void printText(Output output, Explanation report, int columns, String container, Instant now) {

@@ -43,6 +43,18 @@ final class ExplainOptions {
             description = "For --wait; 0 for no limit. Default: 15m")
     Duration timeout = USUAL_TIMEOUT;
 
+    @Option(
+            names = {"-A", "--all-namespaces"},
+            description = "Without a name: answer for all namespaces.")
+    boolean isAll;
+
+    void checkWithoutWorkload() {
+        if (waits || since != null || !container.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--wait, --since and -c need the name of a pod or workload, such as deploy/cart.");
+        }
+    }
+
     boolean asksForLogs() {
         return Objects.requireNonNullElse(logs, false);
     }

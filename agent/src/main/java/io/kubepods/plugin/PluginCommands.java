@@ -96,25 +96,36 @@ final class PluginCommands {
 
     @Command(
             mixinStandardHelpOptions = true,
-            description = "Say why a pod or a workload ended, is slow or does not start, and what to do.",
+            description = "Say why pods ended, are slow or do not start, and what to do.",
             footerHeading = EXAMPLES,
             footer = {
                 "  kubectl kubepods explain cart-0 -n shop",
+                "  kubectl kubepods explain -n shop",
+                "  kubectl kubepods explain node/node-3",
                 "  kubectl kubepods explain deploy/cart -c app",
                 "  kubectl kubepods explain deploy/cart --wait",
                 "  kubectl kubepods explain job/backup -o json"
             })
     int explain(
             @Parameters(
-                            paramLabel = "NAME",
-                            arity = "1..2",
+                            paramLabel = "[NAME]",
+                            arity = "0..2",
                             hideParamSyntax = true,
-                            description = "A pod, also a deleted one, or a workload such as deploy/cart.")
+                            description =
+                                    "A pod, also a deleted one, a workload such as deploy/cart, svc/NAME or node/NAME. Default: the whole namespace.")
+                    @Nullable
                     List<String> words,
             @Mixin ExplainOptions options)
             throws IOException, InterruptedException {
         try (Cluster cluster = connect()) {
-            return new ExplainCommand(cluster, collector(cluster), kubectl, options, output).run(target(words));
+            ExplainCommand command = new ExplainCommand(cluster, collector(cluster), kubectl, options, output);
+            if (words == null) {
+                return command.run(new Selection(options.isAll ? "" : kubectl.namespace(), "", ""));
+            }
+            if (options.isAll) {
+                throw new IllegalArgumentException("A name cannot be combined with -A. Use -n for its namespace.");
+            }
+            return command.run(Target.resolve(String.join("/", words), kubectl.namespace(), cluster));
         }
     }
 

@@ -54,6 +54,8 @@ class ArchitectureTest {
             "plugin.check.log",
             "plugin.check.probe",
             "plugin.check.scheduling",
+            "plugin.check.service",
+            "plugin.check.start",
             "plugin.check.workload",
             "plugin.check",
             "plugin.fetch..",
@@ -127,7 +129,7 @@ class ArchitectureTest {
     @Test
     void onlyPrintersAndOneAdapterReadSentences() {
         String allowed =
-                ".*\\.(Problem|Step|Raise|FixWords|ProblemLine|ProblemText|ProblemJson|EventText|ExplanationText|ClusterText|ReleasedSentences)(\\$.*)?";
+                ".*\\.(Problem|Step|Raise|FixWords|ProblemLine|ProblemText|ProblemJson|EventText|ExplanationText|ClusterText|OverviewText|ReleasedSentences)(\\$.*)?";
         String sentences =
                 "io\\.kubepods\\.diagnosis\\.(Problem\\.(title|evidence|suspicion|fix)|Step\\$\\w+\\.text|Raise\\.(lead|rest)|FixWords\\.of)\\(.*";
         List<String> readers = OURS.stream()

@@ -1,11 +1,14 @@
 package io.kubepods.diagnosis;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Why a problem has happened, as far as code needs to know. Problems of one kind with equal causes are one entry.
  *
+ * @param object another one that is at fault, such as a node. Only the plugin sets it
  * @param detail tells two causes of one kind apart; "" if there is none
  */
-public record Cause(Kind kind, String detail) {
+public record Cause(Kind kind, @Nullable ObjectRef object, String detail) {
     public static final Cause UNKNOWN = of(Kind.UNKNOWN);
 
     public enum Kind {
@@ -25,7 +28,23 @@ public record Cause(Kind kind, String detail) {
         CONTAINER_WAITS,
         MISSING_VOLUME_SOURCE,
         VOLUME_OF_OLD_POD,
-        PROGRESS_DEADLINE
+        PROGRESS_DEADLINE,
+        NODE,
+        QUOTA,
+        /** The detail is the name of the scheduler that does nothing. */
+        SCHEDULER,
+        /** The detail is what the nodes lack, or what closes them. */
+        NO_NODE_FITS,
+        /** It needs a Service that does not work. */
+        SERVICE
+    }
+
+    public Cause(Kind kind, String detail) {
+        this(kind, null, detail);
+    }
+
+    public static Cause of(Kind kind, ObjectRef object) {
+        return new Cause(kind, object, "");
     }
 
     public static Cause of(Kind kind) {

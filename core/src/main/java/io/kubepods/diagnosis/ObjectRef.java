@@ -8,6 +8,10 @@ public record ObjectRef(String kind, String namespace, String name) {
         return new ObjectRef(POD, namespace, name);
     }
 
+    public static ObjectRef node(String name) {
+        return new ObjectRef("Node", "", name);
+    }
+
     public boolean isPod() {
         return kind.equals(POD);
     }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param terminations newest first, with those of earlier pods of the same name
  * @param history of the running containers, and then of the terminations
  * @param droppedUntil the pod's last abnormal end may be missing, because the agent dropped records up to this time
- * @param listening the pod's TCP addresses, such as *:8080; empty if it is ready, or they are not known
+ * @param listening the pod's TCP addresses, such as *:8080; empty if they are not known
  */
 public record PodReport(
         String namespace,

@@ -35,7 +35,7 @@ public final class NearestNames {
     }
 
     /** Levenshtein distance: letters to insert, remove or replace. */
-    private static int distance(String a, String b) {
+    public static int distance(String a, String b) {
         int[] row = new int[b.length() + 1];
         for (int j = 0; j <= b.length(); j++) {
             row[j] = j;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.FixWords;
+import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.Step;
@@ -45,6 +46,7 @@ record ProblemJson(
 
     record CauseJson(
             Code<Cause.Kind> kind,
+            @Nullable ObjectRef object,
             @JsonInclude(Include.NON_EMPTY) @Nullable String detail) {
         Cause toCause() {
             return new Cause(kind.in(Cause.Kind.class).orElse(Cause.Kind.UNKNOWN), Objects.toString(detail, ""));
@@ -108,7 +110,10 @@ record ProblemJson(
                 withLog ? problem.log() : List.of(),
                 problem.commands(),
                 problem.lookups(),
-                new CauseJson(Code.of(problem.cause().kind()), problem.cause().detail()),
+                new CauseJson(
+                        Code.of(problem.cause().kind()),
+                        problem.cause().object(),
+                        problem.cause().detail()),
                 problem.steps().stream().map(StepJson::of).toList());
     }
 

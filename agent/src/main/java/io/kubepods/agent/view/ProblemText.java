@@ -152,7 +152,7 @@ public record ProblemText(int columns, Instant now, List<Timeline> history) {
         return wrapped(label, " ".repeat(label.length()), text);
     }
 
-    private List<String> wrapped(String first, String indent, String text) {
+    public List<String> wrapped(String first, String indent, String text) {
         List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder(first);
         int start = first.length();

@@ -42,16 +42,22 @@ public final class TopText {
         String time = node.time().toString().replaceFirst(".*T(.{8}).*", "$1"); // without the date
         String summary = containers.size() + (containers.size() == 1 ? " container, " : " containers, ") + inTrouble
                 + " in trouble · " + memory(node.memory()) + " · " + time + " UTC";
-        return of(summary, containers, containers.size(), List.of(), columns, rows);
+        List<Line> lines = lines(summary, containers, containers.size(), List.of(), columns, rows);
+        // A line end in the last row would make the terminal scroll.
+        return lines.stream().map(Line::text).collect(Collectors.joining("\n", "", lines.size() < rows ? "\n" : ""));
     }
+
+    /** @param severity of its container; 0 for other lines */
+    public record Line(String text, int severity) {}
 
     /**
      * @param total the number of containers, of which these are the first
      * @param nodes that of each container; empty for no such column
      */
-    public static String of(
+    public static List<Line> lines(
             String summary, List<ContainerReport> containers, int total, List<String> nodes, int columns, int rows) {
-        List<String> lines = new ArrayList<>(wrapped(summary, columns).lines().toList());
+        List<Line> lines = new ArrayList<>();
+        wrapped(summary, columns).lines().forEach(line -> lines.add(new Line(line, 0)));
         int nodeWidth = nodes.stream()
                 .mapToInt(node -> 2 + Math.max(4, node.length()))
                 .max()
@@ -66,9 +72,11 @@ public final class TopText {
         int name = Math.max(LEAST_NAME, isNarrow ? Math.min(longest, columns - fixed) : longest);
         String margin = "\n" + " ".repeat(isNarrow ? 2 : name + fixed + 2);
         String afterNumbers = isNarrow ? margin : "  ";
-        lines.add(nodeColumn.apply("NODE")
-                + line(name, "CONTAINER", "THROT", "WORST", "CPU/LIMIT", "MEMORY/LIMIT", "OOMS")
-                + (isNarrow ? "" : "  TROUBLE"));
+        lines.add(new Line(
+                nodeColumn.apply("NODE")
+                        + line(name, "CONTAINER", "THROT", "WORST", "CPU/LIMIT", "MEMORY/LIMIT", "OOMS")
+                        + (isNarrow ? "" : "  TROUBLE"),
+                0));
         int shown = 0;
         for (ContainerReport container : containers) {
             boolean needsName = container.trouble() > 0 && container.path().length() > name; // for explain
@@ -84,18 +92,18 @@ public final class TopText {
             if (lines.size() + added.size() + rest > rows) {
                 break;
             }
-            lines.addAll(added);
+            added.forEach(line -> lines.add(new Line(line, container.trouble())));
             shown++;
         }
         if (shown < total) {
-            lines.add("… and " + (total - shown) + " more");
+            lines.add(new Line("… and " + (total - shown) + " more", 0));
         }
-        String text = lines.stream()
+        return lines.stream()
                 .limit(rows)
-                .map(line -> line.length() <= columns ? line : line.substring(0, columns - 1) + "…")
-                .collect(Collectors.joining("\n"));
-        // A line end in the last row would make the terminal scroll.
-        return lines.size() < rows ? text + "\n" : text;
+                .map(line -> line.text.length() <= columns
+                        ? line
+                        : new Line(line.text.substring(0, columns - 1) + "…", line.severity))
+                .toList();
     }
 
     /** Breaks a text between words. */
@@ -144,7 +152,7 @@ public final class TopText {
     }
 
     /** Cuts the middle of a name, because its end has the container's name. */
-    private static String shortened(String text, int most) {
+    public static String shortened(String text, int most) {
         if (text.length() <= most) {
             return text;
         }

@@ -40,7 +40,7 @@ record Explainer(Snapshot snapshot, Target target, String container) {
                 verdicts.workloads().stream().flatMap(Verdict::all).toList(), notChecked);
 
         Coverage coverage = snapshot.coverage();
-        if (replicas.isEmpty() && api.workloads().isEmpty()) {
+        if (replicas.isEmpty() && verdicts.workloads().isEmpty()) {
             if (coverage.unanswered().isEmpty()) {
                 String unread =
                         api.notChecked().isEmpty() ? "" : " Not checked: " + String.join("; ", api.notChecked()) + ".";
@@ -57,6 +57,7 @@ record Explainer(Snapshot snapshot, Target target, String container) {
                 replicas,
                 coverage.error(),
                 verdicts.rollout(),
+                null,
                 null);
     }
 

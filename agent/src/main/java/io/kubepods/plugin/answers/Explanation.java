@@ -1,6 +1,8 @@
 package io.kubepods.plugin.answers;
 
+import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.plugin.answers.Incidents.Incident;
 import io.kubepods.plugin.check.workload.RolloutVerdict;
@@ -11,6 +13,7 @@ import io.kubepods.report.PodName;
 import io.kubepods.report.PodReport;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param error why no agent could be asked; null if they were found
  * @param rollout null unless the newest revision of the workload fails
  * @param gate null without {@code --wait}
+ * @param needed null unless a pod fails because of a Service
  */
 public record Explanation(
         Coverage coverage,
@@ -33,8 +37,11 @@ public record Explanation(
         List<Replica> pods,
         @Nullable String error,
         RolloutVerdict.@Nullable Summary rollout,
-        @Nullable Gate gate) {
+        @Nullable Gate gate,
+        @Nullable Needed needed) {
     static final String DELETED = "Deleted";
+
+    public record Needed(ObjectRef service, Explanation explanation) {}
 
     /**
      * @param node "" if it has none
@@ -99,12 +106,33 @@ public record Explanation(
     }
 
     public Explanation with(@Nullable Gate outcome) {
-        return new Explanation(coverage, problems, notes, notChecked, pods, error, rollout, outcome);
+        return new Explanation(coverage, problems, notes, notChecked, pods, error, rollout, outcome, needed);
+    }
+
+    public Explanation withNeeded(Needed cause) {
+        return new Explanation(coverage, problems, notes, notChecked, pods, error, rollout, gate, cause);
+    }
+
+    public Optional<ObjectRef> brokenService() {
+        return pods.stream()
+                .flatMap(pod -> pod.diagnosis().first().stream())
+                .map(Problem::cause)
+                .filter(cause -> cause.is(Cause.Kind.SERVICE))
+                .flatMap(cause -> Stream.ofNullable(cause.object()))
+                .findFirst();
     }
 
     public Explanation withPods(UnaryOperator<Replica> change) {
         return new Explanation(
-                coverage, problems, notes, notChecked, pods.stream().map(change).toList(), error, rollout, gate);
+                coverage,
+                problems,
+                notes,
+                notChecked,
+                pods.stream().map(change).toList(),
+                error,
+                rollout,
+                gate,
+                needed);
     }
 
     public Explanation withNotChecked(String entry) {
@@ -116,7 +144,8 @@ public record Explanation(
                 pods,
                 error,
                 rollout,
-                gate);
+                gate,
+                needed);
     }
 
     /** Changes the problems of the workload and of its pods. */
@@ -129,6 +158,7 @@ public record Explanation(
                 pods.stream().map(pod -> pod.map(change)).toList(),
                 error,
                 rollout,
-                gate);
+                gate,
+                needed);
     }
 }

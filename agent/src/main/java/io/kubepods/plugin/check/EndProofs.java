@@ -23,6 +23,7 @@ import io.kubepods.model.kubelet.Lifecycle;
 import io.kubepods.plugin.check.log.LogEvidence;
 import io.kubepods.plugin.check.probe.ProbeFix;
 import io.kubepods.plugin.check.probe.ProbeKill;
+import io.kubepods.plugin.check.start.StartFailures;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Described;
@@ -91,7 +92,7 @@ final class EndProofs {
         EndedContainer instance = end.instance();
         Optional<Problem.Builder> boot = Optional.ofNullable(instance)
                 .filter(each -> !EndedContainer.NODE_RESTART.equals(each.stoppedFor()))
-                .flatMap(each -> ExitHints.nodeRestart(each, end.facts().time(), node, now));
+                .flatMap(each -> ExitHints.nodeRestart(each, end.facts().time(), node, events, now));
         Problem.Builder problem;
         if (instance == null) {
             problem = ofPod(end, events);
@@ -336,6 +337,7 @@ final class EndProofs {
                     .fix("Give each argument its own item in command or args, or run the line with sh -c.");
         } else {
             problem.evidence(Api.says(message));
+            StartFailures.ofLowLimit(problem, message, spec);
         }
     }
 

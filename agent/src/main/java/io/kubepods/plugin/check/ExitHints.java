@@ -27,6 +27,8 @@ final class ExitHints {
     /** From the start of the container runtime to the kubelet's first report. */
     private static final Duration KUBELET_START = Duration.ofMinutes(2);
 
+    private static final int LOST = 255;
+
     private ExitHints() {}
 
     /** Returns the runtime whose exit code for a full heap applies to this container; null if the spec shows none. */
@@ -43,7 +45,7 @@ final class ExitHints {
 
     /** Returns the verdict if the node has booted at the end of this instance. */
     static Optional<Problem.Builder> nodeRestart(
-            EndedContainer instance, Instant endedAt, Described node, Instant now) {
+            EndedContainer instance, Instant endedAt, Described node, Events ofPod, Instant now) {
         ContainerExit exit = instance.exit();
         Instant startedAt = instance.startedAt();
         // A program can also exit with 255 by itself, just after the boot.
@@ -64,6 +66,18 @@ final class ExitHints {
         return Optional.ofNullable(Api.time(Api.condition(node.json(), "Ready", "True"), "lastTransitionTime"))
                 .filter(isNear)
                 .map(readyAt -> problem.title("stopped, probably because its node restarted")
-                        .suspicion("The node has booted: it became ready again at that time."));
+                        .suspicion("The node has booted: it became ready again at that time."))
+                .or(
+                        () -> ofPod.withReason("SandboxChanged")
+                                .where(event -> isNear.test(event.last()))
+                                .newest()
+                                .filter(event -> exit.code() == LOST)
+                                .map(
+                                        event -> problem.title(
+                                                        "stopped, probably because its node or the container runtime restarted")
+                                                .withoutEvidence()
+                                                .evidence(event.sentence(now))
+                                                .suspicion(
+                                                        "The runtime has lost the container: it then reports 255, and the pod's sandbox was gone too.")));
     }
 }

@@ -2,8 +2,10 @@ package io.kubepods.plugin.check;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
+import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Check.Kind;
+import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
@@ -39,6 +41,7 @@ final class NodeNotReady implements PodCheck {
                                 + pod.since(Api.time(ready, "lastTransitionTime", pod.now())))
                 .evidence(Api.says(text(ready, "message")))
                 .evidence(text(ready, "status").equals("Unknown") ? "The pod's status may be out of date." : "")
+                .cause(Cause.of(Cause.Kind.NODE, ObjectRef.node(pod.node())))
                 .fix("Look at the node and its kubelet.")
                 .lookup(Kubectl.describeNode(pod.node()))
                 .fixedBy(Problem.OPERATOR)

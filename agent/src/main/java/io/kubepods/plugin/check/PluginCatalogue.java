@@ -5,6 +5,8 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
+import io.kubepods.plugin.check.probe.SidecarProbes;
+import io.kubepods.plugin.check.service.ServiceProblems;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -23,13 +25,20 @@ public final class PluginCatalogue {
 
     /** Each gets the result of the one before. */
     static final List<Amendment> AMENDMENTS = List.of(
-            new TemplateDifference(), new OutdatedReplica(), new PendingResize(), Startup::addOldPods, new Warnings());
+            new TemplateDifference(),
+            new OutdatedReplica(),
+            new PendingResize(),
+            Startup::addOldPods,
+            Startup::addBackOffs,
+            (pod, problems) -> SidecarProbes.blameSidecars(pod.api(), problems),
+            new Warnings());
 
     /** The kinds of problems that only the plugin finds. */
     public static final List<Kind> KINDS = Stream.of(
                     CHECKS.stream().flatMap(check -> check.kinds().stream()),
                     Stream.of(EndProofs.HOOK_FAILED),
                     WorkloadProblems.KINDS.stream(),
+                    Stream.of(ServiceProblems.SERVICE_MISMATCH),
                     AMENDMENTS.stream().flatMap(step -> step.kinds().stream()))
             .flatMap(kinds -> kinds)
             .toList();

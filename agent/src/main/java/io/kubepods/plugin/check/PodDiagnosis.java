@@ -13,6 +13,8 @@ import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.plugin.check.log.LogEvidence;
 import io.kubepods.plugin.check.probe.ProbeKill;
+import io.kubepods.plugin.check.service.NeededService;
+import io.kubepods.plugin.check.start.EditedConfigMaps;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Events;
 import io.kubepods.report.PodReport;
@@ -97,6 +99,12 @@ public record PodDiagnosis(JsonNode pod, Events events, Related related, AgentVi
                 step(amendment.getClass().getSimpleName(), found, notChecked, copy -> amendment.apply(known, copy));
             }
             step("logs", found, notChecked, copy -> LogEvidence.add(api, related.logs(), copy, notChecked));
+            step(
+                    "Services and ConfigMaps",
+                    found,
+                    notChecked,
+                    copy -> copy.replaceAll(each -> EditedConfigMaps.addTo(
+                            NeededService.addTo(each, api, related.services()), api, related.inventory())));
             notChecked.addAll(gaps(api, found));
         }
         found.addAll(Warnings.forgottenVerdicts(events, view.report(), view.ooms(), now));

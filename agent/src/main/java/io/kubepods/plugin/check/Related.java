@@ -1,9 +1,11 @@
 package io.kubepods.plugin.check;
 
 import io.kubepods.plugin.check.log.ContainerLog;
+import io.kubepods.plugin.check.service.Services;
 import io.kubepods.plugin.check.workload.Rollout;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Described;
+import io.kubepods.plugin.objects.Inventory;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,9 @@ public record Related(
         List<Controller> owners,
         Map<String, Described> claims,
         List<ContainerLog> logs,
-        @Nullable Rollout rollout) {
-    public static final Related NONE = new Related(Described.UNKNOWN, List.of(), Map.of(), List.of(), null);
+        @Nullable Rollout rollout,
+        Inventory inventory,
+        Services services) {
+    public static final Related NONE =
+            new Related(Described.UNKNOWN, List.of(), Map.of(), List.of(), null, Inventory.UNKNOWN, Services.UNKNOWN);
 }

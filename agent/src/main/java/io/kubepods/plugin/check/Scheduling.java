@@ -3,16 +3,19 @@ package io.kubepods.plugin.check;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
+import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.kubelet.QuantityText;
+import io.kubepods.plugin.check.scheduling.NodeFit;
 import io.kubepods.plugin.check.scheduling.PendingClaim;
 import io.kubepods.plugin.check.scheduling.Refusal;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Described;
+import io.kubepods.plugin.objects.Inventory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -40,11 +43,12 @@ final class Scheduling implements PodCheck {
     @Override
     public Stream<Problem> run(KnownPod pod) {
         return pod.shouldRun() && pod.api().node().isEmpty()
-                ? Stream.of(problem(pod.api(), pod.related().claims()))
+                ? Stream.of(
+                        problem(pod.api(), pod.related().claims(), pod.related().inventory()))
                 : Stream.empty();
     }
 
-    private static Problem problem(ApiPod pod, Map<String, Described> claims) {
+    private static Problem problem(ApiPod pod, Map<String, Described> claims, Inventory inventory) {
         String waited = "not scheduled for " + pod.since(pod.created());
         List<String> gates = objects(pod.spec(), "schedulingGates")
                 .map(gate -> text(gate, "name"))
@@ -64,23 +68,23 @@ final class Scheduling implements PodCheck {
             if (refusal.isMissingNode() && !pod.isOlder(pod.created(), claim.hasFailed() ? USUAL : PROVISIONING)) {
                 return Startup.STARTING.note(title + " yet").build();
             }
-            return claim.addTo(
-                            UNSCHEDULABLE.problem(SEVERITY, title).evidence(Api.says(text(refusal, "message"))),
-                            pod.now())
+            return claim.addTo(UNSCHEDULABLE.problem(SEVERITY, title), inventory, pod.now())
+                    .evidence(Api.says(pod.refusal()))
                     .build();
         }
         if (!refusal.isMissingNode()) {
             String nominated = text(pod.status(), "nominatedNodeName");
             boolean isFull = text(refusal, "reason").equals("Unschedulable");
-            return UNSCHEDULABLE
-                    .problem(SEVERITY, waited + (isFull ? ": no node fits" : ""))
+            return new NodeFit(pod, inventory)
+                    .addTo(UNSCHEDULABLE
+                            .problem(SEVERITY, waited + (isFull ? ": no node fits" : ""))
+                            .fix(Refusal.fix(pod.refusal())))
                     .evidence(Api.says(text(refusal, "message")))
                     .evidence(demands(pod))
                     .evidence(nominated.isEmpty() ? "" : "The scheduler expects room for it on node " + nominated + ".")
                     .evidence(pod.events()
                             .where(event -> !event.reason().equals("FailedScheduling"))
                             .sentence(pod.now()))
-                    .fix(Refusal.fix(text(refusal, "message")))
                     .build();
         }
         if (!pod.isOlder(pod.created(), USUAL)) {
@@ -88,6 +92,7 @@ final class Scheduling implements PodCheck {
         }
         return UNSCHEDULABLE
                 .problem(SEVERITY, waited + ": no scheduler has decided on it")
+                .cause(new Cause(Cause.Kind.SCHEDULER, text(pod.spec(), "schedulerName")))
                 .evidence(pod.events().sentence(pod.now()))
                 .fix((claims.keySet().containsAll(pod.claims()) ? "Check" : "Check that its claims have volumes, and")
                         + " that the scheduler "
@@ -106,17 +111,17 @@ final class Scheduling implements PodCheck {
         if (requests.memoryBytes() > 0) {
             demands.add("memory " + QuantityText.bytes(requests.memoryBytes()));
         }
+        objects(pod.spec(), "containers")
+                .flatMap(container -> container.at("/resources/requests").propertyStream())
+                .filter(request -> !List.of(Problem.CPU, Problem.MEMORY).contains(request.getKey()))
+                .forEach(request -> demands.add(request.getValue().asString("") + " of " + request.getKey()));
         pod.spec()
                 .path("nodeSelector")
                 .properties()
                 .forEach(label -> demands.add("the node label " + label.getKey() + "="
                         + label.getValue().asString("")));
         pod.claims().forEach(claim -> demands.add("the claim " + claim));
-        objects(pod.spec(), "containers")
-                .flatMap(container -> objects(container, "ports"))
-                .filter(port -> port.has("hostPort"))
-                .forEach(port ->
-                        demands.add("the host port " + port.path("hostPort").asInt(0)));
+        pod.hostPorts().forEach(port -> demands.add("the host port " + port));
         return Api.bounded(demands.toString());
     }
 }

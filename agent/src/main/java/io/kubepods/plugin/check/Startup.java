@@ -12,6 +12,7 @@ import io.kubepods.diagnosis.checks.NotRunning;
 import io.kubepods.diagnosis.checks.ends.Failed;
 import io.kubepods.diagnosis.checks.host.CgroupDrivers;
 import io.kubepods.model.kubelet.Unready;
+import io.kubepods.plugin.check.start.StartFailures;
 import io.kubepods.plugin.check.workload.OldPods;
 import io.kubepods.plugin.check.workload.Rollout;
 import io.kubepods.plugin.objects.Api;
@@ -51,8 +52,6 @@ public final class Startup implements PodCheck {
     /** runc says this with the driver systemd, if the kubelet uses cgroupfs (libcontainer/specconv/spec_linux.go). */
     private static final String NOT_A_SLICE = "expected cgroupsPath to be of format";
 
-    private static final String RETRIES = "Fix the error in this message. The kubelet keeps trying.";
-
     @Override
     public List<Kind> kinds() {
         return List.of(NOT_STARTED, STARTING);
@@ -75,6 +74,24 @@ public final class Startup implements PodCheck {
                     NOT_STARTED.matches(each) || Scheduling.UNSCHEDULABLE.matches(each) ? old.addToWait(each) : each);
             problems.replaceAll(each -> each.id().equals(Failed.ID) ? old.addToCrash(each) : each);
         }
+    }
+
+    /** The status may lack the exit, or it may look harmless or over. */
+    static void addBackOffs(KnownPod pod, List<Problem> problems) {
+        if (!pod.shouldRunOnNode()
+                || !problems.stream().allMatch(Problem::isNote)
+                || !pod.api().parsed().accepted().isEmpty()) {
+            return;
+        }
+        pod.api().statuses().stream()
+                .filter(status -> text(status.at("/state/waiting"), "reason").equals("CrashLoopBackOff"))
+                .map(status -> text(status, "name"))
+                .forEach(name -> problems.add(NOT_STARTED
+                        .problem(FAILED, "is in CrashLoopBackOff, and the cause is not known")
+                        .container(name, null)
+                        .fix("Read its last log.")
+                        .lookup(Kubectl.logs(pod.api().ref(), name, true))
+                        .build()));
     }
 
     /** @param ended the containers whose end is a problem already */
@@ -125,7 +142,10 @@ public final class Startup implements PodCheck {
                 .cause(new Cause(Cause.Kind.CONTAINER_WAITS, reason))
                 .evidence(Api.says(message))
                 .evidence(isQuoted ? "" : errors.sentence(pod.now()))
-                .fix(RETRIES)
+                .fix(StartFailures.fix(
+                        pod,
+                        reason,
+                        message + errors.newest().map(Event::message).orElse("")))
                 .build();
     }
 
@@ -151,15 +171,28 @@ public final class Startup implements PodCheck {
                         .fixedBy(Problem.OPERATOR)
                         .build();
             }
+            JsonNode main = pod.spec().at("/containers/0");
+            if (StartFailures.ofLowLimit(problem, obstacle.message(), main)) {
+                return problem.container(text(main, "name"), null).build();
+            }
             boolean lacksSource = obstacle.reason().equals("FailedMount")
                     && obstacle.message().matches(".*(secret|configmap) \\S+ not found");
             return problem.cause(lacksSource ? Cause.of(Cause.Kind.MISSING_VOLUME_SOURCE) : Cause.UNKNOWN)
-                    .fix(RETRIES)
+                    .fix(StartFailures.fix(pod, obstacle.reason(), obstacle.message()))
                     .build();
         }
         if (!container.isOverdue(pod.now())) {
             return STARTING.note("starting for " + pod.since(container.since()))
                     .evidence(events.sentence(pod.now()))
+                    .build();
+        }
+        Events ownership = events.withReason("VolumePermissionChangeInProgress").since(progress);
+        if (!ownership.isEmpty()) {
+            return NOT_STARTED
+                    .problem(SLOW, waited + ": the kubelet changes the owner of each file in its volume")
+                    .evidence(ownership.sentence(pod.now()))
+                    .fix(
+                            "Let it finish. For the next start, set fsGroupChangePolicy: OnRootMismatch in the pod's securityContext.")
                     .build();
         }
         boolean isInHook = pod.specOf(container.container()).path("lifecycle").has("postStart")

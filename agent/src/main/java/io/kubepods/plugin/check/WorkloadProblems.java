@@ -9,6 +9,7 @@ import io.kubepods.diagnosis.Acceptance;
 import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Check.Kind;
+import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.plugin.check.workload.AutoscalerProblems;
@@ -22,6 +23,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** Reads the problems of a workload from its conditions and Events. */
@@ -61,6 +64,9 @@ public final class WorkloadProblems {
     private static final Duration LONG_RECREATE = Duration.ofMinutes(1);
     /** A controller retries at least this often. */
     private static final Duration LONGEST_BACKOFF = Duration.ofMinutes(17);
+
+    private static final Pattern QUOTA = Pattern.compile("exceeded quota: ([\\w.-]+), requested: ([\\w./-]+)");
+    private static final Pattern ACCOUNT = Pattern.compile("serviceaccount \"([\\w.-]+)\" not found");
 
     private final Controller workload;
     private final JsonNode spec;
@@ -107,7 +113,7 @@ public final class WorkloadProblems {
         JsonNode stalled = condition("Progressing", "False");
         String ready = status.path("readyReplicas").asInt(0) + " of " + count(wanted, "pod") + " ready.";
         if (text(failure, "reason").equals("FailedCreate")) {
-            cannotCreate(Api.says(text(failure, "message")), "It has " + ready);
+            cannotCreate(text(failure, "message"), Api.says(text(failure, "message")), "It has " + ready);
         } else if (workload.kind().equals("StatefulSet")
                 && status.path("replicas").asInt(0) < wanted) {
             failedCreate("It has " + ready);
@@ -126,7 +132,7 @@ public final class WorkloadProblems {
         }
         if (text(stalled, "reason").equals("ProgressDeadlineExceeded")) {
             found.replaceAll(each -> each.toBuilder()
-                    .cause(Cause.of(Cause.Kind.PROGRESS_DEADLINE))
+                    .cause(new Cause(Cause.Kind.PROGRESS_DEADLINE, each.cause().object(), ""))
                     .build());
         }
         if (wanted == 0) {
@@ -245,7 +251,7 @@ public final class WorkloadProblems {
     private void failedCreate(String state) {
         lastRefusal()
                 .filter(event -> event.last().plus(LONGEST_BACKOFF).isAfter(now))
-                .ifPresent(event -> cannotCreate(event.sentence(now), state));
+                .ifPresent(event -> cannotCreate(event.message(), event.sentence(now), state));
     }
 
     /** A controller can create one pod and fail at the next in the same second. */
@@ -255,14 +261,24 @@ public final class WorkloadProblems {
         return events.withReason("FailedCreate").since(created).newest();
     }
 
-    private void cannotCreate(String message, String state) {
-        add(
-                PODS_NOT_CREATED
-                        .problem(FAILED, workload + " cannot create pods")
-                        .evidence(message)
-                        .evidence(state)
-                        .fix(
-                                "Change its template, or the quota, policy or account that the message names. The controller keeps trying."));
+    private void cannotCreate(String refusal, String quote, String state) {
+        Problem.Builder problem = PODS_NOT_CREATED
+                .problem(FAILED, workload + " cannot create pods")
+                .evidence(quote)
+                .evidence(state);
+        Matcher quota = QUOTA.matcher(refusal);
+        Matcher account = ACCOUNT.matcher(refusal);
+        if (quota.find()) {
+            problem.cause(Cause.of(
+                            Cause.Kind.QUOTA, new ObjectRef("ResourceQuota", workload.namespace(), quota.group(1))))
+                    .fix("Raise " + quota.group(2) + " in the ResourceQuota " + quota.group(1)
+                            + ", or let the namespace use less.");
+        } else if (account.find()) {
+            problem.fix("Create the ServiceAccount " + account.group(1) + ", or correct serviceAccountName.");
+        } else {
+            problem.fix("Change its template, or the policy that refuses it.");
+        }
+        add(problem.then("The controller keeps trying."));
     }
 
     private void idle(String why) {

@@ -66,7 +66,8 @@ public final class Cluster implements ObjectSource, AutoCloseable {
         String first = labels.isEmpty() && fields.isEmpty() ? "" : "&resourceVersion=0";
         String next = "";
         do {
-            try (InputStream body = get(path + (next.isEmpty() ? first : parameter("continue", next)))) {
+            try (InputStream body =
+                    get(path + (next.isEmpty() ? first : parameter("continue", next)), resource.equals(CONFIG_MAPS))) {
                 next = text(
                         KubernetesJson.read(body, (item, kind) -> items.accept(item))
                                 .path("metadata"),
@@ -95,7 +96,12 @@ public final class Cluster implements ObjectSource, AutoCloseable {
     }
 
     public InputStream get(String path) throws ApiException, InterruptedException {
-        return api.get(new ApiRequest(path, "", timeout, timeout.compareTo(TIMEOUT) > 0 ? timeout : TIMEOUT));
+        return get(path, false);
+    }
+
+    private InputStream get(String path, boolean isOnlyMetadata) throws ApiException, InterruptedException {
+        Duration forBody = timeout.compareTo(TIMEOUT) > 0 ? timeout : TIMEOUT;
+        return api.get(new ApiRequest(path, "", timeout, forBody, forBody, isOnlyMetadata));
     }
 
     /** @param patience for the start of each response, and again for its body */

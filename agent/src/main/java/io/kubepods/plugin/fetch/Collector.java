@@ -45,4 +45,9 @@ public record Collector(ObjectSource cluster, Agents agents, InstantSource clock
     public Snapshot collect(Selection selection, Instant since) throws IOException, InterruptedException {
         return new IncidentCollector(this, selection, since).collect();
     }
+
+    /** For {@code explain} without a name, and for a node. */
+    public Snapshot overview(Selection selection, @Nullable LogSource logs) throws IOException, InterruptedException {
+        return new OverviewCollector(this, selection).collect(logs);
+    }
 }

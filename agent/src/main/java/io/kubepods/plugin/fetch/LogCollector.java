@@ -28,7 +28,6 @@ import tools.jackson.databind.node.MissingNode;
 
 /** Fetches the ends of a few logs: of containers that have failed, and of those that run but are not ready. */
 final class LogCollector {
-    private static final int MAX_LOGS = 6;
 
     /** Go prints the stacks of all goroutines after the cause. */
     private static final int MANY_LINES = 2_000;
@@ -78,11 +77,11 @@ final class LogCollector {
     }
 
     /**
-     * Returns the logs by the name of their pod.
+     * Returns the logs by the path of their pod.
      *
      * @param container "" for all
      */
-    Map<String, List<ContainerLog>> collect(List<ApiPod> pods, String container) throws InterruptedException {
+    Map<String, List<ContainerLog>> collect(List<ApiPod> pods, String container, int most) throws InterruptedException {
         List<Instance> chosen = pods.stream()
                 .flatMap(pod -> pod.statuses().stream().flatMap(status -> instances(pod, status)))
                 .filter(each -> container.isEmpty() || container.equals(each.container()))
@@ -90,14 +89,14 @@ final class LogCollector {
                 .collect(Collectors.toCollection(ArrayList::new));
         FairShare.<Instance>byNamespace(each -> each.pod.parsed().namespace())
                 .thenBy(Instance::key)
-                .trim(chosen, MAX_LOGS);
+                .trim(chosen, most);
         Instant deadline = clock.instant().plus(NO_REQUEST_AFTER);
         Map<String, List<ContainerLog>> logs = new HashMap<>();
         for (Instance each : chosen) {
             if (refusal.isEmpty() && clock.instant().isAfter(deadline)) {
                 refusal = "other logs took too long";
             }
-            logs.computeIfAbsent(each.pod.parsed().name(), name -> new ArrayList<>())
+            logs.computeIfAbsent(each.pod.ref().path(), name -> new ArrayList<>())
                     .add(refusal.isEmpty() ? read(each) : each.log(List.of(), refusal));
         }
         return logs;

@@ -2,10 +2,14 @@ package io.kubepods.plugin.fetch;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
+import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Workload;
 import io.kubepods.plugin.check.log.ContainerLog;
+import io.kubepods.plugin.check.log.LogLine;
+import io.kubepods.plugin.check.service.NeededService;
 import io.kubepods.plugin.check.workload.AutoscalerProblems;
 import io.kubepods.plugin.check.workload.Rollout;
+import io.kubepods.plugin.fetch.OptionalLists.Listing;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
@@ -43,8 +47,9 @@ final class ObjectCollector {
             "Job", "batch/v1/jobs",
             "CronJob", "batch/v1/cronjobs"));
 
-    /** Above this, one list of all objects replaces the requests by name. */
-    private static final int FEW = 5;
+    final OptionalLists lists;
+    final InventoryCollector inventory;
+    final ServiceCollector services;
 
     private final ObjectSource cluster;
     private final Map<String, ListedPod> pods = new LinkedHashMap<>();
@@ -52,17 +57,17 @@ final class ObjectCollector {
     private final List<Snapshot.NamedWorkload> workloads = new ArrayList<>();
     private final List<Controller> owners = new ArrayList<>();
     private final Map<String, Described> nodes = new HashMap<>();
-    private final Map<String, Described> claims = new HashMap<>();
+
     private final Map<String, List<ContainerLog>> logs = new HashMap<>();
     private final Map<Workload, List<Controller>> loaded = new HashMap<>();
-    private final Map<Listing, String> failures = new LinkedHashMap<>();
-    private @Nullable Rollout rollout;
 
-    /** @param what its name for the user */
-    private record Listing(String what, String resource, String namespace) {}
+    private @Nullable Rollout rollout;
 
     ObjectCollector(ObjectSource cluster) {
         this.cluster = cluster;
+        lists = new OptionalLists(cluster);
+        inventory = new InventoryCollector(lists);
+        services = new ServiceCollector(lists);
     }
 
     Snapshot.FromApi result(String notFound) {
@@ -70,16 +75,21 @@ final class ObjectCollector {
                 pods(),
                 podEvents,
                 workloads,
-                new Snapshot.Surroundings(nodes, owners, claims, logs, rollout),
+                new Snapshot.Surroundings(
+                        nodes,
+                        owners,
+                        inventory.claims,
+                        logs,
+                        rollout,
+                        inventory.result(),
+                        services.result(),
+                        services.workloadOfPod),
                 notChecked(),
                 notFound);
     }
 
     List<String> notChecked() {
-        return failures.entrySet().stream()
-                .map(each -> each.getKey().what + " (" + each.getValue().replaceFirst("\\.$", "") + ")")
-                .distinct()
-                .toList();
+        return lists.notChecked();
     }
 
     List<ListedPod> pods() {
@@ -99,7 +109,7 @@ final class ObjectCollector {
     }
 
     void addPods(String namespace, Set<String> names) throws InterruptedException {
-        byName(new Listing("pods", "pods", namespace), names)
+        lists.byName(new Listing("pods", "pods", namespace), names)
                 .values()
                 .forEach(json -> ListedPod.of(json).ifPresent(this::add));
     }
@@ -107,7 +117,7 @@ final class ObjectCollector {
     void addNodes(Set<String> names) throws InterruptedException {
         Set<String> missing = new TreeSet<>(names);
         missing.removeAll(nodes.keySet());
-        byName(new Listing("nodes", "nodes", ""), missing)
+        lists.byName(new Listing("nodes", "nodes", ""), missing)
                 .forEach((name, json) -> nodes.put(name, new Described(json, Events.UNREADABLE)));
     }
 
@@ -130,10 +140,10 @@ final class ObjectCollector {
     }
 
     /** Adds these nodes with the Events about their boots, which are in the namespace default. */
-    void addBoots(Set<String> names) throws InterruptedException {
+    private void addBoots(Set<String> names) throws InterruptedException {
         if (!names.isEmpty()) {
             addNodes(names);
-            Events boots = events(
+            Events boots = lists.events(
                     new Listing("restarts of nodes", "events", "default"),
                     "involvedObject.kind=Node,reason=Rebooted",
                     event -> true);
@@ -142,32 +152,57 @@ final class ObjectCollector {
         }
     }
 
-    /** Adds the claims of the pods that have no node. Use it for one namespace only. */
-    void addClaims(String namespace, Instant now) throws InterruptedException {
-        Set<String> names = pods.values().stream()
-                .filter(each -> each.pod().node().isEmpty())
-                .flatMap(each -> ApiPod.of(each.json(), Events.UNREADABLE, now).stream())
-                .flatMap(pod -> pod.claims().stream())
+    /** Returns the pods that are not ready or have restarted. Others need none of the objects around them. */
+    List<ApiPod> troubled(Instant now) {
+        return pods.values().stream()
+                .flatMap(each ->
+                        ApiPod.of(each.json(), podEvents.getOrDefault(each.pod().podPath(), Events.UNREADABLE), now)
+                                .stream())
+                .filter(pod -> !pod.isReady() || pod.restarts() > 0)
+                .toList();
+    }
+
+    /** A node may be down only if its pod is not ready, or its agent gave no answer. */
+    void addSurroundings(List<ApiPod> troubled) throws InterruptedException {
+        addNodes(nodes(troubled, pod -> !pod.isReady()));
+        addBoots(nodes(
+                troubled,
+                pod -> pod.parsed().containers().values().stream()
+                        .flatMap(each -> Stream.ofNullable(each.exit()))
+                        .anyMatch(ContainerExit::mayBeOfBoot)));
+        inventory.addForScheduling(troubled);
+        inventory.addConfigMaps(troubled);
+    }
+
+    private static Set<String> nodes(List<ApiPod> pods, Predicate<ApiPod> which) {
+        return pods.stream()
+                .filter(which)
+                .map(ApiPod::node)
+                .filter(node -> !node.isEmpty())
                 .collect(Collectors.toSet());
-        Map<String, JsonNode> found = byName(new Listing("claims", "persistentvolumeclaims", namespace), names);
-        if (!found.isEmpty()) {
-            Events events = events(
-                    namespace, "involvedObject.kind=PersistentVolumeClaim", event -> names.contains(event.name()));
-            found.forEach((name, json) ->
-                    claims.put(name, new Described(json, events.about(text(json.path("metadata"), "uid")))));
+    }
+
+    /** Adds the Services that the logs and probes of these pods name. */
+    void addNamedServices(List<ApiPod> troubled) throws InterruptedException {
+        for (ApiPod pod : troubled) {
+            Stream<String> lines = logs.getOrDefault(pod.ref().path(), List.of()).stream()
+                    .flatMap(log -> log.lines().stream())
+                    .map(LogLine::text);
+            services.addNamedIn(NeededService.failedCalls(lines, pod), pod);
         }
     }
 
     /** A request to a node that is down would only time out. */
-    void addLogs(LogCollector collector, List<ApiPod> selected, String container) throws InterruptedException {
+    void addLogs(LogCollector collector, List<ApiPod> selected, String container, int most)
+            throws InterruptedException {
         logs.putAll(collector.collect(
-                selected.stream().filter(pod -> !isDown(pod.node())).toList(), container));
+                selected.stream().filter(pod -> !isDown(pod.node())).toList(), container, most));
     }
 
     void addRollout(RolloutCollector collector, String namespace, Workload name, Events events)
             throws InterruptedException {
         for (Controller workload : controllers(namespace, List.of(name))) {
-            attempt(
+            lists.attempt(
                     new Listing("what the last rollout has changed", RolloutCollector.revisionsOf(workload), namespace),
                     () -> rollout = collector.collect(workload, events));
         }
@@ -195,7 +230,7 @@ final class ObjectCollector {
     void addEventsByPath(String namespace, Set<String> paths, Predicate<Event> isWanted) throws InterruptedException {
         Map<String, List<Event>> byPath = new TreeMap<>();
         paths.forEach(path -> byPath.put(path, new ArrayList<>()));
-        boolean isRead = list(new Listing("Events", "events", namespace), "involvedObject.kind=Pod", json -> {
+        boolean isRead = lists.list(new Listing("Events", "events", namespace), "involvedObject.kind=Pod", json -> {
             Event event = Event.of(json);
             String path = text(json.path("metadata"), "namespace") + "/" + event.name();
             if (paths.contains(path) || isWanted.test(event)) {
@@ -206,20 +241,13 @@ final class ObjectCollector {
     }
 
     Coverage withNotChecked(Coverage coverage) {
-        return failures.isEmpty() ? coverage : coverage.with("Not checked: " + String.join("; ", notChecked()) + ".");
+        return notChecked().isEmpty()
+                ? coverage
+                : coverage.with("Not checked: " + String.join("; ", notChecked()) + ".");
     }
 
     Events events(String namespace, String fields, Predicate<Event> isWanted) throws InterruptedException {
-        return events(new Listing("Events", "events", namespace), fields, isWanted);
-    }
-
-    private Events events(Listing listing, String fields, Predicate<Event> isWanted) throws InterruptedException {
-        List<Event> found = new ArrayList<>();
-        boolean isRead = list(
-                listing,
-                fields,
-                json -> Stream.of(Event.of(json)).filter(isWanted).forEach(found::add));
-        return isRead ? Events.of(found) : Events.UNREADABLE;
+        return lists.events(new Listing("Events", "events", namespace), fields, isWanted);
     }
 
     void addOwners(String namespace, List<Workload> names) throws InterruptedException {
@@ -227,7 +255,7 @@ final class ObjectCollector {
     }
 
     /** Returns those that exist and are of a known kind. Use it for one namespace only. */
-    private List<Controller> controllers(String namespace, Collection<Workload> names) throws InterruptedException {
+    List<Controller> controllers(String namespace, Collection<Workload> names) throws InterruptedException {
         List<Controller> found = new ArrayList<>();
         for (Workload name : new LinkedHashSet<>(names)) {
             if (!loaded.containsKey(name) && RESOURCES.containsKey(name.kind())) {
@@ -249,7 +277,7 @@ final class ObjectCollector {
         Listing listing = kind.equals(AutoscalerProblems.AUTOSCALER)
                 ? new Listing("autoscalers", "autoscaling/v2/horizontalpodautoscalers", namespace)
                 : new Listing(kind + "s", Objects.requireNonNull(RESOURCES.get(kind)), namespace);
-        list(listing, fields, json -> items.accept(new Controller(kind, Api.withShortManagedFields(json))));
+        lists.list(listing, fields, json -> items.accept(new Controller(kind, Api.withShortManagedFields(json))));
     }
 
     /** Returns the workloads that the target names. It may have no pods. */
@@ -320,10 +348,10 @@ final class ObjectCollector {
                 String namespace = named.controller().namespace();
                 List<Controller> all = new ArrayList<>(named.dependents());
                 Listing listing = new Listing("ReplicaSets", "apps/v1/replicasets", namespace);
-                attempt(
+                lists.attempt(
                         listing,
                         () -> cluster.list(
-                                listing.resource,
+                                listing.resource(),
                                 namespace,
                                 named.controller().labelSelector(),
                                 "",
@@ -358,43 +386,5 @@ final class ObjectCollector {
                             && text(target, "name").equals(workload.name());
                 })
                 .toList();
-    }
-
-    private Map<String, JsonNode> byName(Listing listing, Set<String> names) throws InterruptedException {
-        Map<String, JsonNode> found = new HashMap<>();
-        for (String fields : names.size() > FEW
-                ? List.of("")
-                : names.stream().map(name -> "metadata.name=" + name).toList()) {
-            list(listing, fields, object -> {
-                String name = text(object.path("metadata"), "name");
-                if (names.contains(name)) {
-                    found.put(name, object);
-                }
-            });
-        }
-        return found;
-    }
-
-    /** Returns false if the list could not be read. */
-    private boolean list(Listing listing, String fields, Consumer<JsonNode> items) throws InterruptedException {
-        return attempt(listing, () -> cluster.list(listing.resource, listing.namespace, "", fields, items));
-    }
-
-    private interface Requests {
-        void send() throws IOException, InterruptedException;
-    }
-
-    private boolean attempt(Listing listing, Requests requests) throws InterruptedException {
-        String resource = listing.resource;
-        try {
-            if (!failures.containsKey(listing)) {
-                requests.send();
-            }
-        } catch (Cluster.ForbiddenException e) {
-            failures.put(listing, "you may not list " + resource.substring(resource.lastIndexOf('/') + 1));
-        } catch (IOException e) {
-            failures.put(listing, String.valueOf(e.getMessage()));
-        }
-        return !failures.containsKey(listing);
     }
 }

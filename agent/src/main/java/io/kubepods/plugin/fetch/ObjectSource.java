@@ -15,6 +15,9 @@ import tools.jackson.databind.JsonNode;
 /** Lists the objects of a cluster. {@link Cluster} asks its API server. */
 @FunctionalInterface
 public interface ObjectSource {
+    /** Only their metadata is requested. */
+    String CONFIG_MAPS = "configmaps";
+
     /**
      * @param resource as in {@code pods} or {@code apps/v1/deployments}
      * @param namespace "" for all

@@ -93,7 +93,7 @@ final class RowCollector {
                 isEveryPod ? selection.askNodes(agents, question) : agents.ask(ClusterPod.nodes(pods), question));
         if (!selection.namespace().isEmpty()) {
             objects.addEvents(selection.namespace(), coverage.lacksAllAgents() ? Set.of() : podsThatNeedEvents());
-            objects.addClaims(selection.namespace(), sources.clock().instant());
+            objects.inventory.addForScheduling(objects.troubled(sources.clock().instant()));
         }
         StatusCollector statuses = new StatusCollector(sources, selection, objects);
         coverage = statuses.collect(coverage, !isEveryPod);

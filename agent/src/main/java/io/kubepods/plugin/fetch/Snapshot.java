@@ -1,13 +1,16 @@
 package io.kubepods.plugin.fetch;
 
+import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.plugin.check.Related;
 import io.kubepods.plugin.check.log.ContainerLog;
+import io.kubepods.plugin.check.service.Services;
 import io.kubepods.plugin.check.workload.Rollout;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.objects.Inventory;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.NodeReport;
@@ -45,7 +48,15 @@ public record Snapshot(Instant time, Coverage coverage, FromApi api, FromAgents 
                 rollout.pods().stream()
                         .collect(Collectors.toMap(pod -> pod.ref().path(), ApiPod::events)),
                 List.of(new NamedWorkload(rollout.workload(), Events.UNREADABLE, List.of())),
-                new Surroundings(Map.of(), List.of(), Map.of(), Map.of(), rollout),
+                new Surroundings(
+                        Map.of(),
+                        List.of(),
+                        Map.of(),
+                        Map.of(),
+                        rollout,
+                        Inventory.UNKNOWN,
+                        Services.UNKNOWN,
+                        Map.of()),
                 List.of(),
                 "");
         return new Snapshot(
@@ -87,22 +98,28 @@ public record Snapshot(Instant time, Coverage coverage, FromApi api, FromAgents 
      *
      * @param nodes by name
      * @param owners the controllers of the pods
-     * @param claims by name, if one namespace is selected
-     * @param logs by the name of the pod
+     * @param claims by namespace and name
+     * @param logs by the path of the pod
+     * @param workloadOfPod by the path of the pod, also of those that are not listed. Only an overview has it
      */
     public record Surroundings(
             Map<String, Described> nodes,
             List<Controller> owners,
-            Map<String, Described> claims,
+            Map<String, Map<String, Described>> claims,
             Map<String, List<ContainerLog>> logs,
-            @Nullable Rollout rollout) {
-        public Related of(String pod, String node) {
+            @Nullable Rollout rollout,
+            Inventory inventory,
+            Services services,
+            Map<String, ObjectRef> workloadOfPod) {
+        public Related of(ObjectRef pod, String node) {
             return new Related(
                     nodes.getOrDefault(node, Described.UNKNOWN),
                     owners,
-                    claims,
-                    logs.getOrDefault(pod, List.of()),
-                    rollout);
+                    claims.getOrDefault(pod.namespace(), Map.of()),
+                    logs.getOrDefault(pod.path(), List.of()),
+                    rollout,
+                    inventory,
+                    services);
         }
     }
 

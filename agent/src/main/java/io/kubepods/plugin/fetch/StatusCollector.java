@@ -11,6 +11,7 @@ import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -87,13 +88,11 @@ final class StatusCollector {
     }
 
     private boolean mayHaveProblem(JsonNode pod) {
-        Diagnosis diagnosis = new PodDiagnosis(
-                        pod,
-                        Events.UNREADABLE,
-                        Related.NONE,
-                        AgentView.SILENT,
-                        sources.clock().instant())
-                .diagnosis();
+        return mayHaveProblem(pod, sources.clock().instant());
+    }
+
+    static boolean mayHaveProblem(JsonNode pod, Instant now) {
+        Diagnosis diagnosis = new PodDiagnosis(pod, Events.UNREADABLE, Related.NONE, AgentView.SILENT, now).diagnosis();
         return text(pod.path("status"), "phase").equals("Pending")
                 || !Api.condition(pod, "Ready", "False").isMissingNode()
                 || diagnosis.hasFailure()

@@ -2,11 +2,14 @@ package io.kubepods.plugin.fetch;
 
 import io.kubepods.agent.view.NearestNames;
 import io.kubepods.model.kubelet.Workload;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What a user asks about: {@code NAME} or {@code KIND/NAME} as for kubectl, or {@code NAMESPACE/NAME} as alerts and agents write it.
@@ -35,6 +38,10 @@ public record Target(String namespace, String kind, String name) {
             "rollout",
             "dc",
             "deploymentconfig");
+    /** Generated suffixes have no vowels (apimachinery's util/rand). */
+    private static final String RANDOM = "[bcdfghjklmnpqrstvwxz2456789]";
+
+    private static final String SUFFIX = "(-\\d+|(-\\d+|-" + RANDOM + "{5,10})?-" + RANDOM + "{5})";
     private static final Pattern NAMES = Pattern.compile("[\\w.-]+(/[\\w.-]+){0,2}");
 
     public static Target parse(String text, String namespace) {
@@ -59,6 +66,42 @@ public record Target(String namespace, String kind, String name) {
         return SHORT_NAMES.containsValue(singular) || !word.equals(text) ? singular : "";
     }
 
+    /**
+     * Also knows node/NAME and svc/NAME. These words can be namespaces too. A pod or workload there wins, and so does a namespace with pods if
+     * there is no such node or Service.
+     */
+    public static Target resolve(String text, String namespace, ObjectSource cluster)
+            throws IOException, InterruptedException {
+        Target plain = parse(text, namespace);
+        if (!text.matches("(no|nodes?|svc|services?)/[^/]+")) {
+            return plain;
+        }
+        Target other = text.startsWith("n") ? new Target("", "node", plain.name) : service(namespace, plain.name);
+        List<ClusterPod> pods = List.of();
+        List<JsonNode> found = new ArrayList<>();
+        try {
+            pods = cluster.pods(plain.namespace, "", "");
+            if (!pods.isEmpty()) {
+                cluster.list(other.kind + "s", other.namespace, "", "metadata.name=" + other.name, found::add);
+            }
+        } catch (Cluster.ForbiddenException e) {
+            // The user has not meant what they may not list.
+        }
+        return pods.isEmpty() || (!found.isEmpty() && pods.stream().noneMatch(plain::includes)) ? other : plain;
+    }
+
+    public static Target service(String namespace, String name) {
+        return new Target(namespace, "service", name);
+    }
+
+    public boolean isNode() {
+        return kind.equals("node");
+    }
+
+    boolean isService() {
+        return kind.equals("service");
+    }
+
     boolean mayBePod() {
         return kind.isEmpty() || kind.equals("pod");
     }
@@ -72,13 +115,16 @@ public record Target(String namespace, String kind, String name) {
         return (mayBePod() && pod.pod().equals(name)) || is(pod.workload()) || is(pod.controller());
     }
 
-    /** Decides by the name alone, for a pod that no longer exists. Generated suffixes have no vowels (apimachinery's util/rand). */
+    /** Decides by the name alone, for a pod that no longer exists. */
     public boolean mayHaveOwned(String pod) {
-        String random = "[bcdfghjklmnpqrstvwxz2456789]";
+
         return (mayBePod() && pod.equals(name))
-                || (!kind.equals("pod")
-                        && pod.matches(
-                                Pattern.quote(name) + "(-\\d+|(-\\d+|-" + random + "{5,10})?-" + random + "{5})"));
+                || (!kind.equals("pod") && !isService() && pod.matches(Pattern.quote(name) + SUFFIX));
+    }
+
+    /** Guesses the workload from the name of a pod. */
+    public static String withoutSuffix(String pod) {
+        return pod.replaceFirst(SUFFIX + "$", "");
     }
 
     /** @param pods those of the namespace */

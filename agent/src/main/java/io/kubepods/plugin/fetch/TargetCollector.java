@@ -1,14 +1,16 @@
 package io.kubepods.plugin.fetch;
 
 import io.kubepods.agent.view.Routes;
-import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Workload;
+import io.kubepods.plugin.check.service.Service;
+import io.kubepods.plugin.check.service.Services;
 import io.kubepods.plugin.check.workload.Rollout;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
 import io.kubepods.plugin.fetch.Snapshot.OnNode;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.objects.Requirement;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
@@ -26,7 +28,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,6 +40,7 @@ final class TargetCollector {
     private static final int MAX_DELETED = 5;
 
     private static final int MAX_HINTS = 3;
+    private static final int MAX_LOGS = 6;
 
     private static final String REMEMBERED =
             " Agents remember a deleted pod for three days, and only if it ended abnormally.";
@@ -67,12 +69,14 @@ final class TargetCollector {
             listPods("metadata.name=" + target.name());
         }
         boolean isOnePod = !objects.pods().isEmpty();
-        if (!isOnePod) {
+        if (target.isService()) {
+            addService();
+        } else if (!isOnePod) {
             listPods("");
         }
         List<ClusterPod> pods = objects.pods().stream().map(ListedPod::pod).toList();
         Events events = addEvents(pods, isOnePod);
-        List<Controller> workloads = isOnePod ? List.of() : objects.named(target);
+        List<Controller> workloads = isOnePod ? List.of() : workloads();
         boolean hasNoObject = pods.isEmpty() && workloads.isEmpty();
         if (hasNoObject && target.mayBePod()) {
             workloads = objects.jobOf(namespace, target.name());
@@ -102,7 +106,8 @@ final class TargetCollector {
         if (!events.isReadable()) {
             coverage = coverage.with("Deleted pods may be missing without the permission to list events.");
         }
-        boolean isKnown = !pods.isEmpty() || !workloads.isEmpty() || !reports.isEmpty() || !ooms.isEmpty();
+        boolean isKnown =
+                target.isService() || !pods.isEmpty() || !workloads.isEmpty() || !reports.isEmpty() || !ooms.isEmpty();
         Snapshot.FromApi api = objects.result(
                 isKnown ? "" : target.notFound(others) + (events.all().isEmpty() ? elsewhere() : REMEMBERED));
         return new Snapshot(
@@ -110,6 +115,43 @@ final class TargetCollector {
                 coverage,
                 api,
                 new Snapshot.FromAgents(List.copyOf(reports), List.of(), List.copyOf(ooms), Snapshot.Rows.NONE));
+    }
+
+    private void addService() throws IOException, InterruptedException {
+        List<Service> named = objects.services.list(namespace).stream()
+                .filter(each -> each.ref().name().equals(target.name()))
+                .toList();
+        if (named.isEmpty()) {
+            throw new IOException(
+                    objects.notChecked().isEmpty()
+                            ? "The namespace " + namespace + " has no Service " + target.name() + "."
+                            : "Cannot read " + objects.notChecked().get(0) + ".");
+        }
+        if (!named.get(0).selector().isEmpty()) {
+            sources.cluster()
+                    .list(
+                            "pods",
+                            namespace,
+                            Requirement.joined(named.get(0).selector()),
+                            "",
+                            json -> ListedPod.of(json).ifPresent(objects::add));
+            objects.services.addBackends(namespace, sources.clock().instant());
+        }
+        objects.services.select(named, sources.agents(), true);
+    }
+
+    private List<Controller> workloads() throws InterruptedException {
+        Services services = objects.services.result();
+        return target.isService()
+                ? objects.controllers(
+                        namespace,
+                        services.behind(services.judged().get(0)).stream()
+                                .map(each -> new Workload(
+                                        each.workload().kind(), each.workload().name()))
+                                .distinct()
+                                .limit(MAX_OWNERS)
+                                .toList())
+                : objects.named(target);
     }
 
     private void listPods(String fields) throws IOException, InterruptedException {
@@ -250,22 +292,9 @@ final class TargetCollector {
                         .toList());
     }
 
-    /** Healthy pods need none of these requests. A node may be down only if its pod is not ready, or its agent gave no answer. */
     private void addSurroundings(Events events) throws InterruptedException {
-        Instant now = sources.clock().instant();
-        List<ApiPod> troubled = objects.pods().stream()
-                .flatMap(each -> ApiPod.of(each.json(), events, now).stream())
-                .filter(pod -> !pod.isReady()
-                        || pod.statuses().stream()
-                                .anyMatch(each -> each.path("restartCount").asInt(0) > 0))
-                .toList();
-        objects.addNodes(nodes(troubled, pod -> !pod.isReady()));
-        objects.addBoots(nodes(
-                troubled,
-                pod -> pod.parsed().containers().values().stream()
-                        .flatMap(each -> Stream.ofNullable(each.exit()))
-                        .anyMatch(ContainerExit::mayBeOfBoot)));
-        objects.addClaims(namespace, now);
+        List<ApiPod> troubled = objects.troubled(sources.clock().instant());
+        objects.addSurroundings(troubled);
         List<Workload> workloads =
                 troubled.stream().map(pod -> pod.parsed().workload()).distinct().toList();
         if (workloads.size() == 1 && Rollout.KINDS.contains(workloads.get(0).kind())) {
@@ -274,16 +303,9 @@ final class TargetCollector {
         }
         LogSource logs = extras.logs();
         if (logs != null) {
-            objects.addLogs(new LogCollector(logs, sources.clock()), troubled, extras.container());
+            objects.addLogs(new LogCollector(logs, sources.clock()), troubled, extras.container(), MAX_LOGS);
         }
-    }
-
-    private static Set<String> nodes(List<ApiPod> pods, Predicate<ApiPod> which) {
-        return pods.stream()
-                .filter(which)
-                .map(ApiPod::node)
-                .filter(node -> !node.isEmpty())
-                .collect(Collectors.toSet());
+        objects.addNamedServices(troubled);
     }
 
     private String elsewhere() throws InterruptedException {

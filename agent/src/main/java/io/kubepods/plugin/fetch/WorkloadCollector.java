@@ -54,6 +54,7 @@ final class WorkloadCollector {
         for (String kind : List.of("Deployment", "StatefulSet", "DaemonSet", "CronJob")) {
             List<Controller> kept = new ArrayList<>();
             list(kind, each -> {
+                objects.services.add(each);
                 if (isUnfinished(each) || dependents.containsKey(each.ref()) || withEndedPods.contains(each.ref())) {
                     kept.add(each);
                 }

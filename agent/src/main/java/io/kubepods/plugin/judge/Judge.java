@@ -8,6 +8,8 @@ import io.kubepods.plugin.check.CompletedJob;
 import io.kubepods.plugin.check.PodDiagnosis;
 import io.kubepods.plugin.check.Related;
 import io.kubepods.plugin.check.WorkloadProblems;
+import io.kubepods.plugin.check.service.Service;
+import io.kubepods.plugin.check.service.ServiceProblems;
 import io.kubepods.plugin.check.workload.ReplacedPods;
 import io.kubepods.plugin.check.workload.Rollout;
 import io.kubepods.plugin.check.workload.RolloutVerdict;
@@ -20,6 +22,7 @@ import io.kubepods.plugin.objects.Controller;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -52,7 +55,12 @@ public final class Judge {
         pods.replaceAll(each -> each.map("replaced pods", problem -> settled(problem, each.pod()))
                 .map("fixes", problem -> withCommands(Estimates.addTo(problem, each.pod()))));
         return new Verdicts(
-                snapshot.api().workloads().stream().map(this::ofWorkload).toList(), pods, rollout);
+                Stream.concat(
+                                snapshot.api().workloads().stream().map(this::ofWorkload),
+                                surroundings.services().judged().stream().map(this::ofService))
+                        .toList(),
+                pods,
+                rollout);
     }
 
     private Problem withCommands(Problem problem) {
@@ -67,7 +75,7 @@ public final class Judge {
         try {
             JsonNode json = pod.json();
             PodDiagnosis checks = new PodDiagnosis(
-                    json, pod.events(), surroundings.of(pod.name().name(), pod.node()), pod.agent(), snapshot.time());
+                    json, pod.events(), surroundings.of(pod.name(), pod.node()), pod.agent(), snapshot.time());
             Verdict verdict = new Verdict(pod.name(), pod, checks.diagnosis(), checks.terminations());
             return CompletedJob.owns(surroundings.owners(), pod.name(), json)
                     ? verdict.map("its Job", CompletedJob::settle)
@@ -87,6 +95,12 @@ public final class Judge {
         } catch (RuntimeException bug) {
             return new Verdict(controller.ref(), null, NOTHING, List.of()).failed(controller.toString(), bug);
         }
+    }
+
+    private Verdict ofService(Service service) {
+        List<Problem> found = new ServiceProblems(service, surroundings.services())
+                .find().stream().toList();
+        return new Verdict(service.ref(), null, Diagnosis.ordered(found, List.of()), List.of());
     }
 
     /** Adds what a failing rollout has changed to its pods. Returns null if there is none. */

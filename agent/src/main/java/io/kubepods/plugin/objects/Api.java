@@ -74,4 +74,12 @@ public final class Api {
         }
         return object;
     }
+
+    public static String name(JsonNode object) {
+        return text(object.path("metadata"), "name");
+    }
+
+    public static String namespace(JsonNode object) {
+        return text(object.path("metadata"), "namespace");
+    }
 }

@@ -148,4 +148,23 @@ public record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
         Instant finishedAt = Api.time(exit, "finishedAt", Instant.EPOCH);
         return Duration.between(Api.time(exit, "startedAt", finishedAt), finishedAt);
     }
+
+    public List<Integer> hostPorts() {
+        return spec().findValues("hostPort").stream().map(port -> port.asInt(0)).toList();
+    }
+
+    /** Without the one that Kubernetes adds to every pod. */
+    public List<String> configMaps() {
+        return Stream.of("configMap", "configMapRef", "configMapKeyRef")
+                .flatMap(field -> spec().findValues(field).stream())
+                .map(each -> text(each, "name"))
+                .filter(name -> !name.equals("kube-root-ca.crt"))
+                .distinct()
+                .toList();
+    }
+
+    /** The scheduler's message; "" unless it has refused the pod. */
+    public String refusal() {
+        return text(Api.condition(json, "PodScheduled", "False"), "message");
+    }
 }

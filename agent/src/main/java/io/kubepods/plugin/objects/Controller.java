@@ -6,7 +6,6 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import io.kubepods.diagnosis.ObjectRef;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -68,10 +67,7 @@ public record Controller(String kind, JsonNode json) {
 
     /** Selects at least all of its pods and revisions. */
     public String labelSelector() {
-        return json.at("/spec/selector/matchLabels")
-                .propertyStream()
-                .map(label -> label.getKey() + "=" + label.getValue().asString(""))
-                .collect(Collectors.joining(","));
+        return Requirement.joined(Requirement.ofSelector(json.at("/spec/selector")));
     }
 
     public boolean isOwnedBy(Controller owner) {

@@ -6,11 +6,13 @@ import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.TopText;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.ends.ProbeFailed;
 import io.kubepods.plugin.answers.Incidents;
 import io.kubepods.plugin.answers.Incidents.Incident;
 import io.kubepods.plugin.answers.TopReport;
 import io.kubepods.plugin.fetch.Coverage;
+import io.kubepods.plugin.fetch.Target;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -90,7 +92,7 @@ public record ClusterText(Terminal terminal, boolean isWide) {
                     + (coverage.failedAgents().isEmpty() ? "" : "at least ") + top.inTrouble() + " in trouble · "
                     + (top.nodeMemory() == null ? "" : TopText.memory(top.nodeMemory()) + " · ")
                     + top.time().truncatedTo(ChronoUnit.SECONDS);
-            TopText.of(
+            TopText.lines(
                             summary,
                             top.containers().stream()
                                     .map(TopReport.Row::container)
@@ -103,12 +105,11 @@ public record ClusterText(Terminal terminal, boolean isWide) {
                                     : List.of(),
                             size.columns(),
                             Math.max(MAX_PODS, size.rows() - below))
-                    .lines()
-                    .forEach(terminal::line);
+                    .forEach(line -> terminal.line(line.text(), line.severity()));
         } else if (coverage.failedAgents().isEmpty()) {
             terminal.line("No running containers" + scope + ".");
         }
-        workloads.forEach(terminal::line);
+        workloads.forEach(line -> terminal.warning(Terminal.cut(line, size.columns())));
         coverage(coverage);
     }
 
@@ -130,18 +131,15 @@ public record ClusterText(Terminal terminal, boolean isWide) {
         top.containers()
                 .forEach(row -> rows.add(List.of(
                         row.node(),
-                        row.container().path(),
+                        TopText.shortened(row.container().path(), Math.max(2, columns / 2)),
                         String.join("; ", row.container().reasons()))));
         rows.replaceAll(row -> row.subList(isWide ? 0 : 1, row.size()));
         List<String> lines = Terminal.table(rows);
-        int shown = 0;
-        int used = 0;
-        for (String line : lines.subList(1, lines.size())) {
-            used += 1 + line.length() / columns;
-            shown += used <= height ? 1 : 0;
-        }
-        if (shown > 0) {
-            lines.subList(0, shown + 1).forEach(terminal::line);
+        int shown = Math.max(0, Math.min(height, top.containers().size()));
+        for (int i = 0; shown > 0 && i <= shown; i++) {
+            terminal.line(
+                    Terminal.cut(lines.get(i), columns),
+                    i == 0 ? 0 : top.containers().get(i - 1).container().trouble());
         }
         int more = top.inTrouble() - top.workloads().size() - shown;
         if (more > 0) {
@@ -157,27 +155,41 @@ public record ClusterText(Terminal terminal, boolean isWide) {
             terminal.line("");
         }
         ProblemText text = new ProblemText(columns, now, List.of());
-        for (List<Incident> ofPod :
-                groups(report.incidents(), each -> isWide ? each : List.of(each.podPath(), each.node()))) {
-            Incident last = ofPod.get(0);
+        for (List<Incident> same : groups(report.incidents(), each -> isWide ? each : kind(each))) {
+            Incident last = same.get(0);
+            List<String> pods = same.stream().map(Incident::podPath).distinct().toList();
             terminal.heading("Pod " + last.podPath() + (last.node().isEmpty() ? "" : " on node " + last.node())
                     + (isWide ? ", at " + last.time().truncatedTo(ChronoUnit.SECONDS) : ""));
-            for (List<Incident> same : groups(ofPod, ClusterText::kind)) {
-                terminal.problems(text.of(same.get(0).problems().get(0).toBuilder()
-                        .count(same.size())
-                        .build()));
+            if (pods.size() > 1) {
+                text.wrapped("Also in ", names(pods.subList(1, pods.size()), MAX_PODS))
+                        .forEach(terminal::line);
             }
+            terminal.problems(
+                    text.of(last.problems().get(0).toBuilder()
+                            .count(same.size())
+                            .build()),
+                    last.problems());
             terminal.line("");
         }
         coverage(coverage);
     }
 
-    private static Object kind(Incident incident) {
+    /** Is equal for the repetitions in one workload, and for what a node has done to its pods. */
+    static Object kind(Incident incident) {
         Problem problem = incident.problems().get(0);
         // The sentences of a released agent have no id, and differ in their numbers.
         boolean isOfOneCause = problem.id().isEmpty() || problem.id().equals(ProbeFailed.ID);
+        if (problem.has(Trait.OF_NODE)
+                || problem.fixedBy().equals(Problem.OPERATOR)
+                || (problem.container() == null && !problem.id().isEmpty())) {
+            return List.of(problem.title(), incident.node());
+        }
         return Arrays.asList(
-                problem.id(), isOfOneCause ? "" : problem.title(), incident.containers(), incident.oomCause());
+                Target.withoutSuffix(incident.podPath()),
+                problem.id(),
+                isOfOneCause ? "" : problem.title(),
+                incident.containers(),
+                incident.oomCause());
     }
 
     static <T> List<List<T>> groups(Collection<T> all, Function<T, Object> key) {

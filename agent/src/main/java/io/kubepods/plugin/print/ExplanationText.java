@@ -47,6 +47,24 @@ public record ExplanationText(
     private static final String ELSEWHERE = "Nothing found here. The problem is the one above.";
 
     public void print(Explanation explanation) {
+        Explanation.Needed needed = explanation.needed();
+        if (needed != null) {
+            terminal.heading(
+                    "The likely cause is the Service " + needed.service().path() + ", which it needs:");
+            terminal.line("");
+            printOwn(needed.explanation());
+            terminal.heading("What follows from it:");
+            terminal.line("");
+        }
+        printOwn(explanation);
+        if (explanation.problems().isEmpty()
+                && explanation.pods().stream()
+                        .allMatch(pod -> pod.diagnosis().first().isEmpty())) {
+            terminal.line(OverviewText.NOT_COVERED);
+        }
+    }
+
+    private void printOwn(Explanation explanation) {
         ProblemText text = new ProblemText(columns, now, List.of());
         // Without agents, the last line says for all pods what is not checked.
         List<Replica> pods = explanation.pods().stream()
@@ -61,7 +79,7 @@ public record ExplanationText(
         boolean isConsequence = pods.stream().anyMatch(pod -> !pod.problems().isEmpty())
                 && explanation.problems().stream().allMatch(each -> PluginCatalogue.has(each, Trait.FOLLOWS_PODS));
         if (!isConsequence && (!explanation.problems().isEmpty() || pods.isEmpty())) {
-            terminal.problems(ofWorkload(text, explanation));
+            terminal.problems(ofWorkload(text, explanation), explanation.problems());
         }
         boolean hasProblem = !explanation.problems().isEmpty()
                 || pods.stream().anyMatch(pod -> !pod.problems().isEmpty());
@@ -77,7 +95,7 @@ public record ExplanationText(
             replicas(pods, hasProblem);
         }
         if (isConsequence && !explanation.problems().isEmpty()) {
-            terminal.problems(ofWorkload(text, explanation));
+            terminal.problems(ofWorkload(text, explanation), explanation.problems());
         }
         for (Problem note : explanation.notes()) {
             text.wrapped(
@@ -139,10 +157,12 @@ public record ExplanationText(
                 .toList();
         Diagnosis diagnosis = new Diagnosis(pod.problems(), pod.notes(), notChecked);
         PodReport report = pod.report();
-        terminal.problems(new ProblemText(columns, now, report == null ? List.of() : report.history())
-                .of(
-                        isWide ? diagnosis : diagnosis.withoutStyle(),
-                        isAfterProblem ? ELSEWHERE : ProblemText.NO_PROBLEM));
+        terminal.problems(
+                new ProblemText(columns, now, report == null ? List.of() : report.history())
+                        .of(
+                                isWide ? diagnosis : diagnosis.withoutStyle(),
+                                isAfterProblem ? ELSEWHERE : ProblemText.NO_PROBLEM),
+                diagnosis.first());
     }
 
     private static String status(Replica pod) {

@@ -4,9 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kubepods.agent.text.SafeText;
 import io.kubepods.agent.view.TopText;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.report.OngoingProblem;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -38,17 +41,40 @@ public final class Terminal {
         styled("1", text);
     }
 
-    /** Prints the lines of a {@code ProblemText}, of which only the titles are not indented. */
-    void problems(List<String> lines) {
-        for (int i = 0; i < lines.size(); i++) {
-            String line = lines.get(i);
-            boolean hasDetails = i + 1 < lines.size() && lines.get(i + 1).matches("  \\S.*");
-            if (hasDetails && !line.startsWith(" ")) {
-                heading(line);
+    /**
+     * Prints the lines of a {@code ProblemText}, of which only the titles are not indented.
+     *
+     * @param first the problems with which the lines begin
+     */
+    void problems(List<String> lines, List<Problem> first) {
+        Iterator<Problem> problems = first.iterator();
+        for (String line : lines) {
+            if (!line.isEmpty() && !line.startsWith(" ") && problems.hasNext()) {
+                styled("1" + colour(problems.next().severity()), line);
             } else {
                 line(line);
             }
         }
+    }
+
+    void line(String text, int severity) {
+        if (severity == 0) {
+            line(text);
+        } else {
+            styled("0" + colour(severity), text);
+        }
+    }
+
+    private static String colour(int severity) {
+        return switch (OngoingProblem.Level.of(severity)) {
+            case CRITICAL -> ";31";
+            case WARNING -> ";33";
+            case INFO -> "";
+        };
+    }
+
+    static String cut(String line, int columns) {
+        return line.length() <= columns ? line : line.substring(0, columns - 1) + "…";
     }
 
     void warning(String text) {

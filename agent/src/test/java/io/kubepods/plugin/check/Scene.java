@@ -7,6 +7,7 @@ import io.kubepods.agent.view.ReportJson;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.plugin.check.log.ContainerLog;
+import io.kubepods.plugin.check.service.Services;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.judge.Judge;
@@ -14,6 +15,7 @@ import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.objects.Inventory;
 import io.kubepods.report.PodReport;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,6 +46,7 @@ public final class Scene {
     final List<Event> nodeEvents = new ArrayList<>();
     final Map<String, Described> claims = new HashMap<>();
     final List<ContainerLog> logs = new ArrayList<>();
+    final Map<Inventory.Part, List<JsonNode>> inventory = new HashMap<>();
     boolean canListEvents = true;
 
     @Nullable
@@ -114,9 +117,12 @@ public final class Scene {
                 new Snapshot.Surroundings(
                         Map.of(nodeName, new Described(node, Events.of(nodeEvents))),
                         owners,
-                        claims,
-                        Map.of("web", logs),
-                        null),
+                        Map.of("shop", claims),
+                        Map.of("shop/web", logs),
+                        null,
+                        new Inventory(inventory),
+                        Services.UNKNOWN,
+                        Map.of()),
                 List.of(),
                 "");
         Snapshot.FromAgents agents = new Snapshot.FromAgents(

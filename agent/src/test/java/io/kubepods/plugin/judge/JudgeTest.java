@@ -6,10 +6,12 @@ import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.plugin.check.Scene;
+import io.kubepods.plugin.check.service.Services;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.objects.Inventory;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +35,8 @@ class JudgeTest {
                 List.of(
                         workload("Deployment", "odd", "spec: {}", Collections.singletonList(null)),
                         workload("Deployment", "idle", "spec: {replicas: 0}", List.of())),
-                new Snapshot.Surroundings(Map.of(), List.of(), Map.of(), Map.of(), null),
+                new Snapshot.Surroundings(
+                        Map.of(), List.of(), Map.of(), Map.of(), null, Inventory.UNKNOWN, Services.UNKNOWN, Map.of()),
                 List.of(),
                 "");
         Verdicts verdicts = Judge.judge(new Snapshot(

@@ -423,11 +423,8 @@ public final class NodeReader {
         cgroup.close(posix);
     }
 
-    /** Returns the addresses on which a pod listens, if it has a running container that is not ready. */
+    /** Returns the addresses on which a pod listens. Only a report about that pod reads them. */
     public List<String> readListeners(PodState state, long now) {
-        boolean isUnready = Stream.ofNullable(state.pod())
-                .flatMap(pod -> pod.lifecycle().unready().stream())
-                .anyMatch(each -> each.waiting() == null);
-        return isUnready ? networks.readListeners(state, now) : List.of();
+        return networks.readListeners(state, now);
     }
 }

@@ -4,6 +4,8 @@ import static io.kubepods.report.ContainerOrder.TROUBLE;
 
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.Incidents;
+import io.kubepods.plugin.answers.NodeSummary;
+import io.kubepods.plugin.answers.Overview;
 import io.kubepods.plugin.answers.TopReport;
 import io.kubepods.plugin.fetch.Collector;
 import io.kubepods.plugin.fetch.LogSource;
@@ -34,5 +36,12 @@ record Commands(Collector collector, LogSource logs) {
 
     Incidents incidents(String namespace) throws IOException, InterruptedException {
         return Incidents.of(collector.collect(new Selection(namespace, "", ""), Instant.EPOCH), Instant.EPOCH);
+    }
+
+    Overview overview(Selection selection) throws IOException, InterruptedException {
+        Snapshot snapshot = collector.overview(selection, logs);
+        return Overview.of(
+                snapshot,
+                selection.node().isEmpty() ? null : NodeSummary.of(selection.node(), snapshot, incidents("")));
     }
 }

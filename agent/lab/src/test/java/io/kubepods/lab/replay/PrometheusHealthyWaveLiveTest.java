@@ -29,7 +29,7 @@ class PrometheusHealthyWaveLiveTest {
     @MethodSource("waves")
     void onlyLeaksAndStarvedPodsAlert(Recording wave, @TempDir Path directory) throws Exception {
         SimulatedRuler ruler = new SimulatedRuler();
-        Replay.watch(wave, directory, (sampler, now) -> ruler.scrapeIfDue(new NodeMetrics(sampler), now));
+        Replay.watch(wave, directory, (plain, now) -> ruler.scrapeIfDue(new NodeMetrics(plain.agent.sampler()), now));
 
         ruler.expect("group(count_over_time(namespace_pod_container:kubepods_working_set:ratio[1d:1m]) > 15)", "{}");
         ruler.expect(FIRED.formatted("namespace!~'leak-of-an-hour|files-grow-for-an-hour'") + " unless " + HELD_BACK

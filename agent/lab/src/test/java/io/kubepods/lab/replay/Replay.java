@@ -3,7 +3,6 @@ package io.kubepods.lab.replay;
 import io.kubepods.SimulatedNode;
 import io.kubepods.lab.exam.Recorder;
 import io.kubepods.lab.exam.Trouble;
-import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +31,7 @@ final class Replay implements AutoCloseable {
     record Result(List<String> faults, String texts, String textsWithoutAgents) {}
 
     interface Watcher {
-        void look(NodeSampler agent, Instant now) throws IOException;
+        void look(Variant plain, Instant now) throws IOException, InterruptedException;
     }
 
     private final List<String> faults = new ArrayList<>();
@@ -71,7 +70,7 @@ final class Replay implements AutoCloseable {
         }
     }
 
-    /** Shows the plain variant's agent to the watcher after each tick, and asks about no trouble. */
+    /** Shows the plain variant to the watcher after each tick, and asks about no trouble. */
     static void watch(Recording recording, Path directory, Watcher watcher) throws IOException, InterruptedException {
         try (Replay replay = new Replay(recording, Map.of(), List.of(), ASK_INTERVAL, directory)) {
             replay.run(watcher);
@@ -91,7 +90,7 @@ final class Replay implements AutoCloseable {
                 variant.run(step, now);
             }
             if (step == KernelPlayer.Step.ROUND && variants.get(0).agent.isRunning()) {
-                watcher.look(variants.get(0).agent.sampler(), node.clock.instant());
+                watcher.look(variants.get(0), node.clock.instant());
             }
             if (step == KernelPlayer.Step.ROUND && now >= askAt) {
                 askAt = now + askInterval - 500;

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -19,19 +20,25 @@ final class SavedCluster {
     final RecordedCluster objects = new RecordedCluster();
     final Commands commands;
 
-    /** The newest time in its objects. */
     final Instant time;
 
     SavedCluster(Path folder) throws IOException {
+        this(folder, null);
+    }
+
+    /** @param savedAt null for the newest time in its objects */
+    SavedCluster(Path folder, @Nullable Instant savedAt) throws IOException {
         JsonNode items = JsonMapper.shared()
                 .readTree(Files.readString(folder.resolve("objects.json")))
                 .path("items");
         items.forEach(object -> objects.apply(new Change(object, false)));
-        time = Stream.of("lastHeartbeatTime", "startedAt", "lastTimestamp")
-                .flatMap(field -> items.findValuesAsString(field).stream())
-                .map(Instant::parse)
-                .max(Instant::compareTo)
-                .orElseThrow();
+        time = savedAt != null
+                ? savedAt
+                : Stream.of("lastHeartbeatTime", "startedAt", "lastTimestamp")
+                        .flatMap(field -> items.findValuesAsString(field).stream())
+                        .map(Instant::parse)
+                        .max(Instant::compareTo)
+                        .orElseThrow();
         commands = new Commands(
                 objects.withoutAgents(InstantSource.fixed(time)),
                 request -> Files.readAllBytes(folder.resolve(Path.of(

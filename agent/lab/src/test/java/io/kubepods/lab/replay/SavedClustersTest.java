@@ -82,6 +82,12 @@ class SavedClustersTest {
             log-without-an-error           | web      | log has no error~!…
             log-secrets-in-common-forms    | web      | postgres://shop:***@db/shop~Encrypt=true~requirepass~!MadeUp
             log-name-of-a-secret-is-masked | klog     | shop/web-tls
+            replicas-with-different-causes | web      | password authentication~disk space
+            volume-ownership-takes-long    | files    | fsGroupChangePolicy: OnRootMismatch~!image
+            image-name-without-a-registry  | login    | Put the registry into the image
+            missing-gpu-is-left-out        | trainer  | 5 of nvidia.com/gpu
+            probe-kills-in-a-long-crash-loop | scaler | probably killed because its liveness probe
+            all-containers-end-with-255    | dns      | its node or the container runtime restarted
             """)
     void theAnswerHasTheCause(String folder, String name, String parts) throws Exception {
         String text =

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.Incidents;
+import io.kubepods.plugin.answers.Overview;
 import io.kubepods.plugin.answers.TopReport;
 import io.kubepods.plugin.fetch.Coverage;
+import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.plugin.objects.Destination;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -46,5 +48,11 @@ public final class PluginTexts {
         PrintStream out = new PrintStream(text, true, UTF_8);
         print.accept(new Terminal(out, out, false, Map.of()));
         return text.toString(UTF_8);
+    }
+
+    public static String of(Overview overview, Selection selection) {
+        return printed(
+                terminal -> new OverviewText(terminal, destination(overview.coverage()), false, COLUMNS, selection)
+                        .print(overview));
     }
 }

@@ -99,7 +99,17 @@ public final class ApiClient implements AutoCloseable {
      * @param bodyTimeout for its body, from the start or from {@link ResponseBody#extendDeadline}
      * @param maxBodyTime for its body, even if the deadline is extended
      */
-    public record ApiRequest(String path, String rule, Duration timeout, Duration bodyTimeout, Duration maxBodyTime) {
+    public record ApiRequest(
+            String path,
+            String rule,
+            Duration timeout,
+            Duration bodyTimeout,
+            Duration maxBodyTime,
+            boolean isOnlyMetadata) {
+        public ApiRequest(String path, String rule, Duration timeout, Duration bodyTimeout, Duration maxBodyTime) {
+            this(path, rule, timeout, bodyTimeout, maxBodyTime, false);
+        }
+
         public ApiRequest(String path, String rule, Duration timeout, Duration bodyTimeout) {
             this(path, rule, timeout, bodyTimeout, bodyTimeout);
         }
@@ -265,6 +275,9 @@ public final class ApiClient implements AutoCloseable {
                 http.newHttpRequestBuilder().uri(address).timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
         if (server.transport().compresses()) {
             get.header("Accept-Encoding", "gzip");
+        }
+        if (request.isOnlyMetadata()) {
+            get.header("Accept", "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1");
         }
         try {
             return StreamedResponse.send(http, get.build(), request.timeout().multipliedBy(2));

@@ -50,7 +50,7 @@ public final class QuantityReader {
     }
 
     /** Rounded up; 0 if it is missing or invalid. */
-    static long bytes(JsonNode quantity) {
+    public static long bytes(JsonNode quantity) {
         return Math.max(0, new ResourceAmounts(null, amount(quantity)).rounded().memoryBytes());
     }
 

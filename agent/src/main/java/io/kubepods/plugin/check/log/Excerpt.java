@@ -185,4 +185,14 @@ public final class Excerpt {
         return messages.stream()
                 .anyMatch(each -> Exhaustion.in(each.line.text()).isPresent());
     }
+
+    /** Returns the one line of an excerpt that most likely holds the cause. */
+    public static String headline(List<String> lines) {
+        Excerpt again = new Excerpt(
+                lines.stream().map(line -> new LogLine(Instant.EPOCH, line)).toList());
+        return again.byImportance()
+                .findFirst()
+                .map(index -> again.log.get(index).text().strip())
+                .orElse("");
+    }
 }

@@ -49,7 +49,7 @@ public record Probe(String type, JsonNode spec, Events failures, Events ofContai
     /** Returns the fix if the answer shows that the probe asks in the wrong way. */
     static Optional<String> mismatch(Event failure) {
         String output = output(failure);
-        if (output.contains("HTTP response to HTTPS client") || output.contains("malformed HTTP response")) {
+        if (output.contains("HTTP response to HTTPS client") || output.contains("malformed HTTP")) {
             return Optional.of("The port speaks another protocol. Correct the probe's scheme, port or type.");
         }
         if (output.contains("does not implement the grpc health protocol")) {

@@ -64,14 +64,18 @@ public record ProbeKill(String container, JsonNode spec, Events events, Instant 
                 .filter(probe -> probe.exists()
                         && canHaveEnded(probe)
                         && probe.failures().occurrences() >= probe.times().threshold())
-                .flatMap(
-                        probe -> probe
-                                .failures()
-                                .since(endedAt.minus(events.mayBeRateLimited() ? RARE_EVENTS : TIME_TO_STOP))
-                                .all()
-                                .stream())
+                .flatMap(probe -> probe.failures().since(endedAt.minus(longestSilence(probe))).all().stream())
                 .filter(event -> !event.first().isAfter(endedAt) && (mayBeLost || event.count() >= COUNTLESS))
                 .findFirst();
+    }
+
+    /** In a long crash loop, BackOff takes most of the Events that the rate limit allows. */
+    private Duration longestSilence(Probe probe) {
+        if (probe.failures().occurrences() >= COUNTLESS
+                && events.withReason("BackOff").occurrences() >= COUNTLESS) {
+            return Duration.ofHours(1);
+        }
+        return events.mayBeRateLimited() ? RARE_EVENTS : TIME_TO_STOP;
     }
 
     private Stream<Probe> killingProbes() {

@@ -3,10 +3,13 @@ package io.kubepods.plugin.check.scheduling;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Event;
+import io.kubepods.plugin.objects.Inventory;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -37,13 +40,33 @@ public record PendingClaim(String name, Described claim) {
         return text(claim.json().at("/metadata/annotations"), "volume.kubernetes.io/" + key);
     }
 
-    public Problem.Builder addTo(Problem.Builder problem, Instant now) {
+    public Problem.Builder addTo(Problem.Builder problem, Inventory inventory, Instant now) {
         String storageClass = text(claim.json().path("spec"), "storageClassName");
         String provisioner = annotation("storage-provisioner");
+        List<String> classes = inventory.all(Inventory.Part.STORAGE_CLASSES).stream()
+                .map(Api::name)
+                .toList();
+        boolean lacksClass = provisioner.isEmpty()
+                && !storageClass.isEmpty()
+                && inventory.knows(Inventory.Part.STORAGE_CLASSES)
+                && !classes.contains(storageClass);
+        String nearest = provisioner.isEmpty()
+                ? new VolumeFit(claim.json())
+                        .nearest(inventory.all(Inventory.Part.VOLUMES))
+                        .orElse("")
+                : "";
+        problem.evidence(lacksClass ? "The StorageClass " + storageClass + " does not exist." : "")
+                .evidence(nearest);
         problem.evidence(claim.events()
                 .where(event ->
                         hasFailed() ? event.isWarning() : !event.reason().startsWith("WaitFor"))
                 .sentence(now));
+        if (lacksClass || !nearest.isEmpty()) {
+            return problem.fix("Provide a PersistentVolume that fits, or create the claim again with other settings."
+                    + (classes.isEmpty()
+                            ? ""
+                            : " The StorageClasses are: " + Api.bounded(String.join(", ", classes)) + "."));
+        }
         if (storageClass.isEmpty()) {
             return problem.fix(
                     "The claim has no StorageClass. Set its storageClassName, make a class the default, or create a PersistentVolume that fits.");

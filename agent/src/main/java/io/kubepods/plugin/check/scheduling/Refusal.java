@@ -1,8 +1,7 @@
 package io.kubepods.plugin.check.scheduling;
 
-import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -47,7 +46,7 @@ public enum Refusal {
     TAINT(
             "untolerated taint|didn't tolerate",
             "If a tainted node is meant for it, add a toleration. A node that is not ready or under pressure has a taint too."),
-    CORDON("were unschedulable", "If a cordoned node is meant for it, run kubectl uncordon."),
+    CORDON("were unschedulable", "If a cordoned node is meant for it, uncordon it."),
     NO_NODES("no nodes available", "Add a node.");
 
     private final Pattern words;
@@ -58,20 +57,16 @@ public enum Refusal {
         this.fix = fix;
     }
 
-    /** The node that a selector means may have been refused before, for a taint. */
-    public static String fix(String message) {
-        List<Refusal> found =
-                Stream.of(values()).filter(each -> each.isIn(message)).toList();
-        if (found.isEmpty()) {
-            return "Change or provide what the message names.";
-        }
-        return found.stream()
-                .limit(found.get(0).compareTo(SELECTOR) >= 0 ? 2 : 1)
-                .map(each -> each.fix)
-                .collect(Collectors.joining(" "));
+    static Optional<Refusal> closest(String message) {
+        return Stream.of(values()).filter(each -> each.isIn(message)).findFirst();
     }
 
-    boolean isIn(String message) {
+    /** Without the nodes, it is not known whether a tainted or cordoned one is meant for the pod. */
+    public static String fix(String message) {
+        return closest(message).map(each -> each.fix).orElse("Change or provide what the scheduler misses.");
+    }
+
+    public boolean isIn(String message) {
         return words.matcher(message.replaceFirst("preemption:.*", "")).find();
     }
 }

@@ -79,7 +79,10 @@ public final class RolloutVerdict {
                 || problem.id().equals(NotReady.ID)
                 || problem.id().equals(NotRunning.NOT_STARTED);
         boolean isOwn = problem.time() == null || !problem.time().isBefore(pod.created());
-        return problem.fixedBy().equals(Problem.OWNER) && isOwn && (isCritical || (keepsItDown && !pod.isReady()));
+        return problem.fixedBy().equals(Problem.OWNER)
+                && isOwn
+                && !problem.cause().is(Cause.Kind.SERVICE)
+                && (isCritical || (keepsItDown && !pod.isReady()));
     }
 
     /** Without an old pod, nothing says how long a start takes. */

@@ -1,0 +1,160 @@
+package io.kubepods.plugin.answers;
+
+import io.kubepods.diagnosis.Cause;
+import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.plugin.answers.Symptoms.Symptom;
+import io.kubepods.plugin.check.service.Backend;
+import io.kubepods.plugin.check.service.Services;
+import io.kubepods.report.OngoingProblem;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Puts the symptoms with one cause into one entry. */
+final class CauseGroups {
+    /** The ids of what pods suffer from on a saturated node, and the id that the pod at fault gets. */
+    private static final Map<String, String> CULPRITS = Map.of(
+            "cpu_contention", "cpu_hog",
+            "node_memory_short", "memory_hog",
+            "node_oom_killed", "memory_hog",
+            "oom_handler_killed", "memory_hog",
+            "node_disk_short", "fills_node_disk",
+            "io_wait", "disk_hog");
+
+    /** These concern a node, but no pod is known to be at fault. */
+    private static final Set<String> OF_NODE = Set.of("cpu_stolen", "evicted", "drained", "stopped");
+
+    private static final Comparator<Symptom> WORST_FIRST = Comparator.comparing(
+                    (Symptom each) -> each.problem().log().isEmpty())
+            .thenComparing(each -> -each.problem().severity());
+
+    /** @param subject null if the cause is no object, such as a label that no node has */
+    private record Key(@Nullable ObjectRef subject, String id, String detail) {}
+
+    private final Services services;
+    private final Map<Key, List<Symptom>> groups = new LinkedHashMap<>();
+    private final Map<ObjectRef, List<Symptom>> byWorkload;
+    private final List<Symptom> culprits;
+
+    CauseGroups(List<Symptom> symptoms, Services services) {
+        this.services = services;
+        List<Symptom> ordered = symptoms.stream().sorted(WORST_FIRST).toList();
+        byWorkload = ordered.stream().collect(Collectors.groupingBy(Symptom::workload));
+        culprits = ordered.stream().filter(each -> harmsNode(each.problem())).toList();
+        for (Symptom symptom : ordered) {
+            Symptom root = root(symptom);
+            groups.computeIfAbsent(key(root), key -> new ArrayList<>(List.of(root)))
+                    .add(symptom);
+        }
+    }
+
+    static boolean harmsNode(Problem problem) {
+        return CULPRITS.containsValue(problem.id());
+    }
+
+    /** An outage comes first, and then what harms more workloads. */
+    List<Overview.Entry> entries() {
+        return groups.entrySet().stream()
+                .map(group -> entry(group.getKey(), group.getValue()))
+                .sorted(Comparator.comparing(Overview.Entry::isOutage)
+                        .thenComparing(
+                                each -> OngoingProblem.Level.of(each.problem().severity()))
+                        .thenComparing(each -> each.affected().size())
+                        .thenComparing(each -> each.problem().severity())
+                        .reversed()
+                        .thenComparing(each -> each.subject().path()))
+                .toList();
+    }
+
+    private static Overview.Entry entry(Key key, List<Symptom> all) {
+        Symptom root = all.get(0);
+        ObjectRef subject = Objects.requireNonNullElse(key.subject, root.workload());
+        return new Overview.Entry(
+                subject,
+                root.subject(),
+                root.problem(),
+                all.stream().anyMatch(Symptom::isDown),
+                (int) all.stream()
+                        .map(Symptom::subject)
+                        .filter(ObjectRef::isPod)
+                        .distinct()
+                        .count(),
+                all.stream()
+                        .map(Symptom::workload)
+                        .filter(each -> !each.equals(subject))
+                        .distinct()
+                        .sorted(Comparator.comparing(ObjectRef::path))
+                        .toList());
+    }
+
+    /** If workloads name each other, each stays an entry. */
+    private Symptom root(Symptom symptom) {
+        Set<Symptom> seen = new HashSet<>();
+        Symptom last = symptom;
+        while (seen.add(last)) {
+            Symptom cause = causeOf(last).orElse(null);
+            if (cause == null) {
+                return last;
+            }
+            last = cause;
+        }
+        return symptom;
+    }
+
+    private Optional<Symptom> causeOf(Symptom symptom) {
+        Problem problem = symptom.problem();
+        if (problem.cause().is(Cause.Kind.SERVICE)) {
+            return services.all()
+                    .filter(service -> service.ref().equals(problem.cause().object()))
+                    .flatMap(service -> Stream.concat(
+                            Stream.of(service.ref()),
+                            services.behind(service).stream().map(Backend::workload)))
+                    .flatMap(this::symptomsOf)
+                    .findFirst();
+        }
+        if (CULPRITS.containsKey(problem.id())) {
+            return culprits.stream()
+                    .filter(each -> each.node().equals(symptom.node())
+                            && each.problem().id().equals(CULPRITS.get(problem.id())))
+                    .findFirst();
+        }
+        // Only a few logs are read. The other replicas probably have the same cause.
+        return symptomsOf(symptom.workload())
+                .filter(each -> problem.log().isEmpty()
+                        && !each.problem().log().isEmpty()
+                        && each.problem().id().equals(problem.id()))
+                .findFirst();
+    }
+
+    private Stream<Symptom> symptomsOf(ObjectRef workload) {
+        return byWorkload.getOrDefault(workload, List.of()).stream();
+    }
+
+    private static Key key(Symptom root) {
+        Problem problem = root.problem();
+        Cause cause = problem.cause();
+        if (cause.object() != null) {
+            return new Key(cause.object(), "", "");
+        }
+        boolean isOfNode = (CULPRITS.containsKey(problem.id()) || OF_NODE.contains(problem.id()))
+                && !cause.is(Cause.Kind.OWN_STORAGE_LIMIT);
+        if (isOfNode && !root.node().isEmpty()) {
+            return new Key(ObjectRef.node(root.node()), problem.id(), "");
+        }
+        return switch (cause.kind()) {
+            case SCHEDULER, NO_NODE_FITS -> new Key(null, cause.kind().name(), cause.detail());
+            case LOGGED_ERROR, RESOURCE_EXHAUSTED -> new Key(root.workload(), problem.id(), cause.detail());
+            default -> new Key(root.workload(), problem.id(), "");
+        };
+    }
+}

@@ -1,0 +1,79 @@
+package io.kubepods.plugin.answers;
+
+import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.plugin.check.log.ContainerLog;
+import io.kubepods.plugin.fetch.Coverage;
+import io.kubepods.plugin.fetch.Snapshot;
+import io.kubepods.plugin.judge.Judge;
+import io.kubepods.plugin.judge.Verdicts;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The causes of trouble in a namespace, on a node or in the cluster, the worst first. The components are fields of the JSON.
+ *
+ * @param pods the number that was checked
+ * @param recovered the number of pods that have failed earlier, and have been ready for a while or were replaced
+ * @param node null unless one node was selected
+ */
+public record Overview(
+        Instant time,
+        Coverage coverage,
+        int pods,
+        int recovered,
+        List<Entry> causes,
+        List<String> notChecked,
+        @Nullable NodeSummary node) {
+    /**
+     * @param subject what is at fault: a workload, a pod without one, a Service, a node or a quota
+     * @param example the pod or other object of which {@code problem} is the verdict
+     * @param isOutage true if a workload has no ready pod because of it, or a Service reaches none
+     * @param pods the number that suffer from it
+     * @param affected the other workloads that suffer from it
+     */
+    public record Entry(
+            ObjectRef subject,
+            ObjectRef example,
+            Problem problem,
+            boolean isOutage,
+            int pods,
+            List<ObjectRef> affected) {}
+
+    public static Overview of(Snapshot snapshot, @Nullable NodeSummary node) {
+        Verdicts verdicts = Judge.judge(snapshot);
+        Symptoms symptoms = new Symptoms(snapshot, verdicts);
+        Set<String> notChecked = new LinkedHashSet<>(snapshot.api().notChecked());
+        snapshot.api().surroundings().logs().values().stream()
+                .flatMap(List::stream)
+                .map(ContainerLog::failure)
+                .filter(failure -> !failure.isEmpty())
+                .findFirst()
+                .ifPresent(failure -> notChecked.add("some logs (" + failure + ")"));
+        return new Overview(
+                snapshot.time(),
+                snapshot.coverage().withFailedChecks(verdicts.failed()),
+                snapshot.api().surroundings().workloadOfPod().size(),
+                symptoms.recovered(),
+                new CauseGroups(symptoms.all(), snapshot.api().surroundings().services()).entries(),
+                List.copyOf(notChecked),
+                node);
+    }
+
+    public Overview map(UnaryOperator<Problem> change) {
+        List<Entry> changed = causes.stream()
+                .map(each -> new Entry(
+                        each.subject,
+                        each.example,
+                        change.apply(each.problem),
+                        each.isOutage,
+                        each.pods,
+                        each.affected))
+                .toList();
+        return new Overview(time, coverage, pods, recovered, changed, notChecked, node);
+    }
+}

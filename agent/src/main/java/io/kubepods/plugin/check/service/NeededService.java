@@ -1,0 +1,65 @@
+package io.kubepods.plugin.check.service;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.diagnosis.Cause;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Event;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Follows a failing pod to a Service that its log or probe names, if that does not work. A variable that names one is no evidence. */
+public final class NeededService {
+    private static final Pattern FAILED_CALL = Pattern.compile(
+            "(?i)conn|dial|wait|time.?out|timed out|refused|reach|unavailable|resolve|lookup|unknownhost|upstream");
+
+    private NeededService() {}
+
+    /** Returns the lines of the log and of the probes' output that are about a failed call. */
+    public static String failedCalls(Stream<String> log, ApiPod pod) {
+        Stream<String> probes = pod.events().withReason("Unhealthy").all().stream()
+                .map(Event::message)
+                .filter(message -> !message.contains("dial tcp " + text(pod.status(), "podIP") + ":"));
+        return Stream.concat(log, probes).filter(FAILED_CALL.asPredicate()).collect(Collectors.joining("\n"));
+    }
+
+    public static Problem addTo(Problem problem, ApiPod pod, Services services) {
+        boolean isOfProgram = problem.has(Trait.IN_LAST_LOG)
+                || problem.has(Trait.IN_CURRENT_LOG)
+                || (problem.time() == null && !problem.log().isEmpty());
+        if (!isOfProgram
+                || problem.resource() != null
+                || problem.cause().is(Cause.Kind.HEAP_EXHAUSTED)
+                || (problem.isNote() && !problem.isUnclearRisk())) {
+            return problem;
+        }
+        String namespace = pod.parsed().namespace();
+        String calls = failedCalls(problem.log().stream(), pod);
+        return services.all()
+                .filter(service -> service.isNamedIn(calls, namespace))
+                .filter(service -> !(service.ref().namespace().equals(namespace)
+                                && service.selects(pod.json().at("/metadata/labels")))
+                        && isBroken(service, services))
+                .findFirst()
+                .map(service -> problem.toBuilder()
+                        .cause(Cause.of(Cause.Kind.SERVICE, service.ref()))
+                        .suspicion("It needs the " + service
+                                + ", which its log or probe names. That Service reaches no ready pod.")
+                        .fix("Fix the " + service + " or its pods first.")
+                        .build())
+                .orElse(problem);
+    }
+
+    private static boolean isBroken(Service service, Services services) {
+        List<Backend> backends = services.behind(service);
+        return (!backends.isEmpty() && backends.stream().noneMatch(each -> each.state() == Backend.State.READY))
+                || new ServiceProblems(service, services)
+                        .find()
+                        .filter(each -> !each.isNote())
+                        .isPresent();
+    }
+}

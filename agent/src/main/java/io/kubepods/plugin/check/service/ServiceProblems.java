@@ -1,0 +1,161 @@
+package io.kubepods.plugin.check.service;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.agent.view.NearestNames;
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.plugin.objects.Requirement;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Compares a Service with its pods. */
+public record ServiceProblems(Service service, Services all) {
+    public static final Check.Kind SERVICE_MISMATCH = new Check.Kind(
+            "service_mismatch",
+            Check.Scope.POD,
+            "A Service selects no pod although a workload nearly matches, or none of its ports reaches its pods. A note if it only has no pods, or if another of its ports works.",
+            "Correct the Service's selector, `targetPort` or protocol.");
+
+    private static final int SEVERITY = 75;
+    private static final int SUSPECTED = 50;
+
+    /** Returns at most one problem or note. */
+    public Optional<Problem> find() {
+        if (service.selector().isEmpty()) {
+            return Optional.of(SERVICE_MISMATCH
+                    .note(service + " has no selector, so its endpoints are not checked")
+                    .build());
+        }
+        List<Backend> backends = all.behind(service);
+        if (backends.isEmpty()) {
+            return Optional.of(withoutPods());
+        }
+        if (backends.stream().allMatch(each -> each.state() == Backend.State.NO_PODS)) {
+            return Optional.of(SERVICE_MISMATCH
+                    .note(service + " belongs to " + name(backends.get(0)) + ", which has no pods")
+                    .build());
+        }
+        List<Optional<Problem>> ofPorts = backends.stream()
+                .filter(each -> each.isReady() && service.routes())
+                .flatMap(backend -> service.ports().stream()
+                        .map(port -> mismatch(port, backend).map(Problem.Builder::build)))
+                .toList();
+        return ofPorts.stream()
+                .flatMap(Optional::stream)
+                .findFirst()
+                .map(first -> ofPorts.contains(Optional.<Problem>empty())
+                        ? first.toBuilder().severity(0).suspicion(null).build()
+                        : first);
+    }
+
+    /** The workloads whose sockets could change the verdict. */
+    public Stream<ObjectRef> inDoubt() {
+        return all.behind(service).stream()
+                .filter(each -> service.routes() && each.isReady() && !service.targetsDeclaredPort(each))
+                .map(Backend::workload);
+    }
+
+    /** Leftovers are common. */
+    private Problem withoutPods() {
+        String title = service + " selects no pod";
+        String selector = "Its selector is " + Requirement.joined(service.selector());
+        Backend meant = all.in(service.ref().namespace())
+                .filter(each -> service.routes() && each.state() != Backend.State.NO_PODS && nearlyMatches(each))
+                .max(Comparator.comparing(this::hasSameName))
+                .orElse(null);
+        if (meant == null) {
+            return SERVICE_MISMATCH
+                    .note(title)
+                    .evidence(selector + ", and no workload comes close.")
+                    .build();
+        }
+        List<String> actual = service.selector().stream()
+                .filter(each -> !each.isMetBy(meant.labels()))
+                .map(Requirement::key)
+                .map(key -> meant.labels().has(key) ? key + "=" + text(meant.labels(), key) : "no label " + key)
+                .toList();
+        return SERVICE_MISMATCH
+                .problem(SEVERITY, title)
+                .evidence(selector + ", but the pods of " + name(meant) + " have " + HumanUnits.listed(actual) + ".")
+                .fix("Correct the Service's selector, or the labels of the pods.")
+                .build();
+    }
+
+    private boolean hasSameName(Backend backend) {
+        return backend.workload().name().equals(service.ref().name());
+    }
+
+    private boolean nearlyMatches(Backend backend) {
+        List<Requirement> known = service.selector().stream()
+                .filter(each -> backend.labels().has(each.key()))
+                .toList();
+        return hasSameName(backend)
+                || (known.size() >= Math.max(1, service.selector().size() - 1)
+                        && service.targetsDeclaredPort(backend)
+                        && known.stream()
+                                .allMatch(each -> isAlike(each.values().get(0), text(backend.labels(), each.key())))
+                        && !all.isServed(backend, service));
+    }
+
+    /** Values with other digits, such as v1 and v2, differ on purpose. */
+    private static boolean isAlike(String one, String other) {
+        return NearestNames.distance(one, other) <= Math.min(2, one.length() / 3)
+                && one.replaceAll("\\D", "").equals(other.replaceAll("\\D", ""));
+    }
+
+    private Optional<Problem.Builder> mismatch(Service.Port port, Backend backend) {
+        Backend.Port declared = backend.port(port.target()).orElse(null);
+        String ports = "The pods of " + name(backend) + " declare "
+                + (backend.ports().isEmpty()
+                        ? "no port"
+                        : HumanUnits.listed(
+                                backend.ports().stream().map(Object::toString).toList()))
+                + ".";
+        Problem.Builder problem = SERVICE_MISMATCH
+                .problem(
+                        all.isServed(backend, service) ? 0 : SEVERITY,
+                        service + " has the wrong targetPort " + port.target())
+                .evidence(ports)
+                .fix("Set its targetPort to the port of the program.");
+        if (declared == null && !port.target().matches("\\d+")) {
+            return Optional.of(problem);
+        }
+        if (!port.protocol().equals("TCP")) {
+            // Many specs leave out the protocol of a UDP port, so only a probe shows that it is TCP.
+            boolean isTcp = declared != null
+                    && backend.probedPorts().stream().anyMatch(declared::isCalled)
+                    && backend.ports().stream()
+                            .noneMatch(each -> each.protocol().equals(port.protocol()));
+            return Optional.of(problem.title(
+                                    service + " has the protocol " + port.protocol() + ", but its pods answer on TCP")
+                            .fix("Set the protocol of its port to TCP."))
+                    .filter(unused -> isTcp);
+        }
+        String number = declared == null ? port.target() : declared.number();
+        List<String> listening = all.listening().getOrDefault(backend.workload(), List.of());
+        if (!listening.isEmpty()) {
+            return Optional.of(problem.withoutEvidence()
+                            .evidence("A pod of " + name(backend) + " listens only on " + HumanUnits.listed(listening)
+                                    + "."))
+                    .filter(unused -> listening.stream().noneMatch(each -> each.endsWith(":" + number)));
+        }
+        boolean usesOthers = declared == null
+                && !backend.probedPorts().contains(number)
+                && backend.probedPorts().stream()
+                        .anyMatch(each -> backend.port(each).isPresent())
+                && !all.isServed(backend, service);
+        return Optional.of(problem.severity(SUSPECTED)
+                        .title(service + " probably has the wrong targetPort " + number)
+                        .suspicion("Nothing listens on " + number + ". The pods' probes use another port."))
+                .filter(unused -> usesOthers);
+    }
+
+    private static String name(Backend backend) {
+        return backend.workload().kind() + " " + backend.workload().name();
+    }
+}

@@ -1,0 +1,68 @@
+package io.kubepods.plugin.check.start;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
+
+import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.checks.NotReady;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Event;
+import io.kubepods.plugin.objects.Inventory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Objects;
+import tools.jackson.databind.JsonNode;
+
+/** Suspects a ConfigMap that was edited shortly before a pod began to fail. Its managedFields have the time of the edit. */
+public final class EditedConfigMaps {
+    private static final Duration SHORTLY = Duration.ofHours(1);
+
+    private EditedConfigMaps() {}
+
+    public static Problem addTo(Problem problem, ApiPod pod, Inventory inventory) {
+        if (problem.isNote()
+                || problem.hasSuspicion()
+                || !problem.edits().isEmpty()
+                || problem.cause().object() != null
+                || !(problem.has(Trait.IN_LAST_LOG) || problem.id().equals(NotReady.ID))) {
+            return problem;
+        }
+        Instant unreadyAt = Api.time(
+                Api.condition(pod.json(), "Ready", "False"),
+                "lastTransitionTime",
+                Objects.requireNonNullElse(problem.time(), pod.now()));
+        Instant failedAt = pod.events()
+                .withReason("BackOff")
+                .newest()
+                .map(Event::first)
+                .filter(unreadyAt::isAfter)
+                .orElse(unreadyAt);
+        for (JsonNode map : inventory.all(Inventory.Part.CONFIG_MAPS)) {
+            Instant editedAt = editedAt(map.path("metadata"));
+            if (Api.namespace(map).equals(pod.parsed().namespace())
+                    && pod.configMaps().contains(Api.name(map))
+                    && !editedAt.isAfter(failedAt)
+                    && editedAt.plus(SHORTLY).isAfter(failedAt)) {
+                return problem.toBuilder()
+                        .suspicion("Its ConfigMap " + Api.name(map) + " was edited "
+                                + HumanUnits.duration(Duration.between(editedAt, failedAt)) + " before the failures.")
+                        .build();
+            }
+        }
+        return problem;
+    }
+
+    /** Returns 1970 if its data has not changed since its creation. */
+    private static Instant editedAt(JsonNode metadata) {
+        Instant created = Api.time(metadata, "creationTimestamp", Instant.EPOCH);
+        return objects(metadata, "managedFields")
+                .filter(each -> each.path("fieldsV1").has("f:data"))
+                .map(each -> Api.time(each, "time", created))
+                .filter(created.plusSeconds(1)::isBefore)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
+    }
+}

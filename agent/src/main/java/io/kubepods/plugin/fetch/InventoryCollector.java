@@ -1,0 +1,135 @@
+package io.kubepods.plugin.fetch;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.plugin.check.scheduling.NodeFit;
+import io.kubepods.plugin.check.scheduling.Refusal;
+import io.kubepods.plugin.fetch.OptionalLists.Listing;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Described;
+import io.kubepods.plugin.objects.Events;
+import io.kubepods.plugin.objects.Inventory;
+import io.kubepods.plugin.objects.Inventory.Part;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Fetches claims and the parts of an {@link Inventory}, each only if the state of a pod calls for it. */
+final class InventoryCollector {
+    /** Each takes requests of its own. */
+    private static final int MAX_NAMESPACES = 10;
+
+    private static final int MAX_NODES = 3;
+
+    final Map<String, Map<String, Described>> claims = new HashMap<>();
+    private final Map<Part, List<JsonNode>> parts = new EnumMap<>(Part.class);
+    private final OptionalLists lists;
+
+    InventoryCollector(OptionalLists lists) {
+        this.lists = lists;
+    }
+
+    Inventory result() {
+        return new Inventory(parts);
+    }
+
+    void addForScheduling(List<ApiPod> pods) throws InterruptedException {
+        List<ApiPod> waiting = pods.stream().filter(pod -> pod.node().isEmpty()).toList();
+        for (Map.Entry<String, Set<String>> names : byNamespace(waiting, ApiPod::claims)) {
+            addClaims(names.getKey(), names.getValue());
+        }
+        if (claims.values().stream()
+                .flatMap(each -> each.values().stream())
+                .anyMatch(claim -> text(claim.json().path("status"), "phase").equals("Pending"))) {
+            add(Part.VOLUMES, new Listing("volumes", "persistentvolumes", ""), "", json -> true);
+            add(
+                    Part.STORAGE_CLASSES,
+                    new Listing("StorageClasses", "storage.k8s.io/v1/storageclasses", ""),
+                    "",
+                    json -> true);
+        }
+        if (waiting.stream().anyMatch(pod -> !pod.refusal().isEmpty())) {
+            add(Part.NODES, new Listing("nodes", "nodes", ""), "", json -> true);
+        }
+        List<String> withTakenPort = waiting.stream()
+                .filter(pod -> Refusal.HOST_PORT.isIn(pod.refusal()))
+                .flatMap(pod -> new NodeFit(pod, result()).open().stream().limit(1))
+                .map(Api::name)
+                .distinct()
+                .limit(MAX_NODES)
+                .toList();
+        for (String node : withTakenPort) {
+            add(
+                    Part.PORT_HOLDERS,
+                    new Listing("who holds the host port", "pods", ""),
+                    "spec.nodeName=" + node,
+                    json -> json.path("spec").findValue("hostPort") != null);
+        }
+    }
+
+    void addConfigMaps(List<ApiPod> pods) throws InterruptedException {
+        List<ApiPod> started = pods.stream()
+                .filter(pod -> pod.restarts() > 0 || text(pod.status(), "phase").matches("Running|Failed"))
+                .toList();
+        for (Map.Entry<String, Set<String>> names : byNamespace(started, ApiPod::configMaps)) {
+            parts.computeIfAbsent(Part.CONFIG_MAPS, part -> new ArrayList<>())
+                    .addAll(lists.byName(
+                                    new Listing("edits of ConfigMaps", ObjectSource.CONFIG_MAPS, names.getKey()),
+                                    names.getValue())
+                            .values());
+        }
+    }
+
+    private void addClaims(String namespace, Set<String> names) throws InterruptedException {
+        Map<String, JsonNode> found = lists.byName(new Listing("claims", "persistentvolumeclaims", namespace), names);
+        if (!found.isEmpty()) {
+            Events events = lists.events(
+                    new Listing("Events", "events", namespace),
+                    "involvedObject.kind=PersistentVolumeClaim",
+                    event -> names.contains(event.name()));
+            found.forEach((name, json) -> claims.computeIfAbsent(namespace, unused -> new HashMap<>())
+                    .put(name, new Described(json, events.about(text(json.path("metadata"), "uid")))));
+        }
+    }
+
+    private static List<Map.Entry<String, Set<String>>> byNamespace(
+            List<ApiPod> pods, Function<ApiPod, List<String>> names) {
+        Map<String, Set<String>> all = new TreeMap<>();
+        pods.forEach(pod -> names.apply(pod)
+                .forEach(name -> all.computeIfAbsent(pod.parsed().namespace(), unused -> new TreeSet<>())
+                        .add(name)));
+        return all.entrySet().stream().limit(MAX_NAMESPACES).toList();
+    }
+
+    private void add(Part part, Listing listing, String fields, Predicate<JsonNode> isWanted)
+            throws InterruptedException {
+        List<JsonNode> found = new ArrayList<>(parts.getOrDefault(part, List.of()));
+        if (lists.list(
+                listing,
+                fields,
+                json -> Stream.of(json)
+                        .filter(isWanted)
+                        .map(InventoryCollector::small)
+                        .forEach(found::add))) {
+            parts.put(part, found);
+        }
+    }
+
+    private static JsonNode small(JsonNode object) {
+        if (object.path("status") instanceof ObjectNode status) {
+            status.remove("images");
+        }
+        return Api.withoutManagedFields(object);
+    }
+}

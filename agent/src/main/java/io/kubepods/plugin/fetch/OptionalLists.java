@@ -1,0 +1,89 @@
+package io.kubepods.plugin.fetch;
+
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.Event;
+import io.kubepods.plugin.objects.Events;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Lists objects that an answer can do without, and remembers what has failed. */
+final class OptionalLists {
+    /** Above this, one list of all objects replaces the requests by name. */
+    private static final int FEW = 5;
+
+    final ObjectSource cluster;
+    private final Map<Listing, String> failures = new LinkedHashMap<>();
+
+    /** @param what its name for the user */
+    record Listing(String what, String resource, String namespace) {}
+
+    interface Requests {
+        void send() throws IOException, InterruptedException;
+    }
+
+    OptionalLists(ObjectSource cluster) {
+        this.cluster = cluster;
+    }
+
+    List<String> notChecked() {
+        return failures.entrySet().stream()
+                .map(each -> each.getKey().what + " (" + each.getValue().replaceFirst("\\.$", "") + ")")
+                .distinct()
+                .toList();
+    }
+
+    Events events(Listing listing, String fields, Predicate<Event> isWanted) throws InterruptedException {
+        List<Event> found = new ArrayList<>();
+        boolean isRead = list(
+                listing,
+                fields,
+                json -> Stream.of(Event.of(json)).filter(isWanted).forEach(found::add));
+        return isRead ? Events.of(found) : Events.UNREADABLE;
+    }
+
+    Map<String, JsonNode> byName(Listing listing, Set<String> names) throws InterruptedException {
+        Map<String, JsonNode> found = new HashMap<>();
+        for (String fields : fieldsFor(names)) {
+            list(listing, fields, object -> {
+                if (names.contains(Api.name(object))) {
+                    found.put(Api.name(object), object);
+                }
+            });
+        }
+        return found;
+    }
+
+    static List<String> fieldsFor(Set<String> names) {
+        return names.size() > FEW
+                ? List.of("")
+                : names.stream().map(name -> "metadata.name=" + name).toList();
+    }
+
+    /** Returns false if the list could not be read. */
+    boolean list(Listing listing, String fields, Consumer<JsonNode> items) throws InterruptedException {
+        return attempt(listing, () -> cluster.list(listing.resource, listing.namespace, "", fields, items));
+    }
+
+    boolean attempt(Listing listing, Requests requests) throws InterruptedException {
+        String resource = listing.resource;
+        try {
+            if (!failures.containsKey(listing)) {
+                requests.send();
+            }
+        } catch (Cluster.ForbiddenException e) {
+            failures.put(listing, "you may not list " + resource.substring(resource.lastIndexOf('/') + 1));
+        } catch (IOException e) {
+            failures.put(listing, String.valueOf(e.getMessage()));
+        }
+        return !failures.containsKey(listing);
+    }
+}

@@ -1,0 +1,114 @@
+package io.kubepods.plugin.fetch;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.plugin.fetch.Snapshot.OnNode;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Events;
+import io.kubepods.report.ContainerReport;
+import io.kubepods.report.NodeReport;
+import io.kubepods.report.TerminationReport;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+
+/** Fetches all that is in trouble in a namespace, on a node or in the cluster. It drops healthy pods while it lists. */
+final class OverviewCollector {
+    private static final int MAX_LOGS = 24;
+
+    private final Collector sources;
+    private final Selection selection;
+    private final ObjectCollector objects;
+    private final Set<String> nodes = new TreeSet<>();
+    private final Set<String> troubledPods = ConcurrentHashMap.newKeySet();
+    private final Queue<OnNode<ContainerReport>> rows = new ConcurrentLinkedQueue<>();
+    private final Queue<OnNode<TerminationReport.Entry>> terminations = new ConcurrentLinkedQueue<>();
+    private volatile NodeReport.@Nullable Memory nodeMemory;
+
+    OverviewCollector(Collector sources, Selection selection) {
+        this.sources = sources;
+        this.selection = selection;
+        objects = new ObjectCollector(sources.cluster());
+    }
+
+    /** @param logs null to read none */
+    Snapshot collect(@Nullable LogSource logs) throws IOException, InterruptedException {
+        Instant now = sources.clock().instant();
+        sources.cluster()
+                .list(
+                        "pods",
+                        selection.namespace(),
+                        "",
+                        selection.fields(),
+                        json -> ApiPod.of(json, Events.UNREADABLE, now).ifPresent(this::add));
+        selection.checkIfEmpty(List.copyOf(nodes), sources.cluster());
+        if (isOneNode()) {
+            nodes.add(selection.node());
+            objects.addNodes(nodes);
+        }
+        Coverage coverage = objects.withNodes(sources.agents().ask(nodes, this::ask));
+        if (!troubledPods.isEmpty()) {
+            objects.addEventsByPath(selection.namespace(), troubledPods, event -> false);
+        }
+        List<ApiPod> troubled = objects.troubled(now);
+        objects.addSurroundings(troubled);
+        new WorkloadCollector(objects, selection, now).collect();
+        if (logs != null) {
+            objects.addLogs(new LogCollector(logs, sources.clock()), troubled, "", MAX_LOGS);
+        }
+        if (!isOneNode()) { // a Service has pods on other nodes too
+            objects.services.select(objects.services.list(selection.namespace()), sources.agents(), false);
+            objects.addNamedServices(selection.namespace().isEmpty() ? List.of() : troubled);
+        }
+        return new Snapshot(
+                sources.clock().instant(),
+                coverage,
+                objects.result(""),
+                new Snapshot.FromAgents(
+                        List.of(),
+                        List.copyOf(terminations),
+                        List.of(),
+                        new Snapshot.Rows(List.copyOf(rows), 0, 0, nodeMemory)));
+    }
+
+    private boolean isOneNode() {
+        return !selection.node().isEmpty();
+    }
+
+    private void add(ApiPod pod) {
+        objects.services.add(pod);
+        if (text(pod.status(), "phase").equals("Succeeded")) {
+            return;
+        }
+        if (!pod.node().isEmpty()) {
+            nodes.add(pod.node());
+        }
+        if (StatusCollector.mayHaveProblem(pod.json(), pod.now())) {
+            Snapshot.ListedPod.of(pod.json()).ifPresent(objects::add);
+            troubledPods.add(pod.ref().path());
+        }
+    }
+
+    private void ask(String node, Agents.Connection agent) throws IOException, InterruptedException {
+        NodeReport report = agent.report("/api/v1/node", NodeReport.class);
+        nodeMemory = isOneNode() ? report.memory() : null;
+        List<ContainerReport> selected =
+                report.containers().stream().filter(selection.filter(List.of())).toList();
+        selected.stream().filter(row -> row.trouble() > 0).forEach(row -> troubledPods.add(row.podPath()));
+        selected.stream()
+                .filter(row -> isOneNode() || troubledPods.contains(row.podPath()))
+                .forEach(row -> rows.add(new OnNode<>(node, row)));
+        if (selected.stream().anyMatch(row -> troubledPods.contains(row.podPath()))) {
+            agent.find("/api/v1/terminations", TerminationReport.class).stream()
+                    .flatMap(all -> all.terminations().stream())
+                    .filter(end -> troubledPods.contains(end.podPath()))
+                    .forEach(end -> terminations.add(new OnNode<>(node, end)));
+        }
+    }
+}
