@@ -12,7 +12,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Completes the last word of a command line, in the format that kubectl expects from {@code kubectl_complete-kubepods}. */
+/** Completes the last word of a command line, in the format that kubectl expects from {@code kubectl_complete-kubepods}. That script uses this only if it lacks its table or kubectl. */
 final class Completion {
     /** The directives of Cobra, kubectl's library. */
     private static final String WITH_FILES = ":0";

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs {@code explain}. */
 record ExplainCommand(
-        Cluster cluster, Collector collector, KubectlOptions kubectl, ExplainOptions options, Output output) {
+        Cluster cluster, Collector collector, LogSource logSource, ExplainOptions options, Output output) {
     int run(Target target) throws IOException, InterruptedException {
         if (target.isNode()) {
             return run(new Selection("", "", target.name()));
@@ -48,7 +48,7 @@ record ExplainCommand(
         Snapshot snapshot = collector.collect(
                 target,
                 options.extras(
-                        cluster.logs(kubectl.agentTimeout()), collector.clock().instant()));
+                        logSource, collector.clock().instant()));
 
         Explanation report =
                 withNeeded(explanation(snapshot, target, options.container)).with(gate);
@@ -103,7 +103,7 @@ record ExplainCommand(
     }
 
     private @Nullable LogSource logs() {
-        return options.allowsLogs() ? cluster.logs(kubectl.agentTimeout()) : null;
+        return options.allowsLogs() ? logSource : null;
     }
 
     /** A termination message can be a log too. */

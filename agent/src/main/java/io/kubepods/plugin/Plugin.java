@@ -57,14 +57,20 @@ public final class Plugin {
         Logging.configure(Level.ERROR, Logging.Format.LOGFMT);
         Console console = System.console();
         Charset charset = console != null && File.separatorChar == '\\' ? console.charset() : UTF_8;
-        System.exit(run(
+        int code = run(
                 List.of(arguments),
                 System.getenv(),
                 new PrintStream(System.out, true, charset),
                 new PrintStream(System.err, true, charset),
                 console != null,
-                warmUp));
-    }
+                warmUp);
+stopSelectors();
+System.exit(code); }
+
+/** At its exit, HotSpot waits 0.3 s for threads in native code. The HTTP client of JDK 17 cannot be closed, but its thread ends on an interrupt. */
+private static void stopSelectors() {
+Thread.getAllStackTraces().keySet().stream().filter(thread -> thread.getName().endsWith("-SelectorManager")).forEach(Thread::interrupt);
+}
 
     /** Initializes JSON and TLS on another core while the parser is built. Each takes about as long as the parser. */
     private static void warmUp() {
@@ -132,7 +138,7 @@ public final class Plugin {
         return parser.execute(arguments.isEmpty() ? new String[] {"--help"} : arguments.toArray(String[]::new));
     }
 
-    private static CommandLine parser(PluginCommands commands, Map<String, String> environment, String firstWord) {
+    static CommandLine parser(PluginCommands commands, Map<String, String> environment, String firstWord) {
         CommandLine parser = new CommandLine(commands);
         CommandSpec root = parser.getCommandSpec();
         if (root.subcommands().containsKey(firstWord)) { // copying the flags to the other commands would slow the start

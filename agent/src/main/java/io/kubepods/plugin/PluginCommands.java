@@ -1,4 +1,5 @@
 package io.kubepods.plugin;
+import io.kubepods.plugin.fetch.ParallelSource;
 
 import io.kubepods.agent.client.AgentLogin;
 import io.kubepods.plugin.Output.Format;
@@ -117,8 +118,8 @@ final class PluginCommands {
                     List<String> words,
             @Mixin ExplainOptions options)
             throws IOException, InterruptedException {
-        try (Cluster cluster = connect()) {
-            ExplainCommand command = new ExplainCommand(cluster, collector(cluster), kubectl, options, output);
+        try (Cluster cluster = connect(); ParallelSource parallel = new ParallelSource(cluster)) {
+ExplainCommand command = new ExplainCommand(cluster, new Collector(parallel, agents(cluster).foundThrough(parallel), CLOCK), parallel.logs(cluster.logs(kubectl.agentTimeout())), options, output);
             if (words == null) {
                 return command.run(new Selection(options.isAll ? "" : kubectl.namespace(), "", ""));
             }

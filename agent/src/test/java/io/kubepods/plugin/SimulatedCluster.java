@@ -114,7 +114,13 @@ public final class SimulatedCluster implements AutoCloseable {
     /** Returns any pod's log for the parameters of a request. */
     volatile Function<UnaryOperator<String>, String> logs = query -> "";
 
-    /** Paths that match get the status 403. */
+    /** Paths that match get no response. */
+volatile String hanging = "";
+
+/** The path and query of each request. */
+final Queue<String> requests = new ConcurrentLinkedQueue<>();
+
+/** Paths that match get the status 403. */
     public volatile String forbidden = "";
     /** The first request whose path ends with one of these gets the status 429. */
     final Set<String> throttled = ConcurrentHashMap.newKeySet();
@@ -293,7 +299,9 @@ public final class SimulatedCluster implements AutoCloseable {
                     name -> String.join("", uri.parameters().getOrDefault(name, List.of()));
             Matcher path = PATH.matcher(uri.path());
             Matcher proxy = PROXY.matcher(uri.path());
-            if (!request.headers().contains("Authorization", "Bearer " + USER_TOKEN, false)) {
+            requests.add(request.uri());
+if (uri.path().matches(hanging)) { return; }
+if (!request.headers().contains("Authorization", "Bearer " + USER_TOKEN, false)) {
                 answer(context, 401, "{}");
             } else if (throttled.removeIf(uri.path()::endsWith)) {
                 answer(context, 429, "Too many requests");

@@ -82,7 +82,10 @@ class KubectlLauncherLiveTest {
         Result expected = cluster.run(ANSWER);
         assertEquals("cart-0", expected.json().at("/pods/0/pod").asString());
         assertEquals(expected, result(process));
-    }
+awaitArchive(); }
+
+/** The launcher writes it in the background. */
+private void awaitArchive() throws Exception { Wait.until("the archive", () -> !Files.exists(cache) || cached().stream().allMatch(file -> file.toString().endsWith(".jsa"))); }
 
     private boolean usedTheArchive() throws IOException {
         return Files.readString(directory.resolve("loaded")).contains("HttpExchange source: shared objects file");
@@ -97,6 +100,7 @@ class KubectlLauncherLiveTest {
     @Test
     void theFirstAnswerWritesAnArchiveAndADamagedOneIsDeleted() throws Exception {
         result(start("explain --help")).exits(0);
+awaitArchive();
         assertEquals(List.of(), cached());
         Process other = start(ANSWER);
         assertAnswers(start(ANSWER));
@@ -149,6 +153,7 @@ class KubectlLauncherLiveTest {
     void theUserMayChooseTheCollector(String variable) throws Exception {
         environment.put(variable, "-Xmx200m -XX:+UseG1GC");
         result(start("--version")).exits(0).has("^kubectl-kubepods ");
+awaitArchive();
     }
 
     @Test

@@ -58,7 +58,12 @@ final class Autoscalers {
         }
     }
 
-    private Consumer<JsonNode> collector(Kind kind) {
+    static void announce(ObjectSource cluster, String namespace) {
+cluster.announce(Kind.HORIZONTAL.resource, namespace, "", "");
+Stream.of(Kind.KEDA, Kind.VERTICAL).forEach(kind -> cluster.announceCustom(kind.resource));
+}
+
+private Consumer<JsonNode> collector(Kind kind) {
         return autoscaler -> {
             JsonNode target = autoscaler.path("spec").path(kind.targetField);
             String targetKind = text(target, "kind").isEmpty() ? "Deployment" : text(target, "kind"); // KEDA's default

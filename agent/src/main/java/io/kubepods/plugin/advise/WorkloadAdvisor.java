@@ -1,4 +1,5 @@
 package io.kubepods.plugin.advise;
+import io.kubepods.plugin.objects.Controller;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
@@ -64,7 +65,26 @@ public final class WorkloadAdvisor {
         }
     }
 
-    private void add(Key key) {
+    /** For one workload that is already known. It lists no other pods, unless the workload has no selector. */
+public WorkloadAdvisor(ObjectSource cluster, Controller workload, Instant now) throws IOException, InterruptedException {
+this.cluster = cluster; this.now = now; namespace = workload.namespace();
+cluster.announce("limitranges", namespace, "", "");
+Autoscalers.announce(cluster, namespace);
+Workload name = new Workload(workload.kind(), workload.name());
+pods = cluster.pods(namespace, workload.labelSelector(), "").stream().filter(pod -> pod.workload().equals(name)).toList();
+cluster.announceByName("nodes", "", ClusterPod.nodes(pods));
+WorkloadNeeds needs = new WorkloadNeeds(namespace, name, now);
+needs.pods.addAll(pods);
+read(workload.json(), needs);
+workloads.put(new Key(namespace, name), needs);
+}
+
+private static void read(JsonNode workload, WorkloadNeeds needs) {
+needs.manifest = Manifest.of(needs.workload.kind(), workload);
+needs.mayHaveFailed = DeletedRuns.mayHaveFailed(workload);
+}
+
+private void add(Key key) {
         workloads.computeIfAbsent(key, missing -> new WorkloadNeeds(key.namespace, key.workload, now));
     }
 
@@ -81,10 +101,7 @@ public final class WorkloadAdvisor {
                 if (isWanted.test(key.workload)) {
                     add(key);
                 }
-                find(key).ifPresent(needs -> {
-                    needs.manifest = Manifest.of(kind.getKey(), object);
-                    needs.mayHaveFailed = DeletedRuns.mayHaveFailed(object);
-                });
+                find(key).ifPresent(needs -> read(object, needs));
             });
         }
     }
@@ -126,7 +143,8 @@ public final class WorkloadAdvisor {
     private WorkloadAdvice.Report advise(
             Agents agents, boolean hasHistory, boolean isForComponent, List<Edit> estimates)
             throws IOException, InterruptedException {
-        Map<String, LimitRanges> ranges = new HashMap<>();
+        Coverage coverage = askAgents(agents);
+Map<String, LimitRanges> ranges = new HashMap<>();
         cluster.list(
                 "limitranges",
                 namespace,
@@ -136,7 +154,7 @@ public final class WorkloadAdvisor {
                         .add(object));
         Autoscalers autoscalers = new Autoscalers(cluster, namespace, notes);
         Map<String, ObjectSource.Node> nodes = nodes();
-        Coverage coverage = askAgents(agents);
+        
         DeletedRuns.add(agents, workloads.values(), notes);
         workloads.values().forEach(needs -> estimates.forEach(needs::add));
         return new WorkloadAdvice.Report(
@@ -226,7 +244,7 @@ public final class WorkloadAdvisor {
 
     private Map<String, ObjectSource.Node> nodes() throws IOException, InterruptedException {
         try {
-            return cluster.nodes();
+            return cluster.nodes(workloads.size() == 1 ? ClusterPod.nodes(workloads.values().iterator().next().pods) : Set.of());
         } catch (Cluster.ForbiddenException e) {
             notes.add("Cannot check that the pods fit a node. " + e.getMessage());
             return Map.of();

@@ -111,13 +111,20 @@ public final class Agents {
         return ask(nodes, agents, question).withVirtualNodes(List.copyOf(unsupported));
     }
 
-    public Coverage ask(Set<String> nodes, Question question) throws InterruptedException {
+    /** Starts to look for the agents of these nodes. */
+void announce(Set<String> nodes) { if (!finder.isOff() && !nodes.isEmpty()) { finder.announce(cluster, onlyNode(nodes)); } }
+
+private static String onlyNode(Set<String> nodes) { return nodes.size() == 1 ? nodes.iterator().next() : ""; }
+
+public Agents foundThrough(ObjectSource other) { return new Agents(other, finder, transport, progress); }
+
+public Coverage ask(Set<String> nodes, Question question) throws InterruptedException {
         if (finder.isOff()) {
             return Coverage.withoutAgents(nodes, null);
         }
-        String onlyNode = nodes.size() == 1 ? nodes.iterator().next() : "";
+        
         try {
-            return ask(nodes, nodes.isEmpty() ? Map.of() : finder.find(cluster, onlyNode), question);
+            return ask(nodes, nodes.isEmpty() ? Map.of() : finder.find(cluster, onlyNode(nodes)), question);
         } catch (IOException e) {
             return Coverage.withoutAgents(nodes, String.valueOf(e.getMessage()));
         }

@@ -18,7 +18,7 @@ import java.util.TimerTask;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
-/** Reads objects from the API server with the user's credentials, on one thread. Lists are streamed, because a cluster's pods can take gigabytes. */
+/** Reads objects from the API server with the user's credentials. Lists are streamed, because a cluster's pods can take gigabytes. */
 public final class Cluster implements ObjectSource, AutoCloseable {
     /** The API server's own limit for a request. */
     public static final Duration TIMEOUT = Duration.ofSeconds(60);

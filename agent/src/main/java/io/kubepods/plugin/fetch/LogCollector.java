@@ -60,7 +60,11 @@ final class LogCollector {
                     exit.path("exitCode"));
         }
 
-        Instant endedAt() {
+        boolean isCurrent() { return exit.isMissingNode() || status.path("state").has("terminated"); }
+
+LogSource.Request request(boolean isPrevious, int lines) { return new LogSource.Request(pod.parsed().namespace(), pod.parsed().name(), container(), isPrevious, lines); }
+
+Instant endedAt() {
             return Api.time(exit, "finishedAt", pod.now());
         }
 
@@ -82,17 +86,10 @@ final class LogCollector {
      * @param container "" for all
      */
     Map<String, List<ContainerLog>> collect(List<ApiPod> pods, String container, int most) throws InterruptedException {
-        List<Instance> chosen = pods.stream()
-                .flatMap(pod -> pod.statuses().stream().flatMap(status -> instances(pod, status)))
-                .filter(each -> container.isEmpty() || container.equals(each.container()))
-                .sorted(Comparator.comparing(Instance::endedAt).reversed())
-                .collect(Collectors.toCollection(ArrayList::new));
-        FairShare.<Instance>byNamespace(each -> each.pod.parsed().namespace())
-                .thenBy(Instance::key)
-                .trim(chosen, most);
+        announce(pods, container, most);
         Instant deadline = clock.instant().plus(NO_REQUEST_AFTER);
         Map<String, List<ContainerLog>> logs = new HashMap<>();
-        for (Instance each : chosen) {
+        for (Instance each : choose(pods, container, most)) {
             if (refusal.isEmpty() && clock.instant().isAfter(deadline)) {
                 refusal = "other logs took too long";
             }
@@ -102,7 +99,16 @@ final class LogCollector {
         return logs;
     }
 
-    private static Stream<Instance> instances(ApiPod pod, JsonNode status) {
+    void announce(List<ApiPod> pods, String container, int most) { choose(pods, container, most).forEach(each -> source.announce(each.request(!each.isCurrent(), MANY_LINES))); }
+
+private static List<Instance> choose(List<ApiPod> pods, String container, int most) {
+List<Instance> chosen = pods.stream().flatMap(pod -> pod.statuses().stream().flatMap(status -> instances(pod, status))).filter(each -> container.isEmpty() || container.equals(each.container()))
+.sorted(Comparator.comparing(Instance::endedAt).reversed()).collect(Collectors.toCollection(ArrayList::new));
+FairShare.<Instance>byNamespace(each -> each.pod.parsed().namespace()).thenBy(Instance::key).trim(chosen, most);
+return chosen;
+}
+
+private static Stream<Instance> instances(ApiPod pod, JsonNode status) {
         JsonNode exit = ApiPod.lastExit(status);
         boolean isReady = status.path("ready").asBoolean(false);
         boolean hasCompleted = exit.path("exitCode").asInt(0) == 0
@@ -121,7 +127,7 @@ final class LogCollector {
     /** A request cannot name an instance, and a crash loop may have moved on since its pod was listed. The times of the lines show that. */
     private ContainerLog read(Instance instance) throws InterruptedException {
         boolean isCurrent =
-                instance.exit.isMissingNode() || instance.status.path("state").has("terminated");
+                instance.isCurrent();
         try {
             Optional<List<LogLine>> lines = tail(instance, !isCurrent);
             if (lines.isEmpty() && !instance.exit.isMissingNode()) {
@@ -140,10 +146,10 @@ final class LogCollector {
     /** Is empty if the response is not the log of this instance. */
     private Optional<List<LogLine>> tail(Instance instance, boolean isPrevious)
             throws IOException, InterruptedException {
-        Pod pod = instance.pod.parsed();
+        
         for (int count : List.of(MANY_LINES, FEW_LINES)) {
             byte[] response = source.tail(
-                    new LogSource.Request(pod.namespace(), pod.name(), instance.container(), isPrevious, count));
+                    instance.request(isPrevious, count));
             if (response.length < LogSource.MAX_BYTES) {
                 return Optional.of(LogLine.parse(new String(response, UTF_8)))
                         .filter(lines -> lines.isEmpty() ? response.length == 0 : isOf(instance, lines));

@@ -47,7 +47,9 @@ final class ObjectCollector {
             "Job", "batch/v1/jobs",
             "CronJob", "batch/v1/cronjobs"));
 
-    final OptionalLists lists;
+    private static final String AUTOSCALERS = "autoscaling/v2/horizontalpodautoscalers";
+
+final OptionalLists lists;
     final InventoryCollector inventory;
     final ServiceCollector services;
 
@@ -162,7 +164,12 @@ final class ObjectCollector {
                 .toList();
     }
 
-    /** A node may be down only if its pod is not ready, or its agent gave no answer. */
+    void announceSurroundings(List<ApiPod> troubled) {
+cluster.announceByName("nodes", "", nodes(troubled, pod -> !pod.isReady()));
+troubled.stream().limit(1).forEach(pod -> cluster.announceByName(ObjectSource.CONFIG_MAPS, pod.parsed().namespace(), Set.copyOf(pod.configMaps())));
+}
+
+/** A node may be down only if its pod is not ready, or its agent gave no answer. */
     void addSurroundings(List<ApiPod> troubled) throws InterruptedException {
         addNodes(nodes(troubled, pod -> !pod.isReady()));
         addBoots(nodes(
@@ -256,8 +263,7 @@ final class ObjectCollector {
 
     /** Returns those that exist and are of a known kind. Use it for one namespace only. */
     List<Controller> controllers(String namespace, Collection<Workload> names) throws InterruptedException {
-        List<Controller> found = new ArrayList<>();
-        for (Workload name : new LinkedHashSet<>(names)) {
+        List<Controller> found = new ArrayList<>(); for (Workload name : new LinkedHashSet<>(names)) {
             if (!loaded.containsKey(name) && RESOURCES.containsKey(name.kind())) {
                 loaded.put(name, controllers(namespace, name.kind(), "metadata.name=" + name.name()));
             }
@@ -275,7 +281,7 @@ final class ObjectCollector {
     void listControllers(String namespace, String kind, String fields, Consumer<Controller> items)
             throws InterruptedException {
         Listing listing = kind.equals(AutoscalerProblems.AUTOSCALER)
-                ? new Listing("autoscalers", "autoscaling/v2/horizontalpodautoscalers", namespace)
+                ? new Listing("autoscalers", AUTOSCALERS, namespace)
                 : new Listing(kind + "s", Objects.requireNonNull(RESOURCES.get(kind)), namespace);
         lists.list(listing, fields, json -> items.accept(new Controller(kind, Api.withShortManagedFields(json))));
     }
@@ -287,8 +293,22 @@ final class ObjectCollector {
                 : pods.values().stream()
                         .map(ListedPod::pod)
                         .flatMap(pod -> Stream.of(pod.workload(), pod.controller()));
-        return controllers(target.namespace(), candidates.filter(target::is).toList());
-    }
+        List<Workload> names = candidates.filter(target::is).distinct().toList();
+names.forEach(name -> announce(target.namespace(), name));
+return controllers(target.namespace(), names); }
+
+void announce(String namespace, Workload name) {
+String resource = RESOURCES.get(name.kind());
+if (resource != null) { cluster.announce(resource, namespace, "", "metadata.name=" + name.name()); }
+}
+
+/** Announces what {@link #addWorkloads} needs. */
+void announceDependents(Controller workload) {
+cluster.announce("events", workload.namespace(), "", eventsAbout(workload));
+if (workload.json().path("spec").has("replicas")) { cluster.announce(AUTOSCALERS, workload.namespace(), "", ""); }
+}
+
+private static String eventsAbout(Controller workload) { return "involvedObject.kind=" + workload.kind() + ",involvedObject.name=" + workload.name(); }
 
     /** Returns the other namespaces that have a pod or workload of this name, as far as the user may list them. */
     List<String> otherNamespaces(Target target) throws InterruptedException {
@@ -329,7 +349,7 @@ final class ObjectCollector {
     /** Adds these workloads and the newest Job of a CronJob, with their Events. */
     void addWorkloads(String namespace, List<Controller> named) throws InterruptedException {
         for (Controller workload : named) {
-            String fields = "involvedObject.kind=" + workload.kind() + ",involvedObject.name=" + workload.name();
+            String fields = eventsAbout(workload);
             List<Controller> dependents = dependents(namespace, workload);
             workloads.add(new Snapshot.NamedWorkload(workload, events(namespace, fields, event -> true), dependents));
             if (workload.kind().equals("CronJob")) {
@@ -345,23 +365,22 @@ final class ObjectCollector {
         for (int i = 0; i < workloads.size(); i++) {
             Snapshot.NamedWorkload named = workloads.get(i);
             if (named.controller().kind().equals("Deployment") && isWanted.test(named.controller())) {
-                String namespace = named.controller().namespace();
+                
                 List<Controller> all = new ArrayList<>(named.dependents());
-                Listing listing = new Listing("ReplicaSets", "apps/v1/replicasets", namespace);
-                lists.attempt(
-                        listing,
-                        () -> cluster.list(
-                                listing.resource(),
-                                namespace,
-                                named.controller().labelSelector(),
-                                "",
-                                json -> all.add(new Controller("ReplicaSet", json))));
+                all.addAll(replicaSets(named.controller()));
                 workloads.set(i, new Snapshot.NamedWorkload(named.controller(), named.events(), all));
             }
         }
     }
 
-    boolean hasFailedJob() {
+    List<Controller> replicaSets(Controller deployment) throws InterruptedException {
+List<Controller> found = new ArrayList<>();
+Listing listing = new Listing("ReplicaSets", "apps/v1/replicasets", deployment.namespace());
+lists.attempt(listing, () -> cluster.list(listing.resource(), listing.namespace(), deployment.labelSelector(), "", json -> found.add(new Controller("ReplicaSet", json))));
+return found;
+}
+
+boolean hasFailedJob() {
         return workloads.stream()
                 .anyMatch(each -> !Api.condition(each.controller().json(), "Failed", "True")
                         .isMissingNode());

@@ -17,8 +17,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Lists objects that an answer can do without, and remembers what has failed. */
 final class OptionalLists {
-    /** Above this, one list of all objects replaces the requests by name. */
-    private static final int FEW = 5;
+    
 
     final ObjectSource cluster;
     private final Map<Listing, String> failures = new LinkedHashMap<>();
@@ -52,7 +51,7 @@ final class OptionalLists {
 
     Map<String, JsonNode> byName(Listing listing, Set<String> names) throws InterruptedException {
         Map<String, JsonNode> found = new HashMap<>();
-        for (String fields : fieldsFor(names)) {
+        for (String fields : cluster.announceByName(listing.resource, listing.namespace, names)) {
             list(listing, fields, object -> {
                 if (names.contains(Api.name(object))) {
                     found.put(Api.name(object), object);
@@ -62,11 +61,7 @@ final class OptionalLists {
         return found;
     }
 
-    static List<String> fieldsFor(Set<String> names) {
-        return names.size() > FEW
-                ? List.of("")
-                : names.stream().map(name -> "metadata.name=" + name).toList();
-    }
+    
 
     /** Returns false if the list could not be read. */
     boolean list(Listing listing, String fields, Consumer<JsonNode> items) throws InterruptedException {

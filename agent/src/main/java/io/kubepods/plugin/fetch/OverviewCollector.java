@@ -25,7 +25,8 @@ final class OverviewCollector {
     private final Collector sources;
     private final Selection selection;
     private final ObjectCollector objects;
-    private final Set<String> nodes = new TreeSet<>();
+    private final PodTriage triage = new PodTriage();
+private final Set<String> nodes = new TreeSet<>();
     private final Set<String> troubledPods = ConcurrentHashMap.newKeySet();
     private final Queue<OnNode<ContainerReport>> rows = new ConcurrentLinkedQueue<>();
     private final Queue<OnNode<TerminationReport.Entry>> terminations = new ConcurrentLinkedQueue<>();
@@ -89,7 +90,7 @@ final class OverviewCollector {
         if (!pod.node().isEmpty()) {
             nodes.add(pod.node());
         }
-        if (StatusCollector.mayHaveProblem(pod.json(), pod.now())) {
+        if (triage.mayHaveProblem(pod.json(), pod.now())) {
             Snapshot.ListedPod.of(pod.json()).ifPresent(objects::add);
             troubledPods.add(pod.ref().path());
         }

@@ -1,4 +1,5 @@
 package io.kubepods.plugin.fetch;
+import java.util.stream.Stream;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
@@ -69,8 +70,12 @@ public record RolloutCollector(ObjectSource cluster, InstantSource clock) {
     }
 
     Rollout collect(Controller workload, Events events) throws IOException, InterruptedException {
-        return rollout(workload, revisions(workload), pods(workload), events);
-    }
+        announce(workload);
+return rollout(workload, revisions(workload), pods(workload), events); }
+
+void announce(Controller workload) {
+Stream.of("pods", "apps/v1/" + revisionsOf(workload)).forEach(resource -> cluster.announce(resource, workload.namespace(), workload.labelSelector(), ""));
+}
 
     private Rollout rollout(Controller workload, List<Revision> revisions, List<JsonNode> pods, Events events) {
         Instant now = clock.instant();

@@ -24,7 +24,8 @@ final class StatusCollector {
     private final Collector sources;
     private final Selection selection;
     private final ObjectCollector objects;
-    private int omittedContainers;
+    private final PodTriage triage = new PodTriage();
+private int omittedContainers;
 
     StatusCollector(Collector sources, Selection selection, ObjectCollector objects) {
         this.sources = sources;
@@ -74,33 +75,16 @@ final class StatusCollector {
                         selection.namespace(),
                         selection.labels(),
                         selection.fields(),
-                        json -> ClusterPod.of(json)
-                                .filter(pod -> coverage.lacksAgent(pod.node()))
-                                .ifPresent(pod -> add(pod, json)));
-    }
+                        json -> { if (coverage.lacksAgent(text(json.path("spec"), "nodeName"))) { add(json); } }); }
 
-    private void add(ClusterPod pod, JsonNode json) {
-        if (mayHaveProblem(json)) {
-            objects.add(ListedPod.of(pod, json));
-        } else if (!pod.status().equals("Succeeded")) {
-            omittedContainers += pod.spec().containers().size();
-        }
-    }
+private void add(JsonNode pod) {
+if (mayHaveProblem(pod)) { ListedPod.of(pod).ifPresent(objects::add); }
+else if (!text(pod.path("status"), "phase").equals("Succeeded")) { omittedContainers += pod.path("spec").path("containers").size(); }
+}
 
-    private boolean mayHaveProblem(JsonNode pod) {
-        return mayHaveProblem(pod, sources.clock().instant());
-    }
+private boolean mayHaveProblem(JsonNode pod) { return triage.mayHaveProblem(pod, sources.clock().instant()); }
 
-    static boolean mayHaveProblem(JsonNode pod, Instant now) {
-        Diagnosis diagnosis = new PodDiagnosis(pod, Events.UNREADABLE, Related.NONE, AgentView.SILENT, now).diagnosis();
-        return text(pod.path("status"), "phase").equals("Pending")
-                || !Api.condition(pod, "Ready", "False").isMissingNode()
-                || diagnosis.hasFailure()
-                || !diagnosis.problems().isEmpty()
-                || diagnosis.notes().stream().anyMatch(note -> note.time() != null);
-    }
-
-    /** An Event does not have the labels of its pod. */
+/** An Event does not have the labels of its pod. */
     private boolean isSelected(Event event) {
         return selection.labels().isEmpty()
                 && (selection.node().isEmpty() || selection.node().equals(event.node()));

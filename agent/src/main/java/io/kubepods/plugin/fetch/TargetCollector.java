@@ -50,7 +50,7 @@ final class TargetCollector {
     private final Collector.Extras extras;
     private final String namespace;
     private final ObjectCollector objects;
-    private final List<ClusterPod> others = new ArrayList<>();
+    private final TargetPods found;
     private final Queue<OnNode<PodReport>> reports = new ConcurrentLinkedQueue<>();
     private final Queue<OnNode<IncidentReport.Incident>> ooms = new ConcurrentLinkedQueue<>();
     private final AtomicInteger skipped = new AtomicInteger();
@@ -62,21 +62,16 @@ final class TargetCollector {
         this.target = target;
         namespace = target.namespace();
         objects = new ObjectCollector(sources.cluster());
+found = new TargetPods(sources, target, objects);
     }
 
     Snapshot collect() throws IOException, InterruptedException {
-        if (target.mayBePod()) {
-            listPods("metadata.name=" + target.name());
-        }
-        boolean isOnePod = !objects.pods().isEmpty();
-        if (target.isService()) {
-            addService();
-        } else if (!isOnePod) {
-            listPods("");
-        }
+        if (target.isService()) { addService(); } else { found.list(extras.since() != null); }
+announceSurroundings();
         List<ClusterPod> pods = objects.pods().stream().map(ListedPod::pod).toList();
-        Events events = addEvents(pods, isOnePod);
-        List<Controller> workloads = isOnePod ? List.of() : workloads();
+        Events events = found.addEvents();
+sources.agents().announce(podsByNode(pods, events).keySet());
+        List<Controller> workloads = found.isOnePod() ? List.of() : workloads();
         boolean hasNoObject = pods.isEmpty() && workloads.isEmpty();
         if (hasNoObject && target.mayBePod()) {
             workloads = objects.jobOf(namespace, target.name());
@@ -109,7 +104,7 @@ final class TargetCollector {
         boolean isKnown =
                 target.isService() || !pods.isEmpty() || !workloads.isEmpty() || !reports.isEmpty() || !ooms.isEmpty();
         Snapshot.FromApi api = objects.result(
-                isKnown ? "" : target.notFound(others) + (events.all().isEmpty() ? elsewhere() : REMEMBERED));
+                isKnown ? "" : target.notFound(found.others) + (events.all().isEmpty() ? elsewhere() : REMEMBERED));
         return new Snapshot(
                 sources.clock().instant(),
                 coverage,
@@ -154,36 +149,13 @@ final class TargetCollector {
                 : objects.named(target);
     }
 
-    private void listPods(String fields) throws IOException, InterruptedException {
-        sources.cluster()
-                .list(
-                        "pods",
-                        namespace,
-                        "",
-                        fields,
-                        json -> ClusterPod.of(json).ifPresent(pod -> {
-                            if (target.includes(pod)) {
-                                objects.add(ListedPod.of(pod, json));
-                            } else {
-                                others.add(pod);
-                            }
-                        }));
-    }
-
-    private Events addEvents(List<ClusterPod> pods, boolean isOnePod) throws InterruptedException {
-        Set<String> own = pods.stream().map(ClusterPod::pod).collect(Collectors.toSet());
-        Set<String> foreign = others.stream().map(ClusterPod::pod).collect(Collectors.toSet());
-        Events events = objects.podEvents(
-                namespace,
-                isOnePod ? ",involvedObject.name=" + target.name() : "",
-                name -> own.contains(name) || (target.mayHaveOwned(name) && !foreign.contains(name)));
-        Set<String> names = new LinkedHashSet<>();
-        events.all().forEach(event -> names.add(event.name()));
-        names.addAll(own);
-        names.add(target.name());
-        objects.addEvents(namespace, names, events);
-        return events;
-    }
+    private void announceSurroundings() {
+List<ApiPod> troubled = objects.troubled(sources.clock().instant());
+sources.agents().announce(ClusterPod.nodes(objects.pods().stream().map(ListedPod::pod).toList()));
+objects.announceSurroundings(troubled);
+LogSource logs = extras.logs();
+if (logs != null) { new LogCollector(logs, sources.clock()).announce(troubled, extras.container(), MAX_LOGS); }
+}
 
     /**
      * Finds where pods run and ran. Events last an hour by default. They matter for an existing pod
@@ -231,7 +203,7 @@ final class TargetCollector {
                 .filter(end -> namespace.equals(end.namespace()) && !end.time().isBefore(since))
                 .map(end -> String.valueOf(end.pod()))
                 .filter(pod -> target.mayHaveOwned(pod)
-                        && others.stream().noneMatch(other -> other.pod().equals(pod)))
+                        && found.others.stream().noneMatch(other -> other.pod().equals(pod)))
                 .toList();
     }
 

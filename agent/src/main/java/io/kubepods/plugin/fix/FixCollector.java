@@ -50,14 +50,13 @@ public final class FixCollector {
         if (open.isEmpty() || resource == null) {
             return explanation;
         }
-        Target target =
-                new Target(explanation.pods().get(0).namespace(), name.kind().toLowerCase(Locale.ROOT), name.name());
+        String namespace = explanation.pods().get(0).namespace();
         try {
             List<Controller> workloads = new ArrayList<>();
             sources.cluster()
                     .list(
                             resource,
-                            target.namespace(),
+                            namespace,
                             "",
                             "metadata.name=" + name.name(),
                             json -> workloads.add(new Controller(name.kind(), json)));
@@ -65,7 +64,7 @@ public final class FixCollector {
                 return explanation;
             }
             WorkloadFixes fixes = new WorkloadFixes(
-                    workloads.get(0), snapshot.api().surroundings().owners(), advice(open, target, sources));
+                    workloads.get(0), snapshot.api().surroundings().owners(), advice(open, workloads.get(0), sources));
             return explanation.withPods(pod -> pod.map(problem -> fixes.addTo(problem, pods.get(pod.pod()))));
         } catch (IOException e) {
             return explanation.withNotChecked("whether the fix suits the workload ("
@@ -87,7 +86,7 @@ public final class FixCollector {
         return names.size() == 1 ? names.get(0) : Workload.NONE;
     }
 
-    private static @Nullable WorkloadAdvice advice(List<Problem> problems, Target target, Collector sources)
+    private static @Nullable WorkloadAdvice advice(List<Problem> problems, Controller workload, Collector sources)
             throws IOException, InterruptedException {
         List<Problem> raises = problems.stream().filter(Problem::raisesFirst).toList();
         if (raises.isEmpty()) {
@@ -99,8 +98,7 @@ public final class FixCollector {
                 .toList();
         return new WorkloadAdvisor(
                         sources.cluster(),
-                        new Selection(target.namespace(), "", ""),
-                        target,
+                        workload,
                         sources.clock().instant())
                 .raises(sources.agents(), estimates)
                 .workloads()

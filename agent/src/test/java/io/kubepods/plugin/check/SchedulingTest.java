@@ -1,4 +1,5 @@
 package io.kubepods.plugin.check;
+import io.fabric8.kubernetes.api.model.Pod;
 
 import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Events;

@@ -1,4 +1,6 @@
 package io.kubepods.agent.kubernetes.kube;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -39,7 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Sends all requests to the API server through one {@link KubernetesClient}, with the current credentials. Each failure becomes an {@link
  * ApiException}.
  *
- * <p>{@link #get} streams one response at a time, for one thread. The other methods may be called by any.
+ * <p>Any thread may use it. {@link #get} streams one response at a time for each thread.
  */
 public final class ApiClient implements AutoCloseable {
     private static final Duration ERROR_BODY_TIMEOUT = Duration.ofSeconds(5);
@@ -54,18 +56,18 @@ public final class ApiClient implements AutoCloseable {
     private final ApiServer server;
     private final LongSupplier nanos;
     private final Connection connection;
-    private final AtomicReference<@Nullable ResponseBody> response;
+    private final List<Streamed> responses;
     private volatile boolean closed;
 
     public ApiClient(ApiServer server, LongSupplier nanos) throws IOException {
-        this(server, nanos, new AtomicReference<>());
+        this(server, nanos, new CopyOnWriteArrayList<>());
     }
 
-    private ApiClient(ApiServer server, LongSupplier nanos, AtomicReference<@Nullable ResponseBody> response)
+    private ApiClient(ApiServer server, LongSupplier nanos, List<Streamed> responses)
             throws IOException {
         this.server = server;
         this.nanos = nanos;
-        this.response = response;
+        this.responses = responses;
         try {
             connection = new Connection(server);
         } catch (ApiException e) {
@@ -80,7 +82,7 @@ public final class ApiClient implements AutoCloseable {
      * @param verify true if the cluster's certificate authority must have signed the kubelet's certificate
      */
     public ApiClient ofKubelet(String host, int port, boolean verify) throws IOException {
-        return new ApiClient(server.kubelet(host, port, verify), nanos, response);
+        return new ApiClient(server.kubelet(host, port, verify), nanos, responses);
     }
 
     /** Like {@link #ofKubelet}, but for another thread, which enforces its deadline and closes it. */
@@ -115,7 +117,9 @@ public final class ApiClient implements AutoCloseable {
         }
     }
 
-    private interface Attempt<T> {
+    private record Streamed(Thread reader, ResponseBody body) {}
+
+private interface Attempt<T> {
         T send(Login login) throws ApiException, InterruptedException;
     }
 
@@ -220,7 +224,8 @@ public final class ApiClient implements AutoCloseable {
         boolean isSuccess = head.isSuccessful();
         ResponseBody body =
                 new ResponseBody(answer.body(), isSuccess ? request.bodyTimeout() : ERROR_BODY_TIMEOUT, nanos);
-        response.set(body);
+        responses.removeIf(each -> each.reader == Thread.currentThread() || !each.reader.isAlive());
+responses.add(new Streamed(Thread.currentThread(), body));
         if (closed) {
             body.close();
         }
@@ -358,22 +363,17 @@ public final class ApiClient implements AutoCloseable {
         }
     }
 
-    /** Closes the streamed response if its deadline has passed. */
+    /** Closes each streamed response whose deadline has passed. */
     public void enforceDeadline() {
-        ResponseBody current = response.get();
-        if (current != null) {
-            current.enforceDeadline();
-        }
+        responses.forEach(each -> each.body.enforceDeadline()); // allocates nothing, unlike an iterator
+
     }
 
-    /** Closes the streamed response, and all later ones. Typed calls end by their timeout. */
+    /** Closes the streamed responses, and all later ones. Typed calls end by their timeout. */
     @Override
     public void close() {
         closed = true;
         connection.close();
-        ResponseBody current = response.get();
-        if (current != null) {
-            current.close();
-        }
+        responses.forEach(each -> each.body.close());
     }
 }
