@@ -289,6 +289,9 @@
           <configuration>
             <!-- The image's collector. It also takes less CPU time than the default. -->
             <argLine>-XX:+UseSerialGC ${unit.tests.jit} ${test.jvm.args}</argLine>
+            <environmentVariables>
+              <LC_ALL>C.UTF-8</LC_ALL><!-- without a locale, Java cannot create a file whose name is not ASCII -->
+            </environmentVariables>
             <systemPropertyVariables>
               <unit.tests.quiet>${unit.tests.quiet}</unit.tests.quiet>
               <unit.tests.stress>${unit.tests.stress}</unit.tests.stress>

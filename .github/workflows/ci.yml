@@ -40,6 +40,7 @@ jobs:
         run: |
           git config --global --add safe.directory "$PWD"
           mkdir -p /usr/lib/jvm && cp -a "$JAVA_HOME_25_X64/." /usr/lib/jvm/temurin-25
+          cp -a "$JAVA_HOME_17_X64/." /usr/lib/jvm/temurin-17
           "$SCRIPT"
       - name: Keep the answers and recordings of a failed exam
         if: failure()

@@ -10,13 +10,23 @@ permissions:
   id-token: write # signs them with this workflow's identity
 
 jobs:
+  tag:
+    permissions: {contents: read}
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v7
+        with: {persist-credentials: false}
+      - run: .ci/release check "$GITHUB_REF_NAME"
+
   full:
+    needs: tag
     permissions: {contents: read}
     uses: ./.github/workflows/ci.yml
     with: {script: .ci/full}
 
   # The plugin's Java. Temurin 25 can link a runtime only for its own platform.
   runtime:
+    needs: tag
     permissions: {contents: read}
     strategy:
       matrix:
@@ -43,15 +53,10 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 17, cache: maven}
-      - name: Compare the tag with the version
+      - name: Name the image
         id: version
         run: |
-          version=$(sed -n 's:^  <version>\(.*\)</version>$:\1:p' pom.xml | head -1)
-          if [[ "v$version" != "$GITHUB_REF_NAME" ]]; then
-            echo "The tag $GITHUB_REF_NAME is not the version in pom.xml, $version."
-            exit 1
-          fi
-          echo "version=$version" >>"$GITHUB_OUTPUT"
+          echo "version=${GITHUB_REF_NAME#v}" >>"$GITHUB_OUTPUT"
           echo "REGISTRY=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}" >>"$GITHUB_ENV" # names of images have no capital letters
 
       - name: Build and test
@@ -64,10 +69,11 @@ jobs:
 
       - uses: actions/download-artifact@v7
         with: {pattern: runtime-*, path: "${{ runner.temp }}"}
-      - name: Package the plugin
+      - uses: azure/setup-helm@v5
+      - name: Write the files of the release
         run: |
           for archive in "$RUNNER_TEMP"/runtime-*/runtime.tar; do tar -xf "$archive" -C "$RUNNER_TEMP"; done
-          RUNTIMES=$RUNNER_TEMP/runtimes deploy/package-plugin "$RUNNER_TEMP/plugin" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+          RUNTIMES=$RUNNER_TEMP/runtimes .ci/release files "$RUNNER_TEMP/dist" "$REGISTRY" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
 
       - uses: docker/setup-qemu-action@v4
       - uses: docker/setup-buildx-action@v4
@@ -92,7 +98,6 @@ jobs:
       - uses: docker/login-action@v4
         with: {registry: ghcr.io, username: "${{ github.actor }}", password: "${{ github.token }}"}
       - uses: sigstore/cosign-installer@v3
-      - uses: azure/setup-helm@v5
       - name: Push the image, from the layers that were built above
         id: image
         uses: docker/build-push-action@v7
@@ -108,15 +113,11 @@ jobs:
 
       - name: Push and sign the chart, which uses the published image
         run: |
-          sed -i -e 's|^  registry: ""$|  registry: ghcr.io|' -e "s|^  repository: kubepods-exporter$|  repository: ${REGISTRY#*/}/kubepods-exporter|" \
-            deploy/chart/values.yaml
-          helm package deploy/chart --destination dist
-          helm push dist/*.tgz "oci://$REGISTRY/charts" 2>&1 | tee push.log
+          helm push "$RUNNER_TEMP"/dist/*.tgz "oci://$REGISTRY/charts" 2>&1 | tee push.log
           cosign sign --yes "$REGISTRY/charts/kubepods-exporter@$(sed -n 's/^Digest: //p' push.log)"
       - name: Create the GitHub release
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
-          cp agent/target/kubepods-exporter.jar agent/target/bom.json "$RUNNER_TEMP"/plugin/* dist/
-          (cd dist && sha256sum -- * >SHA256SUMS && cosign sign-blob --yes --bundle SHA256SUMS.sigstore.json SHA256SUMS)
-          gh release create "$GITHUB_REF_NAME" dist/* --verify-tag --generate-notes
+          (cd "$RUNNER_TEMP/dist" && cosign sign-blob --yes --bundle SHA256SUMS.sigstore.json SHA256SUMS)
+          gh release create "$GITHUB_REF_NAME" "$RUNNER_TEMP"/dist/* --verify-tag --generate-notes
