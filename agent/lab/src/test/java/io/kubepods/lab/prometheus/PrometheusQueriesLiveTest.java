@@ -1,0 +1,47 @@
+package io.kubepods.lab.prometheus;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.kubepods.Repository;
+import io.kubepods.agent.support.RunningJar;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the queries of {@code agent/QUERIES.md} on the demo. Its {@code /metrics/cadvisor} stands in for cAdvisor. */
+class PrometheusQueriesLiveTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"full", "lean", "essential"})
+    void eachQueryHasAResult(String profile, @TempDir Path directory) throws Exception {
+        List<String> queries = Pattern.compile("(?s)```promql\n(.*?)\n```")
+                .matcher(Files.readString(Repository.path("agent/QUERIES.md")))
+                .results()
+                .flatMap(block -> Stream.of(block.group(1).split("\n\n", -1)))
+                .filter(query -> profile.equals("full") || !query.startsWith("# cAdvisor"))
+                .toList();
+        String jobs = """
+                - {job_name: agent, static_configs: [{targets: ['127.0.0.1:%d']}]}
+                - {job_name: cadvisor, metrics_path: /metrics/cadvisor, static_configs: [{targets: ['127.0.0.1:%<d']}]}
+                """;
+        try (RunningJar demo = RunningJar.start("--demo", "--metrics.profile=" + profile);
+                RunningPrometheus prometheus =
+                        new RunningPrometheus(directory, RunningPrometheus.EACH_SECOND + jobs.formatted(demo.port()))) {
+            prometheus.awaitScrapes(5);
+            for (String query : queries) {
+                assertNotEquals("", prometheus.query(query), query);
+            }
+            String byWorkload = queries.stream()
+                    .filter(query -> query.contains("workload"))
+                    .findFirst()
+                    .orElseThrow();
+            assertEquals(
+                    "0", prometheus.query("sum(" + byWorkload + ") - sum(kubepods_container_oom_incidents_total)"));
+        }
+    }
+}
