@@ -60,7 +60,7 @@ class Cluster:
             try:
                 return self.send("GET", "/api/v1/namespaces/default")
             except OSError:
-                del self.connections.own
+                self.connections.until = 0
                 time.sleep(1)
         raise OSError("The API server has not started:\n" + (self.directory / "servers.log").read_text()[-2000:])
 
@@ -70,7 +70,8 @@ class Cluster:
             process.wait()
 
     def send(self, method, path, body=None):
-        if not hasattr(self.connections, "own"):
+        if time.monotonic() > getattr(self.connections, "until", 0):  # the server closes an idle connection
+            self.connections.until = time.monotonic() + 30
             self.connections.own = http.client.HTTPSConnection("127.0.0.1", self.port, context=self.client_tls)
         self.connections.own.request(method, path, body and json.dumps(body), {"Authorization": "Bearer " + TOKEN, "Content-Type": "application/json"})
         response = self.connections.own.getresponse()

@@ -1,8 +1,11 @@
 # Ten troubles in one namespace, for OverviewTest. Redis needs more than its limit when it starts, and both front ends need Redis.
 steps:
-- until: OOMKilled|exitCode:137
+# Keeps the code of Redis in another cgroup's page cache. Otherwise this slow guest rereads it for minutes before the kill.
+- run: later 0 timeout 900 tail -c +1 -f /host/usr/bin/redis-c{heck-rdb,li} /host/usr/lib/x86_64-linux-gnu/lib{jemalloc,c,m,crypto,ssl,stdc++,systemd}.so.?
+- create: deployment/redis
+- until: 'redis.*restartCount:[2-9]'
 - create: deployment/miner
-- run: sleep 120
+- run: sleep 100
 until: OOMKilled|exitCode:137
 problem: oom_killed
 also: [cpu_contention, not_ready, memory_near_limit, reclaiming]
@@ -42,7 +45,7 @@ spec:
       containers:
       - image: lab/programs:1
         args: ['exec sleep 3600']
-        readinessProbe: {exec: {command: [redis-cli, -h, redis, ping]}, periodSeconds: 15, timeoutSeconds: 15}
+        readinessProbe: {exec: {command: [redis-cli, -h, redis, ping]}, periodSeconds: 30, timeoutSeconds: 30}
 ---
 kind: Deployment
 metadata: {name: search}
@@ -108,7 +111,7 @@ spec:
     spec:
       containers:
       - args: [spin 2]
-        resources: {requests: {cpu: 50m}}
+        resources: {requests: {cpu: 100m}}
 ---
 kind: Deployment
 metadata: {name: redis}
@@ -119,7 +122,7 @@ spec:
       - image: lab/programs:1
         args:
         - |
-          (until redis-cli -p 6390 debug populate 100000 key 1000; do sleep 1; done) >/dev/null 2>&1 &
-          exec redis-server --port 6390 --save '' --enable-debug-command local
-        resources: {requests: {cpu: 300m}, limits: {memory: 48Mi}}
-        readinessProbe: {tcpSocket: {host: 127.0.0.1, port: 6390}, initialDelaySeconds: 40, timeoutSeconds: 20}
+          (while sleep 2; do redis-cli -p 6390 eval "for i=1,999 do redis.call('set',i,string.rep('x',99999)) end" 0 || true; done) >/dev/null 2>&1 &
+          exec redis-server --port 6390 --save '' --protected-mode no
+        resources: {requests: {cpu: 10m}, limits: {memory: 48Mi}}
+        readinessProbe: {tcpSocket: {host: 127.0.0.1, port: 6390}, initialDelaySeconds: 120, timeoutSeconds: 20}

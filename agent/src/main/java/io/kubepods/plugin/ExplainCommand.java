@@ -46,9 +46,7 @@ record ExplainCommand(
 
     private int explain(Target target, @Nullable Gate gate) throws IOException, InterruptedException {
         Snapshot snapshot = collector.collect(
-                target,
-                options.extras(
-                        logSource, collector.clock().instant()));
+                target, options.extras(logSource, collector.clock().instant()));
 
         Explanation report =
                 withNeeded(explanation(snapshot, target, options.container)).with(gate);
@@ -92,7 +90,7 @@ record ExplainCommand(
                         selection.node(),
                         snapshot,
                         Incidents.of(collector.collect(selection, since), since).map(this::printable));
-        Overview report = Overview.of(snapshot, node).map(this::printable);
+        Overview report = Overview.of(snapshot, selection, node).map(this::printable);
         OverviewText text = new OverviewText(
                 output.terminal,
                 output.destination(),

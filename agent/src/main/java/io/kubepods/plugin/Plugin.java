@@ -64,13 +64,16 @@ public final class Plugin {
                 new PrintStream(System.err, true, charset),
                 console != null,
                 warmUp);
-stopSelectors();
-System.exit(code); }
+        stopSelectors();
+        System.exit(code);
+    }
 
-/** At its exit, HotSpot waits 0.3 s for threads in native code. The HTTP client of JDK 17 cannot be closed, but its thread ends on an interrupt. */
-private static void stopSelectors() {
-Thread.getAllStackTraces().keySet().stream().filter(thread -> thread.getName().endsWith("-SelectorManager")).forEach(Thread::interrupt);
-}
+    /** At its exit, HotSpot waits 0.3 s for threads in native code. The HTTP client of JDK 17 cannot be closed, but its thread ends on an interrupt. */
+    private static void stopSelectors() {
+        Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().endsWith("-SelectorManager"))
+                .forEach(Thread::interrupt);
+    }
 
     /** Initializes JSON and TLS on another core while the parser is built. Each takes about as long as the parser. */
     private static void warmUp() {

@@ -1,5 +1,4 @@
 package io.kubepods.plugin;
-import io.kubepods.plugin.fetch.ParallelSource;
 
 import io.kubepods.agent.client.AgentLogin;
 import io.kubepods.plugin.Output.Format;
@@ -12,6 +11,7 @@ import io.kubepods.plugin.fetch.AgentFinder;
 import io.kubepods.plugin.fetch.Agents;
 import io.kubepods.plugin.fetch.Cluster;
 import io.kubepods.plugin.fetch.Collector;
+import io.kubepods.plugin.fetch.ParallelSource;
 import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Target;
@@ -118,8 +118,14 @@ final class PluginCommands {
                     List<String> words,
             @Mixin ExplainOptions options)
             throws IOException, InterruptedException {
-        try (Cluster cluster = connect(); ParallelSource parallel = new ParallelSource(cluster)) {
-ExplainCommand command = new ExplainCommand(cluster, new Collector(parallel, agents(cluster).foundThrough(parallel), CLOCK), parallel.logs(cluster.logs(kubectl.agentTimeout())), options, output);
+        try (Cluster cluster = connect();
+                ParallelSource parallel = new ParallelSource(cluster)) {
+            ExplainCommand command = new ExplainCommand(
+                    cluster,
+                    new Collector(parallel, agents(cluster).foundThrough(parallel), CLOCK),
+                    parallel.logs(cluster.logs(kubectl.agentTimeout())),
+                    options,
+                    output);
             if (words == null) {
                 return command.run(new Selection(options.isAll ? "" : kubectl.namespace(), "", ""));
             }

@@ -34,7 +34,9 @@ record RolloutWatcher(RolloutCollector collector, Terminal terminal, Sleeper sle
                     return new Gate(
                             Gate.State.FAILED, followed + " was replaced by " + current + " before it was healthy");
                 }
-                followed = current;
+                followed =
+                        snapshot.rollout().isPaused() ? null : current; // its change gets a revision when it is resumed
+
                 Gate gate = Gate.of(snapshot);
                 // A verdict counts the second time, because the API server's cache may not have had the last change
                 // yet.

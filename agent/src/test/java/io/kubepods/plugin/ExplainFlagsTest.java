@@ -1,5 +1,4 @@
 package io.kubepods.plugin;
-import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -202,31 +202,47 @@ class ExplainFlagsTest {
         assertEquals(isFailing, cluster.run("top --no-agents").out().contains("not ready"));
     }
 
-@Test
-void oneFailureAmongParallelRequestsCostsOnlyItsOwnPart() {
-addCrashLoop("web-0");
-cluster.throttled.add("/replicasets");
-cluster.forbidden = ".*/events";
-cluster.hanging = ".*/log";
-cluster.run("explain deploy/web --no-agents --request-timeout 1s").exits(0).has("Changed +args").has("you may not list events").has("the log of app \\(no response");
-assertEquals(Set.of(), cluster.throttled);
-}
+    @Test
+    void oneFailureAmongParallelRequestsCostsOnlyItsOwnPart() {
+        addCrashLoop("web-0");
+        cluster.throttled.add("/replicasets");
+        cluster.forbidden = ".*/events";
+        cluster.hanging = ".*/log";
+        cluster.run("explain deploy/web --no-agents --request-timeout 1s")
+                .exits(0)
+                .has("Changed +args")
+                .has("you may not list events")
+                .has("the log of app \\(no response");
+        assertEquals(Set.of(), cluster.throttled);
+    }
 
-@Test
-void aRequestThatNothingNeedsIsNotAwaited() {
-addCrashLoop("web-0");
-cluster.add("{kind: Node, metadata: {name: oak}, status: {conditions: [{type: Ready, status: Unknown}]}}");
-cluster.hanging = ".*/log";
-cluster.run("explain deploy/web --no-agents").exits(0).has("Its node has not been ready");
-}
+    @Test
+    void aRequestThatNothingNeedsIsNotAwaited() {
+        addCrashLoop("web-0");
+        cluster.add("{kind: Node, metadata: {name: oak}, status: {conditions: [{type: Ready, status: Unknown}]}}");
+        cluster.hanging = ".*/log";
+        cluster.run("explain deploy/web --no-agents").exits(0).has("Its node has not been ready");
+    }
 
-@Test
-void aFixListsNothingTwiceAndNoOtherPodsOrNodes() {
-String spec = "containers: [{name: app, resources: {limits: {memory: 1Gi}}}]";
-deployment.set("spec", YAMLMapper.shared().readTree("{replicas: 1, selector: {matchLabels: {app: web}}, template: {spec: {" + spec + "}}}"));
-cluster.addPod("web", "web-0", "oak", spec).set("status", YAMLMapper.shared().readTree("containerStatuses: [{name: app, containerID: 'c://a', state: {terminated: {exitCode: 137, reason: OOMKilled, finishedAt: '" + endedAt + "'}}}]"));
-cluster.run("explain deploy/web --no-agents").has("set resources");
-assertEquals(cluster.requests.stream().distinct().toList(), List.copyOf(cluster.requests));
-assertFalse(cluster.requests.stream().anyMatch(each -> each.matches(".*/(pods|nodes|deployments)\\?limit=500")), cluster.requests::toString);
-}
+    @Test
+    void aFixListsNothingTwiceAndNoOtherPodsOrNodes() {
+        String spec = "containers: [{name: app, resources: {limits: {memory: 1Gi}}}]";
+        deployment.set(
+                "spec",
+                YAMLMapper.shared()
+                        .readTree("{replicas: 1, selector: {matchLabels: {app: web}}, template: {spec: {" + spec
+                                + "}}}"));
+        cluster.addPod("web", "web-0", "oak", spec)
+                .set(
+                        "status",
+                        YAMLMapper.shared()
+                                .readTree(
+                                        "containerStatuses: [{name: app, containerID: 'c://a', state: {terminated: {exitCode: 137, reason: OOMKilled, finishedAt: '"
+                                                + endedAt + "'}}}]"));
+        cluster.run("explain deploy/web --no-agents").has("set resources");
+        assertEquals(cluster.requests.stream().distinct().toList(), List.copyOf(cluster.requests));
+        assertFalse(
+                cluster.requests.stream().anyMatch(each -> each.matches(".*/(pods|nodes|deployments)\\?limit=500")),
+                cluster.requests::toString);
+    }
 }

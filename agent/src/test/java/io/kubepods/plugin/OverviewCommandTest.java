@@ -74,6 +74,8 @@ class OverviewCommandTest {
             search | selector: {app: idle}, ports: [{port: 8080}]                      | No problem found
             old    | selector: {app: old}, ports: [{port: 8080}]                       | No problem found
             next   | selector: {app: search2}, ports: [{port: 8080}]                   | No problem found
+            metrics | selector: {app: search}, ports: [{port: 8443}]                   | No problem found
+            api    | selector: {name: search}, ports: [{port: 8080}]                   | no label name
             api    | selector: {app: serach}, ports: [{port: 8080}]                    | have app=search
             search | selector: {app: search, env: prod}                                | selects no pod
             search | selector: {app: search}, ports: [{port: 80}]                      | probably has the wrong targetPort 80
@@ -119,7 +121,9 @@ class OverviewCommandTest {
         "lookup cache.shop.svc.cluster.local, true",
         "dial tcp 10.96.0.70:6379, false",
         "cannot connect to cache.example.com, false",
-        "CACHE=cache:6379, false"
+        "CACHE=cache:6379, false",
+        "cannot connect to cache: dial a.example.com:6379, false",
+        "getaddrinfo ENOTFOUND cache-0.cache.shop.svc, true"
     })
     void aLogLeadsToAServiceWithoutReadyPods(String line, boolean follows) {
         addPod("front-0", crashed("exitCode: 1"));
@@ -186,5 +190,20 @@ class OverviewCommandTest {
                         .lines()
                         .filter(line -> line.startsWith("Pod "))
                         .count());
+    }
+
+    @Test
+    void aNeededWorkloadWithoutPodsIsNotCalledHealthy() {
+        addPod("front-0", crashed("exitCode: 1"));
+        cluster.add(
+                "{kind: Deployment, metadata: {namespace: shop, name: db}, spec: {replicas: 0, template: {metadata: {labels: {app: db}}}}}");
+        addService("db", "selector: {app: db}");
+        cluster.logs = query -> endedAt + " FATAL cannot connect to db\n";
+        for (String command : List.of("explain", "explain front")) {
+            assertFalse(cluster.run(command + " --no-agents")
+                    .has("Deployment db has no pods")
+                    .out()
+                    .contains("No problem"));
+        }
     }
 }

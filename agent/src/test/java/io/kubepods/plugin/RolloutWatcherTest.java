@@ -99,6 +99,15 @@ class RolloutWatcherTest {
     }
 
     @Test
+    void aPausedDeploymentMayBeResumed() throws Exception {
+        assertEquals(
+                Gate.State.PASSED,
+                await(() -> workload("Deployment", "paused: " + (second < 20), 0)
+                        + revision(1)
+                        + (second < 20 ? "" : revision(2) + pod("web", 2, PROBED, 20, running(20)))));
+    }
+
+    @Test
     void theApiServerMayBeAway() throws Exception {
         assertEquals(
                 Gate.State.PASSED,

@@ -115,12 +115,12 @@ public final class SimulatedCluster implements AutoCloseable {
     volatile Function<UnaryOperator<String>, String> logs = query -> "";
 
     /** Paths that match get no response. */
-volatile String hanging = "";
+    volatile String hanging = "";
 
-/** The path and query of each request. */
-final Queue<String> requests = new ConcurrentLinkedQueue<>();
+    /** The path and query of each request. */
+    final Queue<String> requests = new ConcurrentLinkedQueue<>();
 
-/** Paths that match get the status 403. */
+    /** Paths that match get the status 403. */
     public volatile String forbidden = "";
     /** The first request whose path ends with one of these gets the status 429. */
     final Set<String> throttled = ConcurrentHashMap.newKeySet();
@@ -300,8 +300,10 @@ final Queue<String> requests = new ConcurrentLinkedQueue<>();
             Matcher path = PATH.matcher(uri.path());
             Matcher proxy = PROXY.matcher(uri.path());
             requests.add(request.uri());
-if (uri.path().matches(hanging)) { return; }
-if (!request.headers().contains("Authorization", "Bearer " + USER_TOKEN, false)) {
+            if (uri.path().matches(hanging)) {
+                return;
+            }
+            if (!request.headers().contains("Authorization", "Bearer " + USER_TOKEN, false)) {
                 answer(context, 401, "{}");
             } else if (throttled.removeIf(uri.path()::endsWith)) {
                 answer(context, 429, "Too many requests");

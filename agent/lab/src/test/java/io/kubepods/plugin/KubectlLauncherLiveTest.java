@@ -82,10 +82,16 @@ class KubectlLauncherLiveTest {
         Result expected = cluster.run(ANSWER);
         assertEquals("cart-0", expected.json().at("/pods/0/pod").asString());
         assertEquals(expected, result(process));
-awaitArchive(); }
+        awaitArchive();
+    }
 
-/** The launcher writes it in the background. */
-private void awaitArchive() throws Exception { Wait.until("the archive", () -> !Files.exists(cache) || cached().stream().allMatch(file -> file.toString().endsWith(".jsa"))); }
+    /** The launcher writes it in the background. */
+    private void awaitArchive() throws Exception {
+        Wait.until(
+                "the archive",
+                () -> !Files.exists(cache)
+                        || cached().stream().allMatch(file -> file.toString().endsWith(".jsa")));
+    }
 
     private boolean usedTheArchive() throws IOException {
         return Files.readString(directory.resolve("loaded")).contains("HttpExchange source: shared objects file");
@@ -100,7 +106,7 @@ private void awaitArchive() throws Exception { Wait.until("the archive", () -> !
     @Test
     void theFirstAnswerWritesAnArchiveAndADamagedOneIsDeleted() throws Exception {
         result(start("explain --help")).exits(0);
-awaitArchive();
+        awaitArchive();
         assertEquals(List.of(), cached());
         Process other = start(ANSWER);
         assertAnswers(start(ANSWER));
@@ -153,7 +159,7 @@ awaitArchive();
     void theUserMayChooseTheCollector(String variable) throws Exception {
         environment.put(variable, "-Xmx200m -XX:+UseG1GC");
         result(start("--version")).exits(0).has("^kubectl-kubepods ");
-awaitArchive();
+        awaitArchive();
     }
 
     @Test

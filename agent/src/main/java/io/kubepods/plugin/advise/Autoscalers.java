@@ -59,11 +59,11 @@ final class Autoscalers {
     }
 
     static void announce(ObjectSource cluster, String namespace) {
-cluster.announce(Kind.HORIZONTAL.resource, namespace, "", "");
-Stream.of(Kind.KEDA, Kind.VERTICAL).forEach(kind -> cluster.announceCustom(kind.resource));
-}
+        cluster.announce(Kind.HORIZONTAL.resource, namespace, "", "");
+        Stream.of(Kind.KEDA, Kind.VERTICAL).forEach(kind -> cluster.announceCustom(kind.resource));
+    }
 
-private Consumer<JsonNode> collector(Kind kind) {
+    private Consumer<JsonNode> collector(Kind kind) {
         return autoscaler -> {
             JsonNode target = autoscaler.path("spec").path(kind.targetField);
             String targetKind = text(target, "kind").isEmpty() ? "Deployment" : text(target, "kind"); // KEDA's default

@@ -1,5 +1,4 @@
 package io.kubepods.plugin.advise;
-import io.kubepods.plugin.objects.Controller;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
@@ -13,6 +12,7 @@ import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.ObjectSource;
 import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.plugin.fetch.Target;
+import io.kubepods.plugin.objects.Controller;
 import io.kubepods.report.AdviceReport;
 import java.io.IOException;
 import java.time.Duration;
@@ -66,25 +66,30 @@ public final class WorkloadAdvisor {
     }
 
     /** For one workload that is already known. It lists no other pods, unless the workload has no selector. */
-public WorkloadAdvisor(ObjectSource cluster, Controller workload, Instant now) throws IOException, InterruptedException {
-this.cluster = cluster; this.now = now; namespace = workload.namespace();
-cluster.announce("limitranges", namespace, "", "");
-Autoscalers.announce(cluster, namespace);
-Workload name = new Workload(workload.kind(), workload.name());
-pods = cluster.pods(namespace, workload.labelSelector(), "").stream().filter(pod -> pod.workload().equals(name)).toList();
-cluster.announceByName("nodes", "", ClusterPod.nodes(pods));
-WorkloadNeeds needs = new WorkloadNeeds(namespace, name, now);
-needs.pods.addAll(pods);
-read(workload.json(), needs);
-workloads.put(new Key(namespace, name), needs);
-}
+    public WorkloadAdvisor(ObjectSource cluster, Controller workload, Instant now)
+            throws IOException, InterruptedException {
+        this.cluster = cluster;
+        this.now = now;
+        namespace = workload.namespace();
+        cluster.announce("limitranges", namespace, "", "");
+        Autoscalers.announce(cluster, namespace);
+        Workload name = new Workload(workload.kind(), workload.name());
+        pods = cluster.pods(namespace, workload.labelSelector(), "").stream()
+                .filter(pod -> pod.workload().equals(name))
+                .toList();
+        cluster.announceByName("nodes", "", ClusterPod.nodes(pods));
+        WorkloadNeeds needs = new WorkloadNeeds(namespace, name, now);
+        needs.pods.addAll(pods);
+        read(workload.json(), needs);
+        workloads.put(new Key(namespace, name), needs);
+    }
 
-private static void read(JsonNode workload, WorkloadNeeds needs) {
-needs.manifest = Manifest.of(needs.workload.kind(), workload);
-needs.mayHaveFailed = DeletedRuns.mayHaveFailed(workload);
-}
+    private static void read(JsonNode workload, WorkloadNeeds needs) {
+        needs.manifest = Manifest.of(needs.workload.kind(), workload);
+        needs.mayHaveFailed = DeletedRuns.mayHaveFailed(workload);
+    }
 
-private void add(Key key) {
+    private void add(Key key) {
         workloads.computeIfAbsent(key, missing -> new WorkloadNeeds(key.namespace, key.workload, now));
     }
 
@@ -144,7 +149,7 @@ private void add(Key key) {
             Agents agents, boolean hasHistory, boolean isForComponent, List<Edit> estimates)
             throws IOException, InterruptedException {
         Coverage coverage = askAgents(agents);
-Map<String, LimitRanges> ranges = new HashMap<>();
+        Map<String, LimitRanges> ranges = new HashMap<>();
         cluster.list(
                 "limitranges",
                 namespace,
@@ -154,7 +159,7 @@ Map<String, LimitRanges> ranges = new HashMap<>();
                         .add(object));
         Autoscalers autoscalers = new Autoscalers(cluster, namespace, notes);
         Map<String, ObjectSource.Node> nodes = nodes();
-        
+
         DeletedRuns.add(agents, workloads.values(), notes);
         workloads.values().forEach(needs -> estimates.forEach(needs::add));
         return new WorkloadAdvice.Report(
@@ -244,7 +249,10 @@ Map<String, LimitRanges> ranges = new HashMap<>();
 
     private Map<String, ObjectSource.Node> nodes() throws IOException, InterruptedException {
         try {
-            return cluster.nodes(workloads.size() == 1 ? ClusterPod.nodes(workloads.values().iterator().next().pods) : Set.of());
+            return cluster.nodes(
+                    workloads.size() == 1
+                            ? ClusterPod.nodes(workloads.values().iterator().next().pods)
+                            : Set.of());
         } catch (Cluster.ForbiddenException e) {
             notes.add("Cannot check that the pods fit a node. " + e.getMessage());
             return Map.of();

@@ -16,6 +16,7 @@ record Dependencies(Snapshot snapshot) {
     /** For the endpoints of a Service to reach all nodes. */
     private static final Duration ROUTING = Duration.ofSeconds(10);
 
+    private static final Duration TOGETHER = Duration.ofMinutes(3);
     private static final Duration START_WITHOUT_PROBE = Duration.ofMinutes(2);
 
     boolean isBeingInstalled(ApiPod pod) {
@@ -31,6 +32,10 @@ record Dependencies(Snapshot snapshot) {
                         .filter(each ->
                                 !each.pod().workload().equals(pod.parsed().workload()))
                         .flatMap(each -> ApiPod.of(each.json(), Events.UNREADABLE, pod.now()).stream())
+                        .filter(other -> Duration.between(other.created(), pod.created())
+                                        .abs()
+                                        .compareTo(TOGETHER)
+                                < 0)
                         .filter(other -> !other.isDeleted() && (other.isReady() || other.restarts() < 2))
                         .filter(other -> !other.parsed().workload().kind().equals("CronJob"))
                         .anyMatch(other -> usableSince(other).plus(ROUTING).isAfter(startedAt));

@@ -95,7 +95,10 @@ public record Gate(State state, String reason) {
         long ready = pods.stream().filter(ApiPod::isReady).count();
         String state = current + " has " + ready + " of " + count(wanted, "pod") + " ready";
         if (ready < wanted) {
-            return new Gate(State.WAITING, state);
+            boolean crashes = pods.stream().anyMatch(pod -> !pod.isReady() && pod.restarts() > 2);
+            return new Gate(
+                    State.WAITING,
+                    state + (crashes ? "; a pod crashes, but may wait for something that was deployed with it" : ""));
         }
         if (rollout.oldPods().size() > kept) {
             return new Gate(State.WAITING, state + ", and old pods are left");

@@ -4,6 +4,7 @@ import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.plugin.check.log.ContainerLog;
 import io.kubepods.plugin.fetch.Coverage;
+import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.judge.Judge;
 import io.kubepods.plugin.judge.Verdicts;
@@ -44,7 +45,7 @@ public record Overview(
             int pods,
             List<ObjectRef> affected) {}
 
-    public static Overview of(Snapshot snapshot, @Nullable NodeSummary node) {
+    public static Overview of(Snapshot snapshot, Selection selection, @Nullable NodeSummary node) {
         Verdicts verdicts = Judge.judge(snapshot);
         Symptoms symptoms = new Symptoms(snapshot, verdicts);
         Set<String> notChecked = new LinkedHashSet<>(snapshot.api().notChecked());
@@ -54,10 +55,13 @@ public record Overview(
                 .filter(failure -> !failure.isEmpty())
                 .findFirst()
                 .ifPresent(failure -> notChecked.add("some logs (" + failure + ")"));
+        long pods = snapshot.api().surroundings().workloadOfPod().values().stream()
+                .filter(each -> List.of("", each.namespace()).contains(selection.namespace()))
+                .count();
         return new Overview(
                 snapshot.time(),
                 snapshot.coverage().withFailedChecks(verdicts.failed()),
-                snapshot.api().surroundings().workloadOfPod().size(),
+                (int) pods,
                 symptoms.recovered(),
                 new CauseGroups(symptoms.all(), snapshot.api().surroundings().services()).entries(),
                 List.copyOf(notChecked),

@@ -1,10 +1,12 @@
 package io.kubepods.plugin.command;
 
+import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Step;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Kubectl;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,20 +26,30 @@ public final class FixCommands {
                 .build();
     }
 
-    /** @param stuckPod a pod that the workload would not replace by itself; null if there is none */
-    public static Problem forEdits(Problem problem, Controller workload, @Nullable ObjectRef stuckPod) {
+    /**
+     * @param option of the runtime, which must follow the edits; null if there is none
+     * @param stuckPod a pod that the workload would not replace by itself; null if there is none
+     */
+    public static Problem forEdits(
+            Problem problem, @Nullable Edit option, Controller workload, @Nullable ObjectRef stuckPod) {
         String edit =
                 EditCommand.of(workload, problem.container(), problem.edits()).orElse(null);
         if (edit == null) {
             return problem;
         }
         Problem.Builder result = problem.toBuilder();
-        if (edit.contains(OptionCommand.OVERRIDES_JVM + "=")) {
+        List<String> commands = new ArrayList<>(List.of(edit));
+        if (option != null) {
+            EditCommand.of(workload, problem.container(), List.of(option)).ifPresent(commands::add);
+        }
+        if (commands.stream().anyMatch(each -> each.contains(OptionCommand.OVERRIDES_JVM + "="))) {
             result.then("The command's " + OptionCommand.OVERRIDES_JVM
                     + " overrides all other options, so remove it when your manifest has the value.");
         }
-        return result.commands(stuckPod == null ? List.of(edit) : List.of(edit, Kubectl.command("delete", stuckPod)))
-                .build();
+        if (stuckPod != null) {
+            commands.add(Kubectl.command("delete", stuckPod));
+        }
+        return result.commands(commands).build();
     }
 
     private static Stream<String> of(Step step) {

@@ -88,13 +88,19 @@ public final class AgentFinder {
         return found.isEmpty() ? find(cluster, "") : found;
     }
 
-    void announce(ObjectSource cluster, String node) { selectors().forEach(labels -> cluster.announce("pods", namespace, labels, fields(node))); }
+    void announce(ObjectSource cluster, String node) {
+        selectors().forEach(labels -> cluster.announce("pods", namespace, labels, fields(node)));
+    }
 
-private List<String> selectors() { return selector.isEmpty() ? SELECTORS : List.of(selector); }
+    private List<String> selectors() {
+        return selector.isEmpty() ? SELECTORS : List.of(selector);
+    }
 
-private static String fields(String node) { return node.isEmpty() ? "" : "spec.nodeName=" + node; }
+    private static String fields(String node) {
+        return node.isEmpty() ? "" : "spec.nodeName=" + node;
+    }
 
-private Map<String, AgentPod> inUsualNamespace(ObjectSource cluster, Cluster.ForbiddenException refusal)
+    private Map<String, AgentPod> inUsualNamespace(ObjectSource cluster, Cluster.ForbiddenException refusal)
             throws IOException, InterruptedException {
         try {
             return list(cluster, USUAL_NAME, "");
@@ -111,7 +117,8 @@ private Map<String, AgentPod> inUsualNamespace(ObjectSource cluster, Cluster.For
         Map<String, AgentPod> byNode = new TreeMap<>();
         BinaryOperator<AgentPod> healthier =
                 BinaryOperator.maxBy(Comparator.comparing(AgentPod::isRunning).thenComparing(AgentPod::isReady));
-        for (String labels : selectors()) { cluster.list("pods", where, labels, fields(node), pod -> {
+        for (String labels : selectors()) {
+            cluster.list("pods", where, labels, fields(node), pod -> {
                 JsonNode spec = pod.path("spec");
                 if (!text(spec, "nodeName").isEmpty() && (!where.isEmpty() || seesNode(spec))) {
                     byNode.merge(text(spec, "nodeName"), agent(pod), healthier);

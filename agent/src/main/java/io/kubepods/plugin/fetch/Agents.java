@@ -112,17 +112,25 @@ public final class Agents {
     }
 
     /** Starts to look for the agents of these nodes. */
-void announce(Set<String> nodes) { if (!finder.isOff() && !nodes.isEmpty()) { finder.announce(cluster, onlyNode(nodes)); } }
+    void announce(Set<String> nodes) {
+        if (!finder.isOff() && !nodes.isEmpty()) {
+            finder.announce(cluster, onlyNode(nodes));
+        }
+    }
 
-private static String onlyNode(Set<String> nodes) { return nodes.size() == 1 ? nodes.iterator().next() : ""; }
+    private static String onlyNode(Set<String> nodes) {
+        return nodes.size() == 1 ? nodes.iterator().next() : "";
+    }
 
-public Agents foundThrough(ObjectSource other) { return new Agents(other, finder, transport, progress); }
+    public Agents foundThrough(ObjectSource other) {
+        return new Agents(other, finder, transport, progress);
+    }
 
-public Coverage ask(Set<String> nodes, Question question) throws InterruptedException {
+    public Coverage ask(Set<String> nodes, Question question) throws InterruptedException {
         if (finder.isOff()) {
             return Coverage.withoutAgents(nodes, null);
         }
-        
+
         try {
             return ask(nodes, nodes.isEmpty() ? Map.of() : finder.find(cluster, onlyNode(nodes)), question);
         } catch (IOException e) {

@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.kubepods.agent.kubernetes.kube.ApiException;
 import io.kubepods.agent.kubernetes.kube.ErrorMessages;
 import io.kubepods.model.FairShare;
-import io.kubepods.model.kubelet.Pod;
 import io.kubepods.plugin.check.log.ContainerLog;
 import io.kubepods.plugin.check.log.LogLine;
 import io.kubepods.plugin.objects.Api;
@@ -60,11 +59,15 @@ final class LogCollector {
                     exit.path("exitCode"));
         }
 
-        boolean isCurrent() { return exit.isMissingNode() || status.path("state").has("terminated"); }
+        boolean isCurrent() {
+            return exit.isMissingNode() || status.path("state").has("terminated");
+        }
 
-LogSource.Request request(boolean isPrevious, int lines) { return new LogSource.Request(pod.parsed().namespace(), pod.parsed().name(), container(), isPrevious, lines); }
+        LogSource.Request request(boolean isPrevious, int lines) {
+            return new LogSource.Request(pod.parsed().namespace(), pod.parsed().name(), container(), isPrevious, lines);
+        }
 
-Instant endedAt() {
+        Instant endedAt() {
             return Api.time(exit, "finishedAt", pod.now());
         }
 
@@ -99,16 +102,23 @@ Instant endedAt() {
         return logs;
     }
 
-    void announce(List<ApiPod> pods, String container, int most) { choose(pods, container, most).forEach(each -> source.announce(each.request(!each.isCurrent(), MANY_LINES))); }
+    void announce(List<ApiPod> pods, String container, int most) {
+        choose(pods, container, most).forEach(each -> source.announce(each.request(!each.isCurrent(), MANY_LINES)));
+    }
 
-private static List<Instance> choose(List<ApiPod> pods, String container, int most) {
-List<Instance> chosen = pods.stream().flatMap(pod -> pod.statuses().stream().flatMap(status -> instances(pod, status))).filter(each -> container.isEmpty() || container.equals(each.container()))
-.sorted(Comparator.comparing(Instance::endedAt).reversed()).collect(Collectors.toCollection(ArrayList::new));
-FairShare.<Instance>byNamespace(each -> each.pod.parsed().namespace()).thenBy(Instance::key).trim(chosen, most);
-return chosen;
-}
+    private static List<Instance> choose(List<ApiPod> pods, String container, int most) {
+        List<Instance> chosen = pods.stream()
+                .flatMap(pod -> pod.statuses().stream().flatMap(status -> instances(pod, status)))
+                .filter(each -> container.isEmpty() || container.equals(each.container()))
+                .sorted(Comparator.comparing(Instance::endedAt).reversed())
+                .collect(Collectors.toCollection(ArrayList::new));
+        FairShare.<Instance>byNamespace(each -> each.pod.parsed().namespace())
+                .thenBy(Instance::key)
+                .trim(chosen, most);
+        return chosen;
+    }
 
-private static Stream<Instance> instances(ApiPod pod, JsonNode status) {
+    private static Stream<Instance> instances(ApiPod pod, JsonNode status) {
         JsonNode exit = ApiPod.lastExit(status);
         boolean isReady = status.path("ready").asBoolean(false);
         boolean hasCompleted = exit.path("exitCode").asInt(0) == 0
@@ -126,8 +136,7 @@ private static Stream<Instance> instances(ApiPod pod, JsonNode status) {
 
     /** A request cannot name an instance, and a crash loop may have moved on since its pod was listed. The times of the lines show that. */
     private ContainerLog read(Instance instance) throws InterruptedException {
-        boolean isCurrent =
-                instance.isCurrent();
+        boolean isCurrent = instance.isCurrent();
         try {
             Optional<List<LogLine>> lines = tail(instance, !isCurrent);
             if (lines.isEmpty() && !instance.exit.isMissingNode()) {
@@ -146,10 +155,9 @@ private static Stream<Instance> instances(ApiPod pod, JsonNode status) {
     /** Is empty if the response is not the log of this instance. */
     private Optional<List<LogLine>> tail(Instance instance, boolean isPrevious)
             throws IOException, InterruptedException {
-        
+
         for (int count : List.of(MANY_LINES, FEW_LINES)) {
-            byte[] response = source.tail(
-                    instance.request(isPrevious, count));
+            byte[] response = source.tail(instance.request(isPrevious, count));
             if (response.length < LogSource.MAX_BYTES) {
                 return Optional.of(LogLine.parse(new String(response, UTF_8)))
                         .filter(lines -> lines.isEmpty() ? response.length == 0 : isOf(instance, lines));

@@ -13,6 +13,6 @@ public interface LogSource {
     /** Returns the last lines, each after its time. If they have more than {@link #MAX_BYTES}, it is their end that is missing. */
     byte[] tail(Request request) throws IOException, InterruptedException;
 
-/** Like {@link ObjectSource#announce}. */
-default void announce(Request request) {}
+    /** Like {@link ObjectSource#announce}. */
+    default void announce(Request request) {}
 }

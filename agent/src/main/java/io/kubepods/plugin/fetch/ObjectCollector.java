@@ -49,7 +49,7 @@ final class ObjectCollector {
 
     private static final String AUTOSCALERS = "autoscaling/v2/horizontalpodautoscalers";
 
-final OptionalLists lists;
+    final OptionalLists lists;
     final InventoryCollector inventory;
     final ServiceCollector services;
 
@@ -165,11 +165,14 @@ final OptionalLists lists;
     }
 
     void announceSurroundings(List<ApiPod> troubled) {
-cluster.announceByName("nodes", "", nodes(troubled, pod -> !pod.isReady()));
-troubled.stream().limit(1).forEach(pod -> cluster.announceByName(ObjectSource.CONFIG_MAPS, pod.parsed().namespace(), Set.copyOf(pod.configMaps())));
-}
+        cluster.announceByName("nodes", "", nodes(troubled, pod -> !pod.isReady()));
+        troubled.stream()
+                .limit(1)
+                .forEach(pod -> cluster.announceByName(
+                        ObjectSource.CONFIG_MAPS, pod.parsed().namespace(), Set.copyOf(pod.configMaps())));
+    }
 
-/** A node may be down only if its pod is not ready, or its agent gave no answer. */
+    /** A node may be down only if its pod is not ready, or its agent gave no answer. */
     void addSurroundings(List<ApiPod> troubled) throws InterruptedException {
         addNodes(nodes(troubled, pod -> !pod.isReady()));
         addBoots(nodes(
@@ -263,7 +266,8 @@ troubled.stream().limit(1).forEach(pod -> cluster.announceByName(ObjectSource.CO
 
     /** Returns those that exist and are of a known kind. Use it for one namespace only. */
     List<Controller> controllers(String namespace, Collection<Workload> names) throws InterruptedException {
-        List<Controller> found = new ArrayList<>(); for (Workload name : new LinkedHashSet<>(names)) {
+        List<Controller> found = new ArrayList<>();
+        for (Workload name : new LinkedHashSet<>(names)) {
             if (!loaded.containsKey(name) && RESOURCES.containsKey(name.kind())) {
                 loaded.put(name, controllers(namespace, name.kind(), "metadata.name=" + name.name()));
             }
@@ -294,21 +298,28 @@ troubled.stream().limit(1).forEach(pod -> cluster.announceByName(ObjectSource.CO
                         .map(ListedPod::pod)
                         .flatMap(pod -> Stream.of(pod.workload(), pod.controller()));
         List<Workload> names = candidates.filter(target::is).distinct().toList();
-names.forEach(name -> announce(target.namespace(), name));
-return controllers(target.namespace(), names); }
+        names.forEach(name -> announce(target.namespace(), name));
+        return controllers(target.namespace(), names);
+    }
 
-void announce(String namespace, Workload name) {
-String resource = RESOURCES.get(name.kind());
-if (resource != null) { cluster.announce(resource, namespace, "", "metadata.name=" + name.name()); }
-}
+    void announce(String namespace, Workload name) {
+        String resource = RESOURCES.get(name.kind());
+        if (resource != null) {
+            cluster.announce(resource, namespace, "", "metadata.name=" + name.name());
+        }
+    }
 
-/** Announces what {@link #addWorkloads} needs. */
-void announceDependents(Controller workload) {
-cluster.announce("events", workload.namespace(), "", eventsAbout(workload));
-if (workload.json().path("spec").has("replicas")) { cluster.announce(AUTOSCALERS, workload.namespace(), "", ""); }
-}
+    /** Announces what {@link #addWorkloads} needs. */
+    void announceDependents(Controller workload) {
+        cluster.announce("events", workload.namespace(), "", eventsAbout(workload));
+        if (workload.json().path("spec").has("replicas")) {
+            cluster.announce(AUTOSCALERS, workload.namespace(), "", "");
+        }
+    }
 
-private static String eventsAbout(Controller workload) { return "involvedObject.kind=" + workload.kind() + ",involvedObject.name=" + workload.name(); }
+    private static String eventsAbout(Controller workload) {
+        return "involvedObject.kind=" + workload.kind() + ",involvedObject.name=" + workload.name();
+    }
 
     /** Returns the other namespaces that have a pod or workload of this name, as far as the user may list them. */
     List<String> otherNamespaces(Target target) throws InterruptedException {
@@ -365,7 +376,7 @@ private static String eventsAbout(Controller workload) { return "involvedObject.
         for (int i = 0; i < workloads.size(); i++) {
             Snapshot.NamedWorkload named = workloads.get(i);
             if (named.controller().kind().equals("Deployment") && isWanted.test(named.controller())) {
-                
+
                 List<Controller> all = new ArrayList<>(named.dependents());
                 all.addAll(replicaSets(named.controller()));
                 workloads.set(i, new Snapshot.NamedWorkload(named.controller(), named.events(), all));
@@ -374,13 +385,20 @@ private static String eventsAbout(Controller workload) { return "involvedObject.
     }
 
     List<Controller> replicaSets(Controller deployment) throws InterruptedException {
-List<Controller> found = new ArrayList<>();
-Listing listing = new Listing("ReplicaSets", "apps/v1/replicasets", deployment.namespace());
-lists.attempt(listing, () -> cluster.list(listing.resource(), listing.namespace(), deployment.labelSelector(), "", json -> found.add(new Controller("ReplicaSet", json))));
-return found;
-}
+        List<Controller> found = new ArrayList<>();
+        Listing listing = new Listing("ReplicaSets", "apps/v1/replicasets", deployment.namespace());
+        lists.attempt(
+                listing,
+                () -> cluster.list(
+                        listing.resource(),
+                        listing.namespace(),
+                        deployment.labelSelector(),
+                        "",
+                        json -> found.add(new Controller("ReplicaSet", json))));
+        return found;
+    }
 
-boolean hasFailedJob() {
+    boolean hasFailedJob() {
         return workloads.stream()
                 .anyMatch(each -> !Api.condition(each.controller().json(), "Failed", "True")
                         .isMissingNode());

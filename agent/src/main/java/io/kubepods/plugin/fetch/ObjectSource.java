@@ -1,18 +1,18 @@
 package io.kubepods.plugin.fetch;
-import java.util.function.Predicate;
-import io.kubepods.plugin.objects.Api;
-import java.util.Set;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.agent.kubernetes.pods.QuantityReader;
 import io.kubepods.model.kubelet.Quantities;
+import io.kubepods.plugin.objects.Api;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
 /** Lists the objects of a cluster. {@link Cluster} asks its API server. */
@@ -21,7 +21,7 @@ public interface ObjectSource {
     /** Only their metadata is requested. */
     String CONFIG_MAPS = "configmaps";
 
-int FEW = 8;
+    int FEW = 8;
 
     /**
      * @param resource as in {@code pods} or {@code apps/v1/deployments}
@@ -32,26 +32,32 @@ int FEW = 8;
             throws IOException, InterruptedException;
 
     /**
- * Says that this list will probably be needed, so that a {@link ParallelSource} can fetch it meanwhile.
- *
- * @param isNeeded the list may then lack other objects. It runs on another thread
- */
-default void announce(String resource, String namespace, String labels, String fields, Predicate<JsonNode> isNeeded) {}
+     * Says that this list will probably be needed, so that a {@link ParallelSource} can fetch it meanwhile.
+     *
+     * @param isNeeded the list may then lack other objects. It runs on another thread
+     */
+    default void announce(
+            String resource, String namespace, String labels, String fields, Predicate<JsonNode> isNeeded) {}
 
-default void announce(String resource, String namespace, String labels, String fields) { announce(resource, namespace, labels, fields, json -> true); }
+    default void announce(String resource, String namespace, String labels, String fields) {
+        announce(resource, namespace, labels, fields, json -> true);
+    }
 
-/** Announces {@link #mayHave}. */
-default void announceCustom(String resource) {}
+    /** Announces {@link #mayHave}. */
+    default void announceCustom(String resource) {}
 
-/** Announces a request for each of a few objects. Many take one list of all. Returns the selectors of these requests. */
-default List<String> announceByName(String resource, String namespace, Set<String> names) {
-if (names.size() > FEW) { return List.of(""); }
-List<String> selectors = names.stream().map(name -> "metadata.name=" + name).toList();
-selectors.forEach(fields -> announce(resource, namespace, "", fields));
-return selectors;
-}
+    /** Announces a request for each of a few objects. Many take one list of all. Returns the selectors of these requests. */
+    default List<String> announceByName(String resource, String namespace, Set<String> names) {
+        if (names.size() > FEW) {
+            return List.of("");
+        }
+        List<String> selectors =
+                names.stream().map(name -> "metadata.name=" + name).toList();
+        selectors.forEach(fields -> announce(resource, namespace, "", fields));
+        return selectors;
+    }
 
-/** False if a custom resource is known not to be installed. */
+    /** False if a custom resource is known not to be installed. */
     default boolean mayHave(String resource) throws IOException, InterruptedException {
         return true;
     }
@@ -74,12 +80,16 @@ return selectors;
         }
     }
 
-    default Map<String, Node> nodes() throws IOException, InterruptedException { return nodes(Set.of()); }
+    default Map<String, Node> nodes() throws IOException, InterruptedException {
+        return nodes(Set.of());
+    }
 
-/** Returns at least these; all if there is no name. */
-default Map<String, Node> nodes(Set<String> names) throws IOException, InterruptedException {
+    /** Returns at least these; all if there is no name. */
+    default Map<String, Node> nodes(Set<String> names) throws IOException, InterruptedException {
         Map<String, Node> nodes = new TreeMap<>();
-        for (String fields : names.isEmpty() ? List.of("") : announceByName("nodes", "", names)) { list("nodes", "", "", fields, node -> nodes.put(Api.name(node), Node.of(node))); }
+        for (String fields : names.isEmpty() ? List.of("") : announceByName("nodes", "", names)) {
+            list("nodes", "", "", fields, node -> nodes.put(Api.name(node), Node.of(node)));
+        }
         return nodes;
     }
 

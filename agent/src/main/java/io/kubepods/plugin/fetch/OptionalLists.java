@@ -17,7 +17,6 @@ import tools.jackson.databind.JsonNode;
 
 /** Lists objects that an answer can do without, and remembers what has failed. */
 final class OptionalLists {
-    
 
     final ObjectSource cluster;
     private final Map<Listing, String> failures = new LinkedHashMap<>();
@@ -60,8 +59,6 @@ final class OptionalLists {
         }
         return found;
     }
-
-    
 
     /** Returns false if the list could not be read. */
     boolean list(Listing listing, String fields, Consumer<JsonNode> items) throws InterruptedException {

@@ -26,7 +26,7 @@ final class OverviewCollector {
     private final Selection selection;
     private final ObjectCollector objects;
     private final PodTriage triage = new PodTriage();
-private final Set<String> nodes = new TreeSet<>();
+    private final Set<String> nodes = new TreeSet<>();
     private final Set<String> troubledPods = ConcurrentHashMap.newKeySet();
     private final Queue<OnNode<ContainerReport>> rows = new ConcurrentLinkedQueue<>();
     private final Queue<OnNode<TerminationReport.Entry>> terminations = new ConcurrentLinkedQueue<>();

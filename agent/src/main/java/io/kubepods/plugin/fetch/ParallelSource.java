@@ -1,102 +1,136 @@
 package io.kubepods.plugin.fetch;
+
 import io.kubepods.agent.server.http.Request;
-import java.util.concurrent.ExecutorService;
-import java.util.List;
-import java.util.concurrent.Future;
-import java.util.ArrayList;
-import tools.jackson.databind.JsonNode;
-import java.util.Optional;
-import java.util.Map;
-import java.util.function.Predicate;
-import java.util.HashMap;
 import io.kubepods.plugin.objects.Api;
-import java.util.concurrent.Executors;
 import java.io.IOException;
-import java.util.function.Consumer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Sends announced requests in parallel, and keeps their responses for one answer. Collectors still read one list after the other, so a failure
  * shows where it would without this class, and not at all if nothing needs that list.
  */
 public final class ParallelSource implements ObjectSource, AutoCloseable {
-/** Each takes a connection. */
-private static final int AT_ONCE = 8;
+    /** Each takes a connection. */
+    private static final int AT_ONCE = 8;
 
-private static final String BY_NAME = "metadata.name=";
+    private static final String BY_NAME = "metadata.name=";
 
-private record Query(String resource, String namespace, String labels, String fields) {}
+    private record Query(String resource, String namespace, String labels, String fields) {}
 
-private final ObjectSource cluster;
-private final ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, ParallelSource::daemon);
-private final Map<Query, Future<List<JsonNode>>> lists = new HashMap<>();
-private final Map<String, Future<Boolean>> installed = new HashMap<>();
+    private final ObjectSource cluster;
+    private final ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, ParallelSource::daemon);
+    private final Map<Query, Future<List<JsonNode>>> lists = new HashMap<>();
+    private final Map<String, Future<Boolean>> installed = new HashMap<>();
 
-public ParallelSource(ObjectSource cluster) { this.cluster = cluster; }
+    public ParallelSource(ObjectSource cluster) {
+        this.cluster = cluster;
+    }
 
-private static Thread daemon(Runnable task) { Thread thread = new Thread(task, "fetch"); thread.setDaemon(true); return thread; }
+    private static Thread daemon(Runnable task) {
+        Thread thread = new Thread(task, "fetch");
+        thread.setDaemon(true);
+        return thread;
+    }
 
-@Override
-public void announce(String resource, String namespace, String labels, String fields, Predicate<JsonNode> isNeeded) {
-lists.computeIfAbsent(new Query(resource, namespace, labels, fields), query -> threads.submit(() -> {
-List<JsonNode> found = new ArrayList<>();
-cluster.list(resource, namespace, labels, fields, json -> { if (isNeeded.test(json)) { found.add(json); } });
-return found;
-}));
-}
+    @Override
+    public void announce(
+            String resource, String namespace, String labels, String fields, Predicate<JsonNode> isNeeded) {
+        lists.computeIfAbsent(
+                new Query(resource, namespace, labels, fields),
+                query -> threads.submit(() -> {
+                    List<JsonNode> found = new ArrayList<>();
+                    cluster.list(resource, namespace, labels, fields, json -> {
+                        if (isNeeded.test(json)) {
+                            found.add(json);
+                        }
+                    });
+                    return found;
+                }));
+    }
 
-@Override
-public void announceCustom(String resource) { installed.computeIfAbsent(resource, unused -> threads.submit(() -> cluster.mayHave(resource))); }
+    @Override
+    public void announceCustom(String resource) {
+        installed.computeIfAbsent(resource, unused -> threads.submit(() -> cluster.mayHave(resource)));
+    }
 
-@Override
-public boolean mayHave(String resource) throws IOException, InterruptedException {
-Future<Boolean> announced = installed.get(resource);
-return announced == null ? cluster.mayHave(resource) : await(announced);
-}
+    @Override
+    public boolean mayHave(String resource) throws IOException, InterruptedException {
+        Future<Boolean> announced = installed.get(resource);
+        return announced == null ? cluster.mayHave(resource) : await(announced);
+    }
 
-/** A list that was not announced may be huge, so it is streamed. */
-@Override
-public void list(String resource, String namespace, String labels, String fields, Consumer<JsonNode> items) throws IOException, InterruptedException {
-Query query = new Query(resource, namespace, labels, fields);
-Future<List<JsonNode>> announced = lists.get(query);
-Optional<JsonNode> known = announced == null && fields.startsWith(BY_NAME) ? inSelection(query) : Optional.empty();
-if (announced != null) { await(announced).forEach(items); }
-else if (known.isPresent()) { items.accept(known.get()); }
-else { cluster.list(resource, namespace, labels, fields, items); }
-}
+    /** A list that was not announced may be huge, so it is streamed. */
+    @Override
+    public void list(String resource, String namespace, String labels, String fields, Consumer<JsonNode> items)
+            throws IOException, InterruptedException {
+        Query query = new Query(resource, namespace, labels, fields);
+        Future<List<JsonNode>> announced = lists.get(query);
+        Optional<JsonNode> known =
+                announced == null && fields.startsWith(BY_NAME) ? inSelection(query) : Optional.empty();
+        if (announced != null) {
+            await(announced).forEach(items);
+        } else if (known.isPresent()) {
+            items.accept(known.get());
+        } else {
+            cluster.list(resource, namespace, labels, fields, items);
+        }
+    }
 
-/** Finds one object in a list by labels, such as a ReplicaSet among those of its Deployment. */
-private Optional<JsonNode> inSelection(Query byName) throws IOException, InterruptedException {
-for (Map.Entry<Query, Future<List<JsonNode>>> each : lists.entrySet()) {
-Query other = each.getKey();
-if (other.resource.equals(byName.resource) && other.namespace.equals(byName.namespace) && !other.labels.isEmpty()) {
-return await(each.getValue()).stream().filter(json -> byName.fields.equals(BY_NAME + Api.name(json))).findFirst();
-}
-}
-return Optional.empty();
-}
+    /** Finds one object in a list by labels, such as a ReplicaSet among those of its Deployment. */
+    private Optional<JsonNode> inSelection(Query byName) throws IOException, InterruptedException {
+        for (Map.Entry<Query, Future<List<JsonNode>>> each : lists.entrySet()) {
+            Query other = each.getKey();
+            if (other.resource.equals(byName.resource)
+                    && other.namespace.equals(byName.namespace)
+                    && !other.labels.isEmpty()) {
+                return await(each.getValue()).stream()
+                        .filter(json -> byName.fields.equals(BY_NAME + Api.name(json)))
+                        .findFirst();
+            }
+        }
+        return Optional.empty();
+    }
 
-public LogSource logs(LogSource source) {
-Map<LogSource.Request, Future<byte[]>> tails = new HashMap<>();
-return new LogSource() {
-@Override
-public void announce(Request request) { tails.computeIfAbsent(request, unused -> threads.submit(() -> source.tail(request))); }
+    public LogSource logs(LogSource source) {
+        Map<LogSource.Request, Future<byte[]>> tails = new HashMap<>();
+        return new LogSource() {
+            @Override
+            public void announce(Request request) {
+                tails.computeIfAbsent(request, unused -> threads.submit(() -> source.tail(request)));
+            }
 
-@Override
-public byte[] tail(Request request) throws IOException, InterruptedException {
-Future<byte[]> announced = tails.remove(request);
-return announced == null ? source.tail(request) : await(announced);
-}
-};
-}
+            @Override
+            public byte[] tail(Request request) throws IOException, InterruptedException {
+                Future<byte[]> announced = tails.remove(request);
+                return announced == null ? source.tail(request) : await(announced);
+            }
+        };
+    }
 
-private static <T> T await(Future<T> response) throws IOException, InterruptedException {
-try { return response.get(); } catch (ExecutionException e) {
-if (e.getCause() instanceof IOException failure) { throw failure; }
-throw e.getCause() instanceof RuntimeException bug ? bug : new IllegalStateException(e);
-}
-}
+    private static <T> T await(Future<T> response) throws IOException, InterruptedException {
+        try {
+            return response.get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException failure) {
+                throw failure;
+            }
+            throw e.getCause() instanceof RuntimeException bug ? bug : new IllegalStateException(e);
+        }
+    }
 
-@Override
-public void close() { threads.shutdownNow(); }
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
 }

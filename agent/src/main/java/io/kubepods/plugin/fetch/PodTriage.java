@@ -1,47 +1,68 @@
 package io.kubepods.plugin.fetch;
-import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
+
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.elements;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
+import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.plugin.check.AgentView;
+import io.kubepods.plugin.check.PodDiagnosis;
+import io.kubepods.plugin.check.Related;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.Events;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
-import io.kubepods.plugin.check.Related;
-import java.util.stream.Stream;
-import io.kubepods.plugin.check.AgentView;
-import io.kubepods.diagnosis.Diagnosis;
-import io.kubepods.plugin.objects.Events;
-import io.kubepods.plugin.check.PodDiagnosis;
-import tools.jackson.databind.JsonNode;
 import java.util.Set;
-import io.kubepods.plugin.objects.Api;
-import io.kubepods.model.kubelet.Pod;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Decides which pods a list keeps. Most pods just run, and differ in nothing that a check without an agent looks at. */
 final class PodTriage {
-private static final Set<String> USUAL_CONDITIONS = Set.of("PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled");
-private static final int MAX_SPECS = 1_000;
+    private static final Set<String> USUAL_CONDITIONS =
+            Set.of("PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled");
+    private static final int MAX_SPECS = 1_000;
 
-private final Set<List<JsonNode>> harmlessResources = new HashSet<>();
+    private final Set<List<JsonNode>> harmlessResources = new HashSet<>();
 
-boolean mayHaveProblem(JsonNode pod, Instant now) {
-List<JsonNode> resources = justRuns(pod) ? resources(pod.path("spec")) : null;
-if (resources != null && harmlessResources.contains(resources)) { return false; }
-Diagnosis diagnosis = new PodDiagnosis(pod, Events.UNREADABLE, Related.NONE, AgentView.SILENT, now).diagnosis();
-boolean isKept = text(pod.path("status"), "phase").equals("Pending") || !Api.condition(pod, "Ready", "False").isMissingNode() || diagnosis.hasFailure() || !diagnosis.problems().isEmpty() || diagnosis.notes().stream().anyMatch(note -> note.time() != null);
-if (!isKept && resources != null && harmlessResources.size() < MAX_SPECS) { harmlessResources.add(resources); }
-return isKept;
-}
+    boolean mayHaveProblem(JsonNode pod, Instant now) {
+        List<JsonNode> resources = justRuns(pod) ? resources(pod.path("spec")) : null;
+        if (resources != null && harmlessResources.contains(resources)) {
+            return false;
+        }
+        Diagnosis diagnosis = new PodDiagnosis(pod, Events.UNREADABLE, Related.NONE, AgentView.SILENT, now).diagnosis();
+        boolean isKept = text(pod.path("status"), "phase").equals("Pending")
+                || !Api.condition(pod, "Ready", "False").isMissingNode()
+                || diagnosis.hasFailure()
+                || !diagnosis.problems().isEmpty()
+                || diagnosis.notes().stream().anyMatch(note -> note.time() != null);
+        if (!isKept && resources != null && harmlessResources.size() < MAX_SPECS) {
+            harmlessResources.add(resources);
+        }
+        return isKept;
+    }
 
-private static List<JsonNode> resources(JsonNode spec) {
-return Stream.concat(Stream.of(spec), elements(spec, "initContainers", "containers").stream()).map(each -> each.path("resources")).toList();
-}
+    private static List<JsonNode> resources(JsonNode spec) {
+        return Stream.concat(Stream.of(spec), elements(spec, "initContainers", "containers").stream())
+                .map(each -> each.path("resources"))
+                .toList();
+    }
 
-private static boolean justRuns(JsonNode pod) {
-JsonNode metadata = pod.path("metadata");
-JsonNode status = pod.path("status");
-return text(status, "phase").equals("Running") && !status.has("resize") && !metadata.has("deletionTimestamp") && !metadata.path("annotations").has(Pod.ACCEPT)
-&& objects(status, "conditions").allMatch(each -> USUAL_CONDITIONS.contains(text(each, "type")) && text(each, "status").equals("True"))
-&& objects(status, "containerStatuses").allMatch(each -> each.path("state").has("running"))
-&& elements(status, "initContainerStatuses", "containerStatuses").stream().allMatch(each -> each.path("ready").asBoolean(false) && each.path("lastState").isEmpty());
-}
+    private static boolean justRuns(JsonNode pod) {
+        JsonNode metadata = pod.path("metadata");
+        JsonNode status = pod.path("status");
+        return text(status, "phase").equals("Running")
+                && !status.has("resize")
+                && !metadata.has("deletionTimestamp")
+                && !metadata.path("annotations").has(Pod.ACCEPT)
+                && objects(status, "conditions")
+                        .allMatch(each -> USUAL_CONDITIONS.contains(text(each, "type"))
+                                && text(each, "status").equals("True"))
+                && objects(status, "containerStatuses")
+                        .allMatch(each -> each.path("state").has("running"))
+                && elements(status, "initContainerStatuses", "containerStatuses").stream()
+                        .allMatch(each -> each.path("ready").asBoolean(false)
+                                && each.path("lastState").isEmpty());
+    }
 }

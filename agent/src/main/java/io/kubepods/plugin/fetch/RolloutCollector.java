@@ -1,5 +1,4 @@
 package io.kubepods.plugin.fetch;
-import java.util.stream.Stream;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
@@ -19,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Fetches the revisions and the pods of a workload. */
@@ -71,11 +71,13 @@ public record RolloutCollector(ObjectSource cluster, InstantSource clock) {
 
     Rollout collect(Controller workload, Events events) throws IOException, InterruptedException {
         announce(workload);
-return rollout(workload, revisions(workload), pods(workload), events); }
+        return rollout(workload, revisions(workload), pods(workload), events);
+    }
 
-void announce(Controller workload) {
-Stream.of("pods", "apps/v1/" + revisionsOf(workload)).forEach(resource -> cluster.announce(resource, workload.namespace(), workload.labelSelector(), ""));
-}
+    void announce(Controller workload) {
+        Stream.of("pods", "apps/v1/" + revisionsOf(workload))
+                .forEach(resource -> cluster.announce(resource, workload.namespace(), workload.labelSelector(), ""));
+    }
 
     private Rollout rollout(Controller workload, List<Revision> revisions, List<JsonNode> pods, Events events) {
         Instant now = clock.instant();

@@ -2,16 +2,9 @@ package io.kubepods.plugin.fetch;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import io.kubepods.diagnosis.Diagnosis;
-import io.kubepods.plugin.check.AgentView;
-import io.kubepods.plugin.check.PodDiagnosis;
-import io.kubepods.plugin.check.Related;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
-import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.Event;
-import io.kubepods.plugin.objects.Events;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -25,7 +18,7 @@ final class StatusCollector {
     private final Selection selection;
     private final ObjectCollector objects;
     private final PodTriage triage = new PodTriage();
-private int omittedContainers;
+    private int omittedContainers;
 
     StatusCollector(Collector sources, Selection selection, ObjectCollector objects) {
         this.sources = sources;
@@ -69,22 +62,26 @@ private int omittedContainers;
     }
 
     private void listPods(Coverage coverage) throws IOException, InterruptedException {
-        sources.cluster()
-                .list(
-                        "pods",
-                        selection.namespace(),
-                        selection.labels(),
-                        selection.fields(),
-                        json -> { if (coverage.lacksAgent(text(json.path("spec"), "nodeName"))) { add(json); } }); }
+        sources.cluster().list("pods", selection.namespace(), selection.labels(), selection.fields(), json -> {
+            if (coverage.lacksAgent(text(json.path("spec"), "nodeName"))) {
+                add(json);
+            }
+        });
+    }
 
-private void add(JsonNode pod) {
-if (mayHaveProblem(pod)) { ListedPod.of(pod).ifPresent(objects::add); }
-else if (!text(pod.path("status"), "phase").equals("Succeeded")) { omittedContainers += pod.path("spec").path("containers").size(); }
-}
+    private void add(JsonNode pod) {
+        if (mayHaveProblem(pod)) {
+            ListedPod.of(pod).ifPresent(objects::add);
+        } else if (!text(pod.path("status"), "phase").equals("Succeeded")) {
+            omittedContainers += pod.path("spec").path("containers").size();
+        }
+    }
 
-private boolean mayHaveProblem(JsonNode pod) { return triage.mayHaveProblem(pod, sources.clock().instant()); }
+    private boolean mayHaveProblem(JsonNode pod) {
+        return triage.mayHaveProblem(pod, sources.clock().instant());
+    }
 
-/** An Event does not have the labels of its pod. */
+    /** An Event does not have the labels of its pod. */
     private boolean isSelected(Event event) {
         return selection.labels().isEmpty()
                 && (selection.node().isEmpty() || selection.node().equals(event.node()));

@@ -16,7 +16,6 @@ import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -62,15 +61,19 @@ final class TargetCollector {
         this.target = target;
         namespace = target.namespace();
         objects = new ObjectCollector(sources.cluster());
-found = new TargetPods(sources, target, objects);
+        found = new TargetPods(sources, target, objects);
     }
 
     Snapshot collect() throws IOException, InterruptedException {
-        if (target.isService()) { addService(); } else { found.list(extras.since() != null); }
-announceSurroundings();
+        if (target.isService()) {
+            addService();
+        } else {
+            found.list(extras.since() != null);
+        }
+        announceSurroundings();
         List<ClusterPod> pods = objects.pods().stream().map(ListedPod::pod).toList();
         Events events = found.addEvents();
-sources.agents().announce(podsByNode(pods, events).keySet());
+        sources.agents().announce(podsByNode(pods, events).keySet());
         List<Controller> workloads = found.isOnePod() ? List.of() : workloads();
         boolean hasNoObject = pods.isEmpty() && workloads.isEmpty();
         if (hasNoObject && target.mayBePod()) {
@@ -150,12 +153,16 @@ sources.agents().announce(podsByNode(pods, events).keySet());
     }
 
     private void announceSurroundings() {
-List<ApiPod> troubled = objects.troubled(sources.clock().instant());
-sources.agents().announce(ClusterPod.nodes(objects.pods().stream().map(ListedPod::pod).toList()));
-objects.announceSurroundings(troubled);
-LogSource logs = extras.logs();
-if (logs != null) { new LogCollector(logs, sources.clock()).announce(troubled, extras.container(), MAX_LOGS); }
-}
+        List<ApiPod> troubled = objects.troubled(sources.clock().instant());
+        sources.agents()
+                .announce(ClusterPod.nodes(
+                        objects.pods().stream().map(ListedPod::pod).toList()));
+        objects.announceSurroundings(troubled);
+        LogSource logs = extras.logs();
+        if (logs != null) {
+            new LogCollector(logs, sources.clock()).announce(troubled, extras.container(), MAX_LOGS);
+        }
+    }
 
     /**
      * Finds where pods run and ran. Events last an hour by default. They matter for an existing pod

@@ -1,91 +1,127 @@
 package io.kubepods.plugin.fetch;
+
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.TreeSet;
-import java.util.stream.Stream;
+
 import io.kubepods.plugin.check.workload.Rollout;
 import io.kubepods.plugin.objects.Controller;
-import io.kubepods.plugin.objects.Events;
-import java.util.LinkedHashSet;
 import io.kubepods.plugin.objects.Event;
-import java.util.stream.Collectors;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import io.kubepods.plugin.objects.Events;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the pods of a target and their Events, with as few other pods as possible. It announces the requests that follow from them. */
 final class TargetPods {
-/** A generated name is cut to 58 characters before its suffix. */
-private static final int KEPT_OF_NAME = 58;
+    /** A generated name is cut to 58 characters before its suffix. */
+    private static final int KEPT_OF_NAME = 58;
 
-/** The listed pods that are not the target's. */
-final List<ClusterPod> others = new ArrayList<>();
+    /** The listed pods that are not the target's. */
+    final List<ClusterPod> others = new ArrayList<>();
 
-private final Collector sources;
-private final Target target;
-private final ObjectCollector objects;
+    private final Collector sources;
+    private final Target target;
+    private final ObjectCollector objects;
 
-/** The workload by whose selector the pods were listed. */
-private @Nullable Controller selecting;
+    /** The workload by whose selector the pods were listed. */
+    private @Nullable Controller selecting;
 
-private boolean isOnePod;
+    private boolean isOnePod;
 
-TargetPods(Collector sources, Target target, ObjectCollector objects) { this.sources = sources; this.target = target; this.objects = objects; }
+    TargetPods(Collector sources, Target target, ObjectCollector objects) {
+        this.sources = sources;
+        this.target = target;
+        this.objects = objects;
+    }
 
-boolean isOnePod() { return isOnePod; }
+    boolean isOnePod() {
+        return isOnePod;
+    }
 
-/** @param needsOthers true to list all pods of the namespace for a workload */
-void list(boolean needsOthers) throws IOException, InterruptedException {
-if (target.mayBePod()) { list("", "metadata.name=" + target.name()); }
-isOnePod = !objects.pods().isEmpty();
-if (isOnePod) {
-ClusterPod pod = objects.pods().get(0).pod();
-sources.cluster().announce("events", target.namespace(), "", "involvedObject.kind=Pod" + eventFields());
-Stream.of(pod.controller(), pod.workload()).forEach(owner -> objects.announce(target.namespace(), owner));
-return;
-}
-// Kinds that the user may not list matter only if there are no pods.
-List<Controller> named = new ObjectCollector(sources.cluster()).named(target);
-if (!needsOthers && named.size() == 1 && Rollout.KINDS.contains(named.get(0).kind())) {
-selecting = named.get(0);
-String prefix = target.name().substring(0, Math.min(KEPT_OF_NAME, target.name().length()));
-new RolloutCollector(sources.cluster(), sources.clock()).announce(selecting);
-sources.cluster().announce("events", target.namespace(), "", "involvedObject.kind=Pod", event -> text(event.path("involvedObject"), "name").startsWith(prefix));
-}
-named.forEach(objects::announceDependents);
-list(selecting == null ? "" : selecting.labelSelector(), "");
-}
+    /** @param needsOthers true to list all pods of the namespace for a workload */
+    void list(boolean needsOthers) throws IOException, InterruptedException {
+        if (target.mayBePod()) {
+            list("", "metadata.name=" + target.name());
+        }
+        isOnePod = !objects.pods().isEmpty();
+        if (isOnePod) {
+            ClusterPod pod = objects.pods().get(0).pod();
+            sources.cluster().announce("events", target.namespace(), "", "involvedObject.kind=Pod" + eventFields());
+            Stream.of(pod.controller(), pod.workload()).forEach(owner -> objects.announce(target.namespace(), owner));
+            return;
+        }
+        // Kinds that the user may not list matter only if there are no pods.
+        List<Controller> named = new ObjectCollector(sources.cluster()).named(target);
+        if (!needsOthers
+                && named.size() == 1
+                && Rollout.KINDS.contains(named.get(0).kind())) {
+            selecting = named.get(0);
+            String prefix = target.name()
+                    .substring(0, Math.min(KEPT_OF_NAME, target.name().length()));
+            new RolloutCollector(sources.cluster(), sources.clock()).announce(selecting);
+            sources.cluster()
+                    .announce(
+                            "events",
+                            target.namespace(),
+                            "",
+                            "involvedObject.kind=Pod",
+                            event -> text(event.path("involvedObject"), "name").startsWith(prefix));
+        }
+        named.forEach(objects::announceDependents);
+        list(selecting == null ? "" : selecting.labelSelector(), "");
+    }
 
-private void list(String labels, String fields) throws IOException, InterruptedException {
-sources.cluster().list("pods", target.namespace(), labels, fields, json -> ClusterPod.of(json).ifPresent(pod -> {
-if (target.includes(pod)) { objects.add(Snapshot.ListedPod.of(pod, json)); } else { others.add(pod); }
-}));
-}
+    private void list(String labels, String fields) throws IOException, InterruptedException {
+        sources.cluster()
+                .list(
+                        "pods",
+                        target.namespace(),
+                        labels,
+                        fields,
+                        json -> ClusterPod.of(json).ifPresent(pod -> {
+                            if (target.includes(pod)) {
+                                objects.add(Snapshot.ListedPod.of(pod, json));
+                            } else {
+                                others.add(pod);
+                            }
+                        }));
+    }
 
-private String eventFields() { return isOnePod ? ",involvedObject.name=" + target.name() : ""; }
+    private String eventFields() {
+        return isOnePod ? ",involvedObject.name=" + target.name() : "";
+    }
 
-/** Includes those of its deleted pods. */
-Events addEvents() throws InterruptedException {
-Set<String> own = objects.pods().stream().map(each -> each.pod().pod()).collect(Collectors.toSet());
-Events likely = objects.podEvents(target.namespace(), eventFields(), name -> own.contains(name) || target.mayHaveOwned(name));
-Set<String> names = likely.all().stream().map(Event::name).collect(Collectors.toCollection(LinkedHashSet::new));
-others.forEach(pod -> names.remove(pod.pod()));
-if (selecting != null) { names.removeAll(existing(names, own, selecting)); }
-Events events = likely.where(event -> names.contains(event.name()));
-names.addAll(own);
-names.add(target.name());
-objects.addEvents(target.namespace(), names, events);
-return events;
-}
+    /** Includes those of its deleted pods. */
+    Events addEvents() throws InterruptedException {
+        Set<String> own = objects.pods().stream().map(each -> each.pod().pod()).collect(Collectors.toSet());
+        Events likely = objects.podEvents(
+                target.namespace(), eventFields(), name -> own.contains(name) || target.mayHaveOwned(name));
+        Set<String> names = likely.all().stream().map(Event::name).collect(Collectors.toCollection(LinkedHashSet::new));
+        others.forEach(pod -> names.remove(pod.pod()));
+        if (selecting != null) {
+            names.removeAll(existing(names, own, selecting));
+        }
+        Events events = likely.where(event -> names.contains(event.name()));
+        names.addAll(own);
+        names.add(target.name());
+        objects.addEvents(target.namespace(), names, events);
+        return events;
+    }
 
-/** A pod that the selector has not found is deleted, or belongs to a workload with a similar name. */
-private Set<String> existing(Set<String> names, Set<String> own, Controller workload) throws InterruptedException {
-Set<String> unknown = new TreeSet<>(names);
-unknown.removeAll(own);
-if (!unknown.isEmpty() && workload.kind().equals("Deployment")) {
-objects.replicaSets(workload).forEach(set -> unknown.removeIf(name -> name.startsWith(set.name() + "-")));
-}
-return objects.lists.byName(new OptionalLists.Listing("pods", "pods", target.namespace()), unknown).keySet();
-}
+    /** A pod that the selector has not found is deleted, or belongs to a workload with a similar name. */
+    private Set<String> existing(Set<String> names, Set<String> own, Controller workload) throws InterruptedException {
+        Set<String> unknown = new TreeSet<>(names);
+        unknown.removeAll(own);
+        if (!unknown.isEmpty() && workload.kind().equals("Deployment")) {
+            objects.replicaSets(workload).forEach(set -> unknown.removeIf(name -> name.startsWith(set.name() + "-")));
+        }
+        return objects.lists
+                .byName(new OptionalLists.Listing("pods", "pods", target.namespace()), unknown)
+                .keySet();
+    }
 }

@@ -9,15 +9,12 @@ import io.kubepods.plugin.advise.WorkloadAdvice;
 import io.kubepods.plugin.advise.WorkloadAdvisor;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.fetch.Collector;
-import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
-import io.kubepods.plugin.fetch.Target;
 import io.kubepods.plugin.objects.Controller;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -96,10 +93,7 @@ public final class FixCollector {
                 .flatMap(problem -> problem.edits().stream()
                         .map(edit -> new Edit(problem.container(), edit.field(), edit.from(), edit.to())))
                 .toList();
-        return new WorkloadAdvisor(
-                        sources.cluster(),
-                        workload,
-                        sources.clock().instant())
+        return new WorkloadAdvisor(sources.cluster(), workload, sources.clock().instant())
                 .raises(sources.agents(), estimates)
                 .workloads()
                 .get(0);

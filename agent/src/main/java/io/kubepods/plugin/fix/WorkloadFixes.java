@@ -1,9 +1,18 @@
 package io.kubepods.plugin.fix;
 
+import io.kubepods.agent.kubernetes.pods.QuantityReader;
+import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
+import io.kubepods.diagnosis.checks.runtime.HeapFixes;
+import io.kubepods.diagnosis.checks.runtime.HeapFull;
+import io.kubepods.measure.needs.Resource;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.runtime.Heap;
+import io.kubepods.model.runtime.RuntimeFacts;
+import io.kubepods.model.runtime.RuntimeState;
 import io.kubepods.plugin.advise.WorkloadAdvice;
 import io.kubepods.plugin.command.DeployedFix;
 import io.kubepods.plugin.command.FixCommands;
@@ -15,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Turns the fix for a pod into one for its workload.
@@ -95,7 +105,30 @@ record WorkloadFixes(
         ObjectRef stuckPod = pod != null && isKept(pod)
                 ? ObjectRef.pod(workload.namespace(), pod.pod().pod())
                 : null;
-        return DeployedFix.of(problem, FixCommands.forEdits(problem, workload, stuckPod), workload);
+        Edit heap = pod == null ? null : largerHeap(problem, pod.pod().spec());
+        Problem whole = heap == null
+                ? problem
+                : problem.toBuilder()
+                        .then("The new limit has room for " + heap.to() + ".")
+                        .build();
+        return DeployedFix.of(whole, FixCommands.forEdits(whole, heap, workload, stuckPod), workload);
+    }
+
+    /** A higher limit alone does not cure a full heap of a fixed size. */
+    private static @Nullable Edit largerHeap(Problem problem, PodSpec spec) {
+        Edit raised = problem.edits().get(0);
+        if (!raised.field().equals(Resource.MEMORY.limitName)
+                || !(problem.cause().is(Cause.Kind.HEAP_EXHAUSTED)
+                        || problem.id().equals(HeapFull.ID))) {
+            return null;
+        }
+        long limit = QuantityReader.bytes(StringNode.valueOf(raised.to()));
+        RuntimeFacts runtime = RuntimeState.ofSpec(
+                spec.container(String.valueOf(problem.container())).runtime(), limit);
+        Heap heap = runtime == null ? null : runtime.heap();
+        return heap != null && heap.isFixed() && heap.fittingBytes(limit) > heap.bytes()
+                ? HeapFixes.edit(heap, heap.fittingBytes(limit), limit)
+                : null;
     }
 
     private boolean isKept(ListedPod pod) {

@@ -66,7 +66,7 @@ public record Deployer(Tool tool, String kind, String namespace, String name) {
     /** Continues a sentence. */
     public String howToGoBack() {
         return tool == Tool.HELM
-                ? "roll the " + this + " back to its last revision before this change"
+                ? "roll the " + this + " back to its last revision before this change, with helm rollback"
                 : "revert this change in the source of the " + this;
     }
 

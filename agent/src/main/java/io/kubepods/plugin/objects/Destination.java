@@ -16,10 +16,16 @@ import java.util.stream.Stream;
 public record Destination(String kubeconfigs, List<String> flags, List<String> agentFlags) {
 
     private static final Map<String, String> HELM_FLAGS = Map.of(
-            "--kubeconfig", "--kubeconfig",
-            "--context", "--kube-context",
-            "--as", "--kube-as-user",
-            "--as-group", "--kube-as-group");
+            "--kubeconfig",
+            "--kubeconfig",
+            "--context",
+            "--kube-context",
+            "--server",
+            "--kube-apiserver",
+            "--as",
+            "--kube-as-user",
+            "--as-group",
+            "--kube-as-group");
 
     /** Returns a command of this plugin. */
     public String plugin(String... words) {

@@ -11,7 +11,7 @@ public final class Secrets {
     /** The end of a name. So secretName and token_file are no secrets. */
     private static final String NAME =
             "(?:pass(?:word|wd|phrase)|(?<![a-z])(?:pass|pw|auth|sig)|(?-i:Pass)|pwd|requirepass|masterauth|secret|token|credentials?|signature"
-                    + "|(?:api|access|account|secret|private|signing|encryption|master|license|app|auth)[_.-]?key(?:_base)?)";
+                    + "|(?:api|access|account|secret|private|signing|encryption|master|license|app|auth|subscription)[_.-]?key(?:_base)?|(?-i:_KEY)|(?<=[?&])key)";
 
     /** JSON inside a string has escaped quotes. YAML and SQL double a quote. */
     private static final String QUOTED =
@@ -24,10 +24,10 @@ public final class Secrets {
     /** An error often follows the name of what has failed, as in "token: no such file". */
     private static final String NO_ERROR =
             "(?!(?:no|not|is|was|has|must|cannot|could|unable|failed|error|invalid|missing|required|expired|empty|unexpected|unknown"
-                    + "|permission|unauthorized|forbidden|connection|context|timed|open|read|dial|get|post|parameter|unbound|secrets?|[45]\\d\\d)(?::? |$))";
+                    + "|permission|unauthorized|forbidden|connection|context|timed|open|read|dial|get|post|parameter|unbound|the|expected|flag|signature|token|rpc|secrets?|[45]\\d\\d)(?::? |$)|(?<=: )(?:[a-z]+\\d?: |(?-i:[A-Z]+(?:_[A-Z]+)+)$))";
 
     private static final String NO_BLANK =
-            "(?!(?:true|false|yes|no|null|none|nil|<nil>|undefined|\\W|\"\"|'')[,)}]*(?: |$))";
+            "(?!(?:true|false|yes|no|null|none|nil|<nil>|undefined|'?\\W'?|\"\"|'')[,)}]*(?: |$))";
 
     private static final String NO_FILE = "(?!" + NAME + "(?<=/[\\w.-]{1,40}): )";
 
@@ -35,11 +35,13 @@ public final class Secrets {
     private static final String NO_OBJECT = "(?!(?<![\\w.-])secret" + IS + QUOTE + "(?-i:[a-z][a-z0-9.-]*+)"
             + "(?:/(?-i:[a-z][a-z0-9.-]*+)(?:[\\\\\"':, ]|$)|[\"', ].{0,80}(?:namespace|not found)))";
 
+    private static final String BASE64_LINE = "(^ *)(?-i:(?=.*[A-Z])(?=.*\\d))[a-z0-9+/]{64,76}$";
+
     /** Each has what stays as its first group, and then the secret. */
     private static final List<Pattern> FORMS = Stream.of(
                     // URLs and connection strings. A password ends at the last @.
                     "(://[^\\s:/]{0,200}:)(?!\\d{2,5}[/\",])\\S+(?=@)",
-                    "(://)[\\w-]{20,}(?=@)",
+                    "(://)[\\w-]{16,}(?=@)",
                     "((?<![\\w.-])[\\w.-]++:)[^\\s\"]\\S{0,200}(?=@(?:tcp|unix)\\()",
                     "(oracle:\\w+:\\w+/)\\S+(?=@)",
                     "(; ?(?:password|pwd) ?= ?)(?![\"'])(?:\\{(?:}}|[^}\\n])*+}|.+?(?=;[a-z ]{3,}=|$))",
@@ -52,21 +54,35 @@ public final class Secrets {
                     "(" + NO_FILE + NO_OBJECT + NAME + IS + ")" + NO_ERROR + NO_BLANK + "(?!\\*{3};)" + VALUE,
                     "(" + NAME + QUOTE + ",? *" + QUOTE + "value" + IS + ")" + VALUE,
                     "(<\\w{0,40}" + NAME + ">)[^<\\n]+(?=</)",
+                    "(\\(b?[\"'][\\w-]{0,40}" + NAME + "[\"'], ?)" + QUOTED,
+                    "(hooks\\.slack\\.com/services/)\\S+",
                     // Flags, also as items of a list
                     "((?<![\\w-])--?[\\w.-]{0,40}" + NAME + "(?: ++|[\"'], ?))(?!--)" + NO_ERROR + VALUE,
-                    "(\\b(?:(?:mysql|mariadb)\\S* (?:.{0,200}? )?(?-i:-p)|redis-cli (?:.{0,200}? )?-a +|curl (?:.{0,200}? )?(?:-u|--user) +|(?:mongo\\w*|sqlcmd|sshpass|login) (?:.{0,200}? )?-p +))"
+                    "(\\b(?:(?:mysql|mariadb)\\S* (?:.{0,200}? )?'?(?-i:-p)|redis-cli (?:.{0,200}? )?-a +|curl (?:.{0,200}? )?(?:-u|--user) +|(?:mongo\\w*|sqlcmd|sshpass|login) (?:.{0,200}? )?-p +))"
                             + VALUE,
                     // Redis and SQL
                     "(\\b(?:requirepass|masterauth) +)" + NO_ERROR + VALUE,
                     "(\\b(?:password|identified by) +)" + QUOTED,
                     // Keys and tokens that have a form of their own
                     "(BEGIN [A-Z ]*PRIVATE KEY-+)[^-]+",
-                    "(^ *)(?-i:(?=.*[A-Z])(?=.*\\d))[a-z0-9+/]{64,76}$",
+                    BASE64_LINE,
                     "(\\b)(?-i:eyJ[\\w-]{8,}\\.[\\w.-]+|(?:gh[pousr]_|github_pat_|glpat-|xox[abp]-|sk_live_|sk-|hvs\\.|AKIA)[\\w-]{16,})")
             .map(form -> Pattern.compile(form, Pattern.CASE_INSENSITIVE | Pattern.MULTILINE))
             .toList();
 
+    private static final Pattern OPEN_VALUE = Pattern.compile("(?i)" + NAME + ": [|>][+-]?$|" + BASE64_LINE);
+    private static final Pattern NAME_OF_VALUE =
+            Pattern.compile("(?i)name" + IS + QUOTE + "[\\w.-]{0,80}" + NAME + QUOTE + ",?$");
+
     private Secrets() {}
+
+    /** For a line of a log. In YAML, indented JSON and PEM, only the line before says that this one is secret. */
+    public static String hide(String line, String before) {
+        if (OPEN_VALUE.matcher(before).find() && !line.contains("-----")) {
+            return HIDDEN;
+        }
+        return hide(NAME_OF_VALUE.matcher(before).find() ? line.replaceFirst("(value\\W?: *).+", "$1" + HIDDEN) : line);
+    }
 
     public static String hide(String text) {
         String result = text;

@@ -52,11 +52,11 @@ public record ExplanationText(
             terminal.heading(
                     "The likely cause is the Service " + needed.service().path() + ", which it needs:");
             terminal.line("");
-            printOwn(needed.explanation());
+            printOwn(needed.explanation(), true);
             terminal.heading("What follows from it:");
             terminal.line("");
         }
-        printOwn(explanation);
+        printOwn(explanation, false);
         if (explanation.problems().isEmpty()
                 && explanation.pods().stream()
                         .allMatch(pod -> pod.diagnosis().first().isEmpty())) {
@@ -64,7 +64,7 @@ public record ExplanationText(
         }
     }
 
-    private void printOwn(Explanation explanation) {
+    private void printOwn(Explanation explanation, boolean isCause) {
         ProblemText text = new ProblemText(columns, now, List.of());
         // Without agents, the last line says for all pods what is not checked.
         List<Replica> pods = explanation.pods().stream()
@@ -78,7 +78,7 @@ public record ExplanationText(
         }
         boolean isConsequence = pods.stream().anyMatch(pod -> !pod.problems().isEmpty())
                 && explanation.problems().stream().allMatch(each -> PluginCatalogue.has(each, Trait.FOLLOWS_PODS));
-        if (!isConsequence && (!explanation.problems().isEmpty() || pods.isEmpty())) {
+        if (!isConsequence && (!explanation.problems().isEmpty() || (pods.isEmpty() && !isCause))) {
             terminal.problems(ofWorkload(text, explanation), explanation.problems());
         }
         boolean hasProblem = !explanation.problems().isEmpty()

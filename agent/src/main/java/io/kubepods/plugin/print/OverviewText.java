@@ -1,6 +1,7 @@
 package io.kubepods.plugin.print;
 
 import io.kubepods.agent.view.ProblemText;
+import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
@@ -32,7 +33,7 @@ public record OverviewText(
     /** Leaves room for the first and last lines on a screen of 50. */
     private static final int LINES_OF_ENTRIES = 44;
 
-    private static final int MAX_ENTRIES = 20;
+    private static final int MAX_ENTRIES = 10;
     private static final int MAX_NAMES = 4;
 
     public OverviewText {
@@ -99,12 +100,19 @@ public record OverviewText(
         };
         if (isComplete) {
             add.accept("Evidence", problem.evidence());
-            add.accept("Log", problem.log());
+            add.accept(
+                    "Log",
+                    problem.resource() == null
+                            ? problem.log()
+                            : List.of()); // a log rarely explains a lack of CPU or memory
+
             add.accept("Suspicion", Stream.ofNullable(problem.suspicion()).toList());
         } else if (problem.id().equals(Failed.ID) && !problem.log().isEmpty()) {
             add.accept("Log", List.of(Excerpt.headline(problem.log())));
         } else {
-            add.accept("Evidence", problem.evidence().stream().limit(1).toList());
+            add.accept(
+                    "Evidence",
+                    problem.evidence().isEmpty() ? List.of() : List.of(String.join(" ", problem.evidence())));
         }
         if (!entry.affected().isEmpty()) {
             lines.addAll(text.wrapped(
@@ -122,6 +130,10 @@ public record OverviewText(
         boolean isOwn =
                 problem.cause().object() == null && !entry.subject().kind().equals("Node");
         String state = entry.isOutage() && selection.node().isEmpty() ? " (outage)" : "";
+        if (problem.cause().is(Cause.Kind.SERVICE)) {
+            return name(entry.subject()) + state + ": reaches no ready pod, so "
+                    + entry.example().name() + " fails";
+        }
         if (!isOwn) {
             String example = entry.example().isPod()
                     ? HumanUnits.count(entry.pods(), "pod") + ", such as "

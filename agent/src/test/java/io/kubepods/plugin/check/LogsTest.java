@@ -39,6 +39,7 @@ class LogsTest {
             Picked up JAVA_TOOL_OPTIONS: -Dpassword=hunter2~Error: no main class        | 0  | !hunter2
             url=postgres://app:hunter2@db~+ java -Ddb.password=hunter2~Error: refused   | 0  | !hunter2
             {"level":"fatal","msg":"missing setting","key":"BROKERS"}                   | 0  | key=BROKERS
+            URL must be set~INFO a~INFO b~INFO c~INFO d~INFO e~INFO f~INFO g~INFO h     | 0  | URL must be set
             no flag -x~Usage of app:~a~b~c~d~-level info or panic~e~f                   | 0  | no flag -x
             no API_KEY~npm error a~npm error b~npm error c~npm error d~npm error e      | 0  | no API_KEY
             x~  File "a", line 1~    f()~a.Improper: no key~a~b~c~d~FATAL boot~e~f      | 0  | no key

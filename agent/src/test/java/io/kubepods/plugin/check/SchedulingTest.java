@@ -1,5 +1,4 @@
 package io.kubepods.plugin.check;
-import io.fabric8.kubernetes.api.model.Pod;
 
 import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Events;
@@ -56,7 +55,7 @@ class SchedulingTest {
         scene.inventory.put(Inventory.Part.NODES, Scene.yaml("""
                 - {metadata: {name: fir, labels: {kubernetes.io/role: master}}, spec: {taints: [{key: node.kubernetes.io/unschedulable}]}}
                 - {metadata: {name: oak, labels: {pool: web}}, status: {allocatable: {cpu: 8}}}
-                - {metadata: {name: elm, labels: {pool: old}}, spec: {taints: [{key: node.kubernetes.io/unschedulable}]}}
+                - {metadata: {name: elm, labels: {pool: old}}, spec: {unschedulable: true}}
                 - {metadata: {name: ash, labels: {pool: db}}, spec: {taints: [{key: only, value: db}]}, status: {allocatable: {cpu: 64}}}
                 """).valueStream().toList());
         scene.inventory.put(

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kubepods.plugin.SimulatedCluster;
+import io.kubepods.plugin.check.Scene;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,5 +115,19 @@ class WorkloadFixesTest {
                 .has("(?s)" + words.replace(" ", "\\s+"))
                 .out();
         assertEquals(hasCommand, text.contains("set resources"), text);
+    }
+
+    @Test
+    void aFullHeapGrowsWithItsLimit() {
+        String spec =
+                "containers: [{name: app, env: [{name: JAVA_TOOL_OPTIONS, value: '-Xmx128m -XX:+ExitOnOutOfMemoryError'}], resources: {limits: {memory: 256Mi}}}]";
+        cluster.addDeployment("api", spec);
+        cluster.addPod("api", "api-0", "oak", spec)
+                .set(
+                        "status",
+                        Scene.yaml(
+                                "containerStatuses: [{name: app, containerID: 'c://a', state: {terminated: {exitCode: 3, finishedAt: '"
+                                        + Instant.now() + "'}}}]"));
+        cluster.run("explain api --no-agents").has("--limits=memory=368Mi.*\n +kubectl set env .*-Xmx240m");
     }
 }

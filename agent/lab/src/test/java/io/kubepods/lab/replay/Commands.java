@@ -42,6 +42,7 @@ record Commands(Collector collector, LogSource logs) {
         Snapshot snapshot = collector.overview(selection, logs);
         return Overview.of(
                 snapshot,
+                selection,
                 selection.node().isEmpty() ? null : NodeSummary.of(selection.node(), snapshot, incidents("")));
     }
 }

@@ -1,8 +1,4 @@
 package io.kubepods.plugin.print;
-import io.kubepods.plugin.print.ExplanationText;
-import io.kubepods.plugin.print.OverviewText;
-import io.kubepods.plugin.print.ClusterText;
-import io.kubepods.plugin.print.Terminal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,6 +1,4 @@
 package io.kubepods.agent.kubernetes.kube;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -22,12 +20,13 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.WebSocketHandshakeException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
@@ -63,8 +62,7 @@ public final class ApiClient implements AutoCloseable {
         this(server, nanos, new CopyOnWriteArrayList<>());
     }
 
-    private ApiClient(ApiServer server, LongSupplier nanos, List<Streamed> responses)
-            throws IOException {
+    private ApiClient(ApiServer server, LongSupplier nanos, List<Streamed> responses) throws IOException {
         this.server = server;
         this.nanos = nanos;
         this.responses = responses;
@@ -119,7 +117,7 @@ public final class ApiClient implements AutoCloseable {
 
     private record Streamed(Thread reader, ResponseBody body) {}
 
-private interface Attempt<T> {
+    private interface Attempt<T> {
         T send(Login login) throws ApiException, InterruptedException;
     }
 
@@ -225,7 +223,7 @@ private interface Attempt<T> {
         ResponseBody body =
                 new ResponseBody(answer.body(), isSuccess ? request.bodyTimeout() : ERROR_BODY_TIMEOUT, nanos);
         responses.removeIf(each -> each.reader == Thread.currentThread() || !each.reader.isAlive());
-responses.add(new Streamed(Thread.currentThread(), body));
+        responses.add(new Streamed(Thread.currentThread(), body));
         if (closed) {
             body.close();
         }
@@ -366,7 +364,6 @@ responses.add(new Streamed(Thread.currentThread(), body));
     /** Closes each streamed response whose deadline has passed. */
     public void enforceDeadline() {
         responses.forEach(each -> each.body.enforceDeadline()); // allocates nothing, unlike an iterator
-
     }
 
     /** Closes the streamed responses, and all later ones. Typed calls end by their timeout. */

@@ -115,6 +115,12 @@ public final class Excerpt {
         return ERROR.matcher(text).find() || Exhaustion.in(text).isPresent() ? Level.ERROR : Level.PLAIN;
     }
 
+    /** Among lines of the level INFO, one without a level is likely from stderr. */
+    private Stream<Message> withoutLevel() {
+        return messages.stream()
+                .filter(each -> !HARMLESS.matcher(each.line.text()).find());
+    }
+
     private Stream<Message> withLevel(Level level) {
         return messages.stream().filter(each -> each.level == level);
     }
@@ -127,7 +133,11 @@ public final class Excerpt {
             if (index > next) {
                 lines.add(GAP);
             }
-            lines.add(LogLine.shortened(Secrets.hide(log.get(index).text()), MAX_LENGTH));
+            lines.add(LogLine.shortened(
+                    Secrets.hide(
+                            log.get(index).text(),
+                            index == 0 ? "" : log.get(index - 1).text()),
+                    MAX_LENGTH));
             next = index + 1;
         }
         if (next < log.size() || lacksEnd) {
@@ -143,7 +153,8 @@ public final class Excerpt {
         if (fatal.isEmpty() && errors.isEmpty()) {
             return messages.isEmpty()
                     ? IntStream.range(0, log.size()).boxed()
-                    : messages.stream().map(Message::index);
+                    : Stream.concat(withoutLevel().limit(MAX_ERRORS), messages.stream())
+                            .map(Message::index);
         }
         int worst = (fatal.isEmpty() ? errors : fatal).get(0).index;
         int origin = StackFrames.origin(log, worst);

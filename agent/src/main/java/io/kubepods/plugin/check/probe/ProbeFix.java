@@ -64,7 +64,8 @@ public record ProbeFix(
         if (passing != null) {
             return changePort(
                     problem.evidence(declaration())
-                            .evidence("Its " + passing.type() + " probe passes on port " + port(passing.spec()) + "."),
+                            .evidence("Its " + passing.type() + " probe uses " + port(passing.spec())
+                                    + ", and Events show few or no failures of it."),
                     port(passing.spec()));
         }
         if (slow.isPresent()) {

@@ -29,6 +29,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Compares a pod with the nodes, because the scheduler's message has neither labels nor values. */
 public record NodeFit(ApiPod pod, Inventory inventory) {
@@ -170,7 +171,12 @@ public record NodeFit(ApiPod pod, Inventory inventory) {
 
     /** Returns those that keep the pod away, with a cordon as the last. */
     private List<String> taints(JsonNode node) {
-        return objects(node.path("spec"), "taints")
+        // A controller adds the taint of a cordon, but the scheduler does not wait for it.
+        Stream<JsonNode> cordon = node.at("/spec/unschedulable").asBoolean(false)
+                ? Stream.of(
+                        JsonNodeFactory.instance.objectNode().put("key", CORDON).put("effect", "NoSchedule"))
+                : Stream.empty();
+        return Stream.concat(objects(node.path("spec"), "taints"), cordon)
                 .filter(taint -> !text(taint, "effect").equals("PreferNoSchedule")
                         && objects(pod.spec(), "tolerations").noneMatch(each -> tolerates(each, taint)))
                 .map(taint -> text(taint, "key") + (text(taint, "value").isEmpty() ? "" : "=" + text(taint, "value")))

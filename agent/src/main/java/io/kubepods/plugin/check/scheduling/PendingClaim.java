@@ -62,7 +62,8 @@ public record PendingClaim(String name, Described claim) {
                         hasFailed() ? event.isWarning() : !event.reason().startsWith("WaitFor"))
                 .sentence(now));
         if (lacksClass || !nearest.isEmpty()) {
-            return problem.fix("Provide a PersistentVolume that fits, or create the claim again with other settings."
+            return problem.fix((lacksClass ? "Create the StorageClass" : "Provide a PersistentVolume that fits")
+                    + ", or create the claim again with other settings."
                     + (classes.isEmpty()
                             ? ""
                             : " The StorageClasses are: " + Api.bounded(String.join(", ", classes)) + "."));

@@ -3,11 +3,13 @@ package io.kubepods.plugin.check.service;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.diagnosis.Cause;
+import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Event;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,7 +17,10 @@ import java.util.stream.Stream;
 /** Follows a failing pod to a Service that its log or probe names, if that does not work. A variable that names one is no evidence. */
 public final class NeededService {
     private static final Pattern FAILED_CALL = Pattern.compile(
-            "(?i)conn|dial|wait|time.?out|timed out|refused|reach|unavailable|resolve|lookup|unknownhost|upstream");
+            "(?i)conn|dial|wait|time.?out|timed out|refused|reach|unavailable|resolve|lookup|unknownhost|getaddrinfo|upstream");
+
+    /** If a line has one, other words such as "redis" are not its host. */
+    private static final Pattern FULL_HOST = Pattern.compile("(?<![\\w.-])(?:[\\w-]++\\.){2,9}[a-z]+:\\d\\d");
 
     private NeededService() {}
 
@@ -24,7 +29,15 @@ public final class NeededService {
         Stream<String> probes = pod.events().withReason("Unhealthy").all().stream()
                 .map(Event::message)
                 .filter(message -> !message.contains("dial tcp " + text(pod.status(), "podIP") + ":"));
-        return Stream.concat(log, probes).filter(FAILED_CALL.asPredicate()).collect(Collectors.joining("\n"));
+        return Stream.concat(log, probes)
+                .filter(FAILED_CALL.asPredicate())
+                .map(line -> FULL_HOST
+                        .matcher(line)
+                        .results()
+                        .map(MatchResult::group)
+                        .findFirst()
+                        .orElse(line))
+                .collect(Collectors.joining("\n"));
     }
 
     public static Problem addTo(Problem problem, ApiPod pod, Services services) {
@@ -49,9 +62,17 @@ public final class NeededService {
                         .cause(Cause.of(Cause.Kind.SERVICE, service.ref()))
                         .suspicion("It needs the " + service
                                 + ", which its log or probe names. That Service reaches no ready pod.")
-                        .fix("Fix the " + service + " or its pods first.")
+                        .fix(fix(service, services.behind(service)))
                         .build())
                 .orElse(problem);
+    }
+
+    private static String fix(Service service, List<Backend> backends) {
+        if (backends.size() == 1 && backends.get(0).state() == Backend.State.NO_PODS) {
+            ObjectRef workload = backends.get(0).workload();
+            return workload.kind() + " " + workload.name() + " has no pods. Scale it up, or fix what refuses them.";
+        }
+        return "Fix the " + service + " or its pods first.";
     }
 
     private static boolean isBroken(Service service, Services services) {

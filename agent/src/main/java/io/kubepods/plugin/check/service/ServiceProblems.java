@@ -94,11 +94,15 @@ public record ServiceProblems(Service service, Services all) {
         List<Requirement> known = service.selector().stream()
                 .filter(each -> backend.labels().has(each.key()))
                 .toList();
+        boolean isMistyped = known.size() >= Math.max(1, service.selector().size() - 1)
+                && known.stream().allMatch(each -> isAlike(each.values().get(0), text(backend.labels(), each.key())));
+        boolean hasOtherKey = known.isEmpty()
+                && service.selector().stream()
+                        .allMatch(each ->
+                                each.values().contains(backend.workload().name()));
         return hasSameName(backend)
-                || (known.size() >= Math.max(1, service.selector().size() - 1)
+                || ((isMistyped || hasOtherKey)
                         && service.targetsDeclaredPort(backend)
-                        && known.stream()
-                                .allMatch(each -> isAlike(each.values().get(0), text(backend.labels(), each.key())))
                         && !all.isServed(backend, service));
     }
 
@@ -144,14 +148,17 @@ public record ServiceProblems(Service service, Services all) {
                                     + "."))
                     .filter(unused -> listening.stream().noneMatch(each -> each.endsWith(":" + number)));
         }
+        // Operators often declare only the port of their probes.
         boolean usesOthers = declared == null
+                && !service.ref().name().matches(".*(metrics|webhook).*")
                 && !backend.probedPorts().contains(number)
                 && backend.probedPorts().stream()
                         .anyMatch(each -> backend.port(each).isPresent())
                 && !all.isServed(backend, service);
         return Optional.of(problem.severity(SUSPECTED)
                         .title(service + " probably has the wrong targetPort " + number)
-                        .suspicion("Nothing listens on " + number + ". The pods' probes use another port."))
+                        .suspicion("The pods' probes use another port too. Whether they also listen on " + number
+                                + " is not known."))
                 .filter(unused -> usesOthers);
     }
 

@@ -9,6 +9,7 @@ import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Step;
 import io.kubepods.diagnosis.checks.NotReady;
 import io.kubepods.diagnosis.checks.NotRunning;
+import io.kubepods.diagnosis.checks.ends.Failed;
 import io.kubepods.diagnosis.checks.ends.Killed;
 import io.kubepods.plugin.command.DeployedFix;
 import io.kubepods.plugin.objects.Api;
@@ -17,6 +18,7 @@ import io.kubepods.plugin.objects.Deployer;
 import io.kubepods.report.OngoingProblem;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,7 @@ public final class RolloutVerdict {
     /** A revision has worked if a pod was ready at this age, and has not restarted this often. */
     private static final Duration LONG_RUN = Duration.ofMinutes(15);
 
+    private static final Duration LEAST_RUN = Duration.ofSeconds(30);
     private static final Duration SLOW_START = Duration.ofMinutes(5);
 
     private final Rollout rollout;
@@ -57,7 +60,7 @@ public final class RolloutVerdict {
         this.now = now;
         for (ApiPod pod : rollout.activePods()) {
             problems.apply(pod).stream()
-                    .filter(each -> isFailure(each, pod) && !mayBeStarting(each, pod))
+                    .filter(each -> isFailure(each, pod) && !mayBeStarting(each, pod) && !hasRecovered(each, pod))
                     .findFirst()
                     .ifPresent(worst -> failures.put(pod.parsed().name(), worst));
         }
@@ -83,6 +86,15 @@ public final class RolloutVerdict {
                 && isOwn
                 && !problem.cause().is(Cause.Kind.SERVICE)
                 && (isCritical || (keepsItDown && !pod.isReady()));
+    }
+
+    /** A program may crash until its database is ready. */
+    private static boolean hasRecovered(Problem problem, ApiPod pod) {
+        String container = String.valueOf(problem.container());
+        Duration twiceAsLong = ApiPod.lastRun(pod.statusOf(container)).multipliedBy(2);
+        return problem.id().equals(Failed.ID)
+                && pod.isReady()
+                && pod.isOlder(pod.runningSince(container), Collections.max(List.of(LEAST_RUN, twiceAsLong)));
     }
 
     /** Without an old pod, nothing says how long a start takes. */

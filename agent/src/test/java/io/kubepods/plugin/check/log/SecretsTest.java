@@ -53,6 +53,10 @@ class SecretsTest {
                 "map[Authorization:[Bearer BARE]]",
                 "{'Authorization': PYTHON}",
                 "X-Api-Key: BARE",
+                "with JWT_KEY=BARE",
+                "GET /v1?key=BARE",
+                "(b'x-api-key', bPYTHON)",
+                "['mysqldump', '-uroot', '-pBARE']",
                 "Cookie: a=b; session=BARE",
                 "AWS_SECRET_ACCESS_KEY=SPACED",
                 "+ export DB_PASS=BARE",
@@ -91,6 +95,10 @@ class SecretsTest {
             strings = {
                 "open /var/run/secrets/kubernetes.io/serviceaccount/token: no such file or directory",
                 "token: no such file",
+                "Missing required secret: STRIPE_API_KEY",
+                "loading credentials: AccessDenied: not authorized",
+                "ExpiredToken: The token expired",
+                "--password flag is required",
                 "open /etc/passwd: too many open files",
                 "err=\"not found\" secret=\"shop/web-tls\"",
                 "secret \"web-tls\" not found",
@@ -114,5 +122,18 @@ class SecretsTest {
     @Test
     void theCutOfALongLineShowsNoSecret() {
         assertFalse(shown("a ".repeat(600) + "token=" + "Zq7".repeat(900)).contains("Zq7"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "- name: DB_PASSWORD\n  value: Zq7",
+                "\"name\": \"API_TOKEN\",\n\"value\": \"Zq7\"",
+                "password: |\n  Zq7",
+                "LONG\nZq7=="
+            })
+    void theLineBeforeCanMarkASecret(String lines) {
+        String text = shown(lines.replace("LONG", "Zq7/".repeat(16)));
+        assertTrue(text.contains("***") && !text.contains("Zq7"), text);
     }
 }

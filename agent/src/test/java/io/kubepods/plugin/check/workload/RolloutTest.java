@@ -201,4 +201,10 @@ class RolloutTest {
                 Optional.of(List.of()),
                 commands(new Rollout(plain.workload(), List.of(plain.revisions().get(0), left), plain.pods())));
     }
+
+    @Test
+    void aPodThatHasRecoveredIsNoReasonToGoBack() {
+        assertEquals(
+                Optional.empty(), RolloutVerdict.of(rollout(60, "{}", pod(3, RUNS)), pod -> List.of(CRASH), Scene.NOW));
+    }
 }
