@@ -15,6 +15,7 @@ import io.kubepods.plugin.fetch.ParallelSource;
 import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Target;
+import io.kubepods.plugin.judge.Judge;
 import io.kubepods.plugin.print.KustomizeText;
 import io.kubepods.plugin.print.Terminal;
 import io.kubepods.plugin.print.WorkloadText;
@@ -119,7 +120,7 @@ final class PluginCommands {
             @Mixin ExplainOptions options)
             throws IOException, InterruptedException {
         try (Cluster cluster = connect();
-                ParallelSource parallel = new ParallelSource(cluster)) {
+                ParallelSource parallel = new ParallelSource(cluster, Judge::loadChecks)) {
             ExplainCommand command = new ExplainCommand(
                     cluster,
                     new Collector(parallel, agents(cluster).foundThrough(parallel), CLOCK),

@@ -68,10 +68,7 @@ public final class Cluster implements ObjectSource, AutoCloseable {
         do {
             try (InputStream body =
                     get(path + (next.isEmpty() ? first : parameter("continue", next)), resource.equals(CONFIG_MAPS))) {
-                next = text(
-                        KubernetesJson.read(body, (item, kind) -> items.accept(item))
-                                .path("metadata"),
-                        "continue");
+                next = ListReader.readPage(body, items);
             } catch (ApiException e) {
                 throw e.status() == 403
                         ? new ForbiddenException("list " + plural, namespace)

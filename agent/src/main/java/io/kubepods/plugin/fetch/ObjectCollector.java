@@ -310,14 +310,14 @@ final class ObjectCollector {
     }
 
     /** Announces what {@link #addWorkloads} needs. */
-    void announceDependents(Controller workload) {
-        cluster.announce("events", workload.namespace(), "", eventsAbout(workload));
-        if (workload.json().path("spec").has("replicas")) {
-            cluster.announce(AUTOSCALERS, workload.namespace(), "", "");
+    void announceDependents(String namespace, Workload workload) {
+        cluster.announce("events", namespace, "", eventsAbout(workload));
+        if (List.of("Deployment", "StatefulSet").contains(workload.kind())) {
+            cluster.announce(AUTOSCALERS, namespace, "", "");
         }
     }
 
-    private static String eventsAbout(Controller workload) {
+    private static String eventsAbout(Workload workload) {
         return "involvedObject.kind=" + workload.kind() + ",involvedObject.name=" + workload.name();
     }
 
@@ -360,7 +360,7 @@ final class ObjectCollector {
     /** Adds these workloads and the newest Job of a CronJob, with their Events. */
     void addWorkloads(String namespace, List<Controller> named) throws InterruptedException {
         for (Controller workload : named) {
-            String fields = eventsAbout(workload);
+            String fields = eventsAbout(new Workload(workload.kind(), workload.name()));
             List<Controller> dependents = dependents(namespace, workload);
             workloads.add(new Snapshot.NamedWorkload(workload, events(namespace, fields, event -> true), dependents));
             if (workload.kind().equals("CronJob")) {

@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -33,8 +34,12 @@ public final class ParallelSource implements ObjectSource, AutoCloseable {
     private final Map<Query, Future<List<JsonNode>>> lists = new HashMap<>();
     private final Map<String, Future<Boolean>> installed = new HashMap<>();
 
-    public ParallelSource(ObjectSource cluster) {
+    private @Nullable Runnable whileWaiting;
+
+    /** @param whileWaiting runs once on the caller's thread, before it first waits for a response */
+    public ParallelSource(ObjectSource cluster, Runnable whileWaiting) {
         this.cluster = cluster;
+        this.whileWaiting = whileWaiting;
     }
 
     private static Thread daemon(Runnable task) {
@@ -118,7 +123,11 @@ public final class ParallelSource implements ObjectSource, AutoCloseable {
         };
     }
 
-    private static <T> T await(Future<T> response) throws IOException, InterruptedException {
+    private <T> T await(Future<T> response) throws IOException, InterruptedException {
+        if (whileWaiting != null) {
+            whileWaiting.run();
+            whileWaiting = null;
+        }
         try {
             return response.get();
         } catch (ExecutionException e) {

@@ -2,6 +2,7 @@ package io.kubepods.plugin.fetch;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
+import io.kubepods.model.kubelet.Workload;
 import io.kubepods.plugin.check.workload.Rollout;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Event;
@@ -55,25 +56,39 @@ final class TargetPods {
             Stream.of(pod.controller(), pod.workload()).forEach(owner -> objects.announce(target.namespace(), owner));
             return;
         }
+        // These need no selector. They also open the connections that the next requests will use.
+        Rollout.KINDS.stream()
+                .filter(kind -> kind.equalsIgnoreCase(target.kind()))
+                .map(kind -> new Workload(kind, target.name()))
+                .forEach(name -> {
+                    objects.announce(target.namespace(), name);
+                    objects.announceDependents(target.namespace(), name);
+                    announceEvents();
+                });
         // Kinds that the user may not list matter only if there are no pods.
         List<Controller> named = new ObjectCollector(sources.cluster()).named(target);
         if (!needsOthers
                 && named.size() == 1
                 && Rollout.KINDS.contains(named.get(0).kind())) {
             selecting = named.get(0);
-            String prefix = target.name()
-                    .substring(0, Math.min(KEPT_OF_NAME, target.name().length()));
+
             new RolloutCollector(sources.cluster(), sources.clock()).announce(selecting);
-            sources.cluster()
-                    .announce(
-                            "events",
-                            target.namespace(),
-                            "",
-                            "involvedObject.kind=Pod",
-                            event -> text(event.path("involvedObject"), "name").startsWith(prefix));
+            announceEvents();
         }
-        named.forEach(objects::announceDependents);
+        named.forEach(each -> objects.announceDependents(each.namespace(), new Workload(each.kind(), each.name())));
         list(selecting == null ? "" : selecting.labelSelector(), "");
+    }
+
+    private void announceEvents() {
+        String prefix =
+                target.name().substring(0, Math.min(KEPT_OF_NAME, target.name().length()));
+        sources.cluster()
+                .announce(
+                        "events",
+                        target.namespace(),
+                        "",
+                        "involvedObject.kind=Pod",
+                        event -> text(event.path("involvedObject"), "name").startsWith(prefix));
     }
 
     private void list(String labels, String fields) throws IOException, InterruptedException {

@@ -19,12 +19,15 @@ import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
+import io.kubepods.plugin.objects.Events;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The only way from a snapshot to verdicts. The commands differ only in what they fetch, select and print. */
 public final class Judge {
@@ -47,6 +50,17 @@ public final class Judge {
 
     public static Verdicts judge(Snapshot snapshot) {
         return new Judge(snapshot).verdicts();
+    }
+
+    /** The first verdict of a JVM takes 0.1 s longer than the next. A command can spend that while it waits for the API server. */
+    public static void loadChecks() {
+        JsonNode pod = JsonMapper.shared().readTree("""
+                {"metadata": {"namespace": "a", "name": "a", "uid": "a", "creationTimestamp": "2026-01-01T00:00:00Z"},
+                 "spec": {"nodeName": "a", "containers": [{"name": "a", "terminationMessagePolicy": "FallbackToLogsOnError"}]},
+                 "status": {"containerStatuses": [{"name": "a", "containerID": "a://a",
+                   "state": {"terminated": {"containerID": "a://a", "exitCode": 1, "message": "error"}}}]}}""");
+        var unused =
+                new PodDiagnosis(pod, Events.UNREADABLE, Related.NONE, AgentView.SILENT, Instant.EPOCH).diagnosis();
     }
 
     private Verdicts verdicts() {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -84,7 +85,11 @@ final class DeclaredJson {
         Object[] values = new Object[components.length];
         open.add(raw);
         for (int i = 0; i < values.length; i++) {
-            values[i] = sample(components[i].getGenericType());
+            // An explanation contains that of a Service, which has no further one.
+            values[i] = open.contains(components[i].getType())
+                            && components[i].getAnnotatedType().isAnnotationPresent(Nullable.class)
+                    ? null
+                    : sample(components[i].getGenericType());
         }
         open.remove(raw);
         Constructor<?> constructor = raw.getDeclaredConstructor(

@@ -130,6 +130,7 @@ public final class ApiClient implements AutoCloseable {
         Retries retries = new Retries(timeout);
         boolean isRenewed = false;
         while (true) {
+            boolean hasTriedAll = connection.triesAllAddresses();
             try {
                 return attempt.send(login);
             } catch (ApiException e) {
@@ -140,7 +141,7 @@ public final class ApiClient implements AutoCloseable {
                     if (login.equals(refused)) {
                         throw e;
                     }
-                } else if (!connection.tryOtherAddresses(e) && !retries.waitAfter(e)) {
+                } else if ((hasTriedAll || !connection.tryOtherAddresses(e)) && !retries.waitAfter(e)) {
                     throw e;
                 }
             }

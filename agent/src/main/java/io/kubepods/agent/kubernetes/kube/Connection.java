@@ -56,15 +56,22 @@ final class Connection implements AutoCloseable {
         return client;
     }
 
+    boolean triesAllAddresses() {
+        return tunnel != null;
+    }
+
     /** Returns true if the server could not be reached, and later requests will try its other addresses. */
     synchronized boolean tryOtherAddresses(ApiException failure) {
         boolean isUnreachable = false;
         for (Throwable at = failure; at != null; at = at.getCause()) {
             isUnreachable |= at instanceof ConnectException || at instanceof HttpConnectTimeoutException;
         }
+        if (tunnel != null) {
+            return isUnreachable; // a parallel request has failed first
+        }
         URI address = URI.create(server.url());
         URI proxy = server.transport().proxy();
-        if (!isUnreachable || tunnel != null || !Tunnel.hasOtherAddress((proxy == null ? address : proxy).getHost())) {
+        if (!isUnreachable || !Tunnel.hasOtherAddress((proxy == null ? address : proxy).getHost())) {
             return false;
         }
         try {

@@ -11,6 +11,7 @@ import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -92,6 +93,16 @@ public final class KubernetesJson {
      */
     public static ObjectNode read(InputStream response, JsonFilter filter, BiConsumer<JsonNode, String> items)
             throws IOException {
+        return read(response, in -> parser(new InputStreamReader(in, UTF_8)), filter, items);
+    }
+
+    /** Like the other, with the caller's parser. */
+    public static ObjectNode read(
+            InputStream response,
+            Function<InputStream, JsonParser> parsers,
+            JsonFilter filter,
+            BiConsumer<JsonNode, String> items)
+            throws IOException {
         BufferedInputStream in = new BufferedInputStream(response);
         in.mark(SHOWN);
         String start = new String(in.readNBytes(SHOWN), UTF_8).strip();
@@ -102,7 +113,7 @@ public final class KubernetesJson {
                             + " (is this the API server, or a proxy or login page?)",
                     null);
         }
-        try (JsonParser parser = parser(new InputStreamReader(in, UTF_8))) {
+        try (JsonParser parser = parsers.apply(in)) {
             parser.nextToken();
             ObjectNode object = readObject(parser, filter, items);
             if (parser.nextToken() != null) {

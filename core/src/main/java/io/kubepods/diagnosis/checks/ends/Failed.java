@@ -59,6 +59,6 @@ public final class Failed implements Check {
         if (memory != null && memory.toBytes() >= size / 2) {
             return true;
         }
-        return memory == null || memory.seconds() < LEAST_SECONDS ? null : false;
+        return (memory == null || memory.seconds() < LEAST_SECONDS) ? null : false;
     }
 }
