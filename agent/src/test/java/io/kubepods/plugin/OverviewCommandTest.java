@@ -206,4 +206,15 @@ class OverviewCommandTest {
                     .contains("No problem"));
         }
     }
+
+    @Test
+    void thePodsOfANeededServiceHaveTheirEvents() {
+        addPod("front-0", crashed("exitCode: 1"));
+        addPod("cache-0", crashed("exitCode: 1"));
+        addService("cache", "selector: {app: cache}");
+        cluster.add(
+                "{kind: Event, metadata: {namespace: shop}, involvedObject: {kind: Pod, name: cache-0, uid: u}, type: Warning, reason: DNSConfigForming}");
+        cluster.logs = query -> endedAt + " FATAL cannot connect to cache\n";
+        cluster.run("explain deploy/front --no-agents").has("DNSConfigForming");
+    }
 }

@@ -132,7 +132,8 @@ class ReleasesLiveTest {
                 cluster.addPod(
                         name, JsonMapper.shared().readTree(report).path("pod").asString(), name, spec);
                 cluster.addDeployment(name, spec);
-                String explain = "explain deploy/" + name + " -o json";
+                String explain =
+                        "explain deploy/" + name + " -o json --kubeconfig " + cluster.environment.get("KUBECONFIG");
                 JsonNode expected = run(released, cluster, explain).json().at("/pods/0/problems/0");
                 JsonNode actual = cluster.run(explain)
                         .has("set resources.*--requests")

@@ -17,7 +17,6 @@ import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,7 +38,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Gathers the API server's objects for a snapshot. An answer can do without Events, workloads and nodes, and then says so. */
 final class ObjectCollector {
-    private static final Map<String, String> RESOURCES = new TreeMap<>(Map.of(
+    static final Map<String, String> RESOURCES = new TreeMap<>(Map.of(
             "Deployment", "apps/v1/deployments",
             "ReplicaSet", "apps/v1/replicasets",
             "StatefulSet", "apps/v1/statefulsets",
@@ -319,42 +318,6 @@ final class ObjectCollector {
 
     private static String eventsAbout(Workload workload) {
         return "involvedObject.kind=" + workload.kind() + ",involvedObject.name=" + workload.name();
-    }
-
-    /** Returns the other namespaces that have a pod or workload of this name, as far as the user may list them. */
-    List<String> otherNamespaces(Target target) throws InterruptedException {
-        List<String> resources = new ArrayList<>(target.mayBePod() ? List.of("pods") : List.of());
-        RESOURCES.forEach((kind, resource) -> {
-            if (target.is(new Workload(kind, target.name()))) {
-                resources.add(resource);
-            }
-        });
-        Set<String> found = new TreeSet<>();
-        try {
-            for (String resource : resources) {
-                cluster.list(
-                        resource,
-                        "",
-                        "",
-                        "metadata.name=" + target.name(),
-                        json -> found.add(text(json.path("metadata"), "namespace")));
-            }
-        } catch (IOException e) {
-            // Many users may list only their own namespace.
-        }
-        found.remove(target.namespace());
-        return List.copyOf(found);
-    }
-
-    /** Finds the Job of a deleted pod by the Job's Events. A Job deletes its pods at its deadline. */
-    List<Controller> jobOf(String namespace, String pod) throws InterruptedException {
-        Events created = events(
-                namespace, "involvedObject.kind=Job", event -> event.message().endsWith(" pod: " + pod));
-        return controllers(
-                namespace,
-                created.all().stream()
-                        .map(event -> new Workload("Job", event.name()))
-                        .toList());
     }
 
     /** Adds these workloads and the newest Job of a CronJob, with their Events. */

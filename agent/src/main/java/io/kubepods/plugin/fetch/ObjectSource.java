@@ -34,14 +34,12 @@ public interface ObjectSource {
     /**
      * Says that this list will probably be needed, so that a {@link ParallelSource} can fetch it meanwhile.
      *
-     * @param isNeeded the list may then lack other objects. It runs on another thread
+     * @param isNeeded the next read of the list may lack other objects. It runs on another thread
      */
     default void announce(
             String resource, String namespace, String labels, String fields, Predicate<JsonNode> isNeeded) {}
 
-    default void announce(String resource, String namespace, String labels, String fields) {
-        announce(resource, namespace, labels, fields, json -> true);
-    }
+    default void announce(String resource, String namespace, String labels, String fields) {}
 
     /** Announces {@link #mayHave}. */
     default void announceCustom(String resource) {}

@@ -32,6 +32,7 @@ public final class ParallelSource implements ObjectSource, AutoCloseable {
     private final ObjectSource cluster;
     private final ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, ParallelSource::daemon);
     private final Map<Query, Future<List<JsonNode>>> lists = new HashMap<>();
+    private final Map<Query, Future<List<JsonNode>>> filtered = new HashMap<>();
     private final Map<String, Future<Boolean>> installed = new HashMap<>();
 
     private @Nullable Runnable whileWaiting;
@@ -49,19 +50,26 @@ public final class ParallelSource implements ObjectSource, AutoCloseable {
     }
 
     @Override
+    public void announce(String resource, String namespace, String labels, String fields) {
+        lists.computeIfAbsent(new Query(resource, namespace, labels, fields), query -> start(query, json -> true));
+    }
+
+    @Override
     public void announce(
             String resource, String namespace, String labels, String fields, Predicate<JsonNode> isNeeded) {
-        lists.computeIfAbsent(
-                new Query(resource, namespace, labels, fields),
-                query -> threads.submit(() -> {
-                    List<JsonNode> found = new ArrayList<>();
-                    cluster.list(resource, namespace, labels, fields, json -> {
-                        if (isNeeded.test(json)) {
-                            found.add(json);
-                        }
-                    });
-                    return found;
-                }));
+        filtered.computeIfAbsent(new Query(resource, namespace, labels, fields), query -> start(query, isNeeded));
+    }
+
+    private Future<List<JsonNode>> start(Query query, Predicate<JsonNode> isNeeded) {
+        return threads.submit(() -> {
+            List<JsonNode> found = new ArrayList<>();
+            cluster.list(query.resource, query.namespace, query.labels, query.fields, json -> {
+                if (isNeeded.test(json)) {
+                    found.add(json);
+                }
+            });
+            return found;
+        });
     }
 
     @Override
@@ -80,7 +88,7 @@ public final class ParallelSource implements ObjectSource, AutoCloseable {
     public void list(String resource, String namespace, String labels, String fields, Consumer<JsonNode> items)
             throws IOException, InterruptedException {
         Query query = new Query(resource, namespace, labels, fields);
-        Future<List<JsonNode>> announced = lists.get(query);
+        Future<List<JsonNode>> announced = filtered.containsKey(query) ? filtered.remove(query) : lists.get(query);
         Optional<JsonNode> known =
                 announced == null && fields.startsWith(BY_NAME) ? inSelection(query) : Optional.empty();
         if (announced != null) {

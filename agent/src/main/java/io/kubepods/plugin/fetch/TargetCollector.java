@@ -1,5 +1,7 @@
 package io.kubepods.plugin.fetch;
 
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+
 import io.kubepods.agent.view.Routes;
 import io.kubepods.model.kubelet.Workload;
 import io.kubepods.plugin.check.service.Service;
@@ -16,6 +18,7 @@ import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -24,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -77,7 +81,7 @@ final class TargetCollector {
         List<Controller> workloads = found.isOnePod() ? List.of() : workloads();
         boolean hasNoObject = pods.isEmpty() && workloads.isEmpty();
         if (hasNoObject && target.mayBePod()) {
-            workloads = objects.jobOf(namespace, target.name());
+            workloads = jobOf(target.name());
         }
         objects.addWorkloads(namespace, workloads);
         Coverage coverage = objects.withNodes(askAgents(podsByNode(pods, events), hasNoObject))
@@ -288,12 +292,49 @@ final class TargetCollector {
     }
 
     private String elsewhere() throws InterruptedException {
-        List<String> namespaces = objects.otherNamespaces(target);
+        List<String> namespaces = otherNamespaces();
         if (!namespaces.isEmpty()) {
             return namespaces.stream()
                     .limit(MAX_HINTS)
                     .collect(Collectors.joining(" or -n ", " Try again with -n ", "."));
         }
         return " Check -n." + (extras.since() == null ? " For a deleted workload, add --since 3d." : "") + REMEMBERED;
+    }
+
+    /** Returns the other namespaces that have a pod or workload of this name, as far as the user may list them. */
+    private List<String> otherNamespaces() throws InterruptedException {
+        List<String> resources = new ArrayList<>(target.mayBePod() ? List.of("pods") : List.of());
+        ObjectCollector.RESOURCES.forEach((kind, resource) -> {
+            if (target.is(new Workload(kind, target.name()))) {
+                resources.add(resource);
+            }
+        });
+        Set<String> found = new TreeSet<>();
+        try {
+            for (String resource : resources) {
+                sources.cluster()
+                        .list(
+                                resource,
+                                "",
+                                "",
+                                "metadata.name=" + target.name(),
+                                json -> found.add(text(json.path("metadata"), "namespace")));
+            }
+        } catch (IOException e) {
+            // Many users may list only their own namespace.
+        }
+        found.remove(target.namespace());
+        return List.copyOf(found);
+    }
+
+    /** Finds the Job of a deleted pod by the Job's Events. A Job deletes its pods at its deadline. */
+    private List<Controller> jobOf(String pod) throws InterruptedException {
+        Events created = objects.events(
+                namespace, "involvedObject.kind=Job", event -> event.message().endsWith(" pod: " + pod));
+        return objects.controllers(
+                namespace,
+                created.all().stream()
+                        .map(event -> new Workload("Job", event.name()))
+                        .toList());
     }
 }

@@ -40,7 +40,7 @@ class KernelLabRuntimesLiveTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            above-limit    | oom_killed     | grow to 2Gi, which exceeds the limit.*with -Xmx50m, or raise limits.memory to 2736Mi
+            above-limit    | oom_killed     | grow to 2Gi, which exceeds the limit.*Raise limits.memory from 100Mi to 11\\d\\dMi
             direct-buffers | oom_killed     | At least 6[\\d.]+Mi of it were outside the heap
             nine-tenths    | heap_too_large | grow to 460Mi.*with -XX:MaxRAMPercentage=75
             three-quarters |                |

@@ -8,13 +8,18 @@ import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.measure.node.Measurements;
+import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.runtime.Heap;
 import io.kubepods.model.runtime.RuntimeFacts;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 public final class HeapTooLarge implements Check {
     static final String UNPROVEN =
             "The option is from the pod's spec. The agent has not seen whether the process got it.";
+
+    private static final Duration START = Duration.ofSeconds(30);
 
     @Override
     public Kind kind() {
@@ -51,7 +56,10 @@ public final class HeapTooLarge implements Check {
         return Result.of(
                 byNode == null
                         ? HeapFixes.fit(
-                                problem, heap, limit, used(facts.measured().memory(), limit))
+                                problem,
+                                heap,
+                                limit,
+                                hasSettled(facts) ? used(facts.measured().memory(), limit) : limit)
                         : IgnoredLimit.fix(problem, runtime, byNode, limit, ""));
     }
 
@@ -67,6 +75,16 @@ public final class HeapTooLarge implements Check {
         return heap.bytes() >= limit
                 ? maximum + (heap.bytes() > limit ? ", which exceeds the limit." : ", which is the whole limit.")
                 : maximum + ". That leaves " + bytes(limit - heap.bytes()) + " for code, threads and buffers.";
+    }
+
+    /** A program that starts has not loaded its data yet, and neither may one that has been killed before. */
+    private static boolean hasSettled(Facts facts) {
+        Pod pod = facts.pod();
+        return pod == null
+                || pod.containers().values().stream()
+                        .filter(each -> each.current() && each.name().equals(facts.container()) && each.restarts() == 0)
+                        .flatMap(each -> Stream.ofNullable(each.startedAt()))
+                        .anyMatch(facts.time().minus(START)::isAfter);
     }
 
     /** ZGC keeps its heap in shared memory. */
