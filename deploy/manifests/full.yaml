@@ -36,7 +36,8 @@ metadata:
     app.kubernetes.io/version: 0.1.0-SNAPSHOT
   name: kubepods-exporter-plugin
 rules:
-  - {apiGroups: [""], resources: [pods, nodes, namespaces, events, limitranges, services, persistentvolumeclaims], verbs: [list]}
+  - {apiGroups: [""], resources: [pods, nodes, namespaces, events, limitranges, services, persistentvolumeclaims, persistentvolumes], verbs: [list]}
+  - {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [list]}
   - {apiGroups: [apps], resources: [deployments, replicasets, statefulsets, daemonsets, controllerrevisions], verbs: [list]}
   - {apiGroups: [batch], resources: [jobs, cronjobs], verbs: [list]}
   - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], verbs: [list]}
