@@ -28,7 +28,7 @@ public final class Failed implements Check {
                         ID,
                         Scope.END,
                         "The program exited with an error, or crashed.",
-                        "Fix the error in the log of the instance that ended. If a rollout has caused it, go back to the last healthy revision.")
+                        "Fix the error in its last log. If a rollout has caused it, go back to the last healthy revision.")
                 .with(Trait.IN_LAST_LOG, Trait.OF_PROGRAM);
     }
 

@@ -18,7 +18,7 @@ public final class Stopped implements Check {
                 Scope.END,
                 "Kubernetes stopped the pod or a container for another reason: a taint, a deadline, the node's shutdown or restart, a failed admission, a"
                         + " lost sandbox or a failed postStart hook.",
-                "It depends on the reason in the verdict. For a lost sandbox or a restart of the node, look at the node and not at the pod.");
+                "Read the pod's Events. For a lost sandbox or a restart of the node, look at the node and not at the pod.");
     }
 
     @Override
