@@ -1,4 +1,4 @@
-# Runs .ci/run or .ci/full on Debian 12. The other workflows call it.
+# Runs .ci/run or .ci/full on Debian 12. The other workflows call it, and .ci/bare-debian rehearses it.
 name: ci
 on:
   workflow_call:
@@ -21,14 +21,7 @@ jobs:
       - uses: actions/checkout@v7
         with: {persist-credentials: false, fetch-depth: 0} # the released commits are built too
       - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          cache: maven
-          java-version: |
-            25
-            17
-      - uses: actions/setup-node@v7
-        with: {node-version: 20}
+        with: {distribution: temurin, java-version: 25, cache: maven}
       - uses: mamba-org/setup-micromamba@v3
         with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
       - uses: actions/cache@v5
@@ -37,11 +30,7 @@ jobs:
           key: kernel-${{ hashFiles('agent/lab/build-kernel') }}
       - env:
           SCRIPT: ${{ inputs.script }}
-        run: |
-          git config --global --add safe.directory "$PWD"
-          mkdir -p /usr/lib/jvm && cp -a "$JAVA_HOME_25_X64/." /usr/lib/jvm/temurin-25
-          cp -a "$JAVA_HOME_17_X64/." /usr/lib/jvm/temurin-17
-          "$SCRIPT"
+        run: .ci/in-container "$SCRIPT"
       - name: Keep the answers and recordings of a failed exam
         if: failure()
         uses: actions/upload-artifact@v6
