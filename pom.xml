@@ -50,23 +50,21 @@
     <prometheus.version>1.7.0</prometheus.version><!-- what micrometer-registry-prometheus brings -->
     <slf4j.version>2.0.20</slf4j.version>
 
-    <!-- The profile quick leaves them out. -->
-    <compiler.checks>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.kubepods -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,org.openjdk.jmh.annotations.Param,picocli.CommandLine.Mixin,picocli.CommandLine.Spec -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</compiler.checks>
-    <!-- Test code gets them only in the profiles lint and stress, because they take half a minute. -->
-    <test.compiler.checks>-Xdiags:compact</test.compiler.checks>
+    <!-- The profile lint sets this. It must not be empty. -->
+    <compiler.checks>-Xdiags:compact</compiler.checks>
     <!-- Arguments of the JVM that runs the tests; the profile jdk22 sets it. -->
     <test.jvm.args></test.jvm.args>
     <!-- As in the image. Most tests also end before the optimizing compiler pays off. -->
-    <unit.tests.jit>-XX:TieredStopAtLevel=1</unit.tests.jit>
+    <unit.tests.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</unit.tests.jit>
     <!-- Prints only the logs of failed tests: see QuietTests. -->
     <unit.tests.quiet>true</unit.tests.quiet>
-    <excludedGroups>stress</excludedGroups>
+    <excludedGroups>long,stress</excludedGroups>
     <!-- More rounds and larger inputs: see Effort. -->
     <unit.tests.stress>false</unit.tests.stress>
     <!-- The profiles kernel-lab and prometheus set these three. -->
     <unit.tests.skip>false</unit.tests.skip>
     <unit.tests>**/*Test.java</unit.tests>
-    <unit.tests.forks>3</unit.tests.forks><!-- many tests wait for ticks and servers -->
+    <unit.tests.forks>2</unit.tests.forks><!-- each fork loads and compiles the same classes again -->
     <packaged.tests>**/*JarIT.java</packaged.tests>
     <packaged.tests.required>false</packaged.tests.required>
     <packaged.tests.parallel>false</packaged.tests.parallel>
@@ -266,7 +264,7 @@
             <!-- EnumOrdinal is off: enums are tables here (one row a kernel file, one a metric), and arrays go by the row. MissingSummary is off: a @param line may say all.
                  ExcludedFieldAnnotations and CustomInitializerAnnotations: fields that JUnit, JMH or picocli always fill. -->
             <compilerArgument>${compiler.checks}</compilerArgument>
-            <testCompilerArgument>${test.compiler.checks}</testCompilerArgument>
+            <testCompilerArgument>${compiler.checks}</testCompilerArgument>
             <annotationProcessorPaths>
               <path>
                 <groupId>com.google.errorprone</groupId>
@@ -295,6 +293,8 @@
             <systemPropertyVariables>
               <unit.tests.quiet>${unit.tests.quiet}</unit.tests.quiet>
               <unit.tests.stress>${unit.tests.stress}</unit.tests.stress>
+              <!-- Netty passes each TLS key through a key store in memory, which would hash its empty password 10,000 times. -->
+              <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
             </systemPropertyVariables>
             <!-- Processes, not threads: some tests measure their JVM's heap or count its open files. -->
             <forkCount>${unit.tests.forks}</forkCount>
@@ -421,23 +421,34 @@
         <test.jvm.args>--enable-native-access=ALL-UNNAMED</test.jvm.args>
       </properties>
     </profile>
-    <!-- ./mvnw -Pquick package: only the jar, the same bytes, without tests and without the compiler's checks, which take two thirds of the time. -->
+    <!-- ./mvnw -Pquick package: only the jar, the same bytes, without tests. -->
     <profile>
       <id>quick</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
         <unit.tests.skip>true</unit.tests.skip>
-        <compiler.checks>-Xdiags:compact</compiler.checks>
       </properties>
     </profile>
-    <!-- ./mvnw -Plint verify: also Error Prone for test code. -->
+    <!-- ./mvnw -Plint clean verify: also Error Prone and NullAway, which take several times as long as the compiler. -->
     <profile>
       <id>lint</id>
       <properties>
-        <test.compiler.checks>${compiler.checks}</test.compiler.checks>
+        <compiler.checks>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.kubepods -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,org.openjdk.jmh.annotations.Param,picocli.CommandLine.Mixin,picocli.CommandLine.Spec -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</compiler.checks>
       </properties>
     </profile>
-    <!-- ./mvnw -Pstress verify: also the long tests, which have the tag stress, and Error Prone for test code. A test that -Dtest names always runs. -->
+    <!-- ./mvnw -Plong verify: also the tests with the tag long. A short test covers the same code as each of them. -->
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>golden.update</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>stress</excludedGroups>
+      </properties>
+    </profile>
+    <!-- ./mvnw -Pstress verify: also the tests with the tags long and stress. A test that -Dtest names always runs. -->
     <profile>
       <id>stress</id>
       <activation>
@@ -448,7 +459,6 @@
       <properties>
         <excludedGroups/>
         <unit.tests.stress>true</unit.tests.stress>
-        <test.compiler.checks>${compiler.checks}</test.compiler.checks>
       </properties>
     </profile>
     <!-- ./mvnw -Pfuzz test: what meets bytes from outside. -->

@@ -107,17 +107,17 @@ grafana_types() {
 
 chart() { deploy/check; }
 
-# The README's test command. It also checks the format, and the profile lint adds Error Prone for test code.
-unit_tests() { apart_from_exam && mvnw -Plint clean verify; }
+# The README's test command. It also checks the format. The profiles add Error Prone, NullAway and the long tests.
+unit_tests() { apart_from_exam && mvnw -Plint,long clean verify; }
 
-unit_and_stress_tests() { beside && mvnw -Pstress clean verify; }
+unit_and_stress_tests() { beside && mvnw -Plint,stress clean verify; }
 
 # A build in another folder, so that the live tests need not wait for the unit tests.
 build_copy() {
   tar --exclude=target -c . | tar -x -C "$copy"
   cd "$copy"
   mvnw --quiet -Pquick package
-  mvnw --quiet test-compile -Dcompiler.checks=-Xdiags:compact
+  mvnw --quiet test-compile
   cp -a . "$logs/exam-build" # two runs of Failsafe in one folder would share their results
 }
 

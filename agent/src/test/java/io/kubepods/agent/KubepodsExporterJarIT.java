@@ -38,8 +38,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the packaged jar as users do: {@code java -jar} without JVM flags. */
+/** Runs the packaged jar as users do, with {@code java -jar}. */
 class KubepodsExporterJarIT {
+
+    /** With the image's compiler and collector, a start takes less CPU time. */
+    private static final String AS_IN_THE_IMAGE = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
+
     private static final Path KUBEADM = Fixtures.node("kubeadm");
 
     private static final String UID = "00000000-0000-4000-8000-000000000001";
@@ -97,7 +101,7 @@ class KubepodsExporterJarIT {
 
     @Test
     void negotiatesTheFormatAndCompresses() throws Exception {
-        try (RunningJar jar = RunningJar.start("--demo")) {
+        try (RunningJar jar = RunningJar.startWith(AS_IN_THE_IMAGE, "--demo")) {
             HttpResponse<byte[]> text = LocalHttp.bytes(jar.port(), "/metrics", "Accept-Encoding", "gzip");
             assertEquals("gzip", text.headers().firstValue("Content-Encoding").orElse(""));
             GZIPInputStream unzipped = new GZIPInputStream(new ByteArrayInputStream(text.body()));
@@ -138,6 +142,7 @@ class KubepodsExporterJarIT {
     }
 
     @Test
+    @Tag("long") // ServerLimitsTest and ExitCodeTest are short
     void sigtermLetsAScrapeUnderWayEndAndKeepsWhatItTold(@TempDir Path directory) throws Exception {
         PlainNode node = nodeWithOneContainer(directory);
         node.bootId("the-boot");
@@ -228,7 +233,8 @@ class KubepodsExporterJarIT {
                     "\"https://127.0.0.1:" + server.port() + "\", certificate-authority: " + account.resolve("ca.crt");
             String user = "{name: u, user: {tokenFile: " + account.resolve("token") + "}}";
             Path kubeconfig = KubeconfigFile.write(directory, address, user);
-            try (RunningJar jar = RunningJar.start(
+            try (RunningJar jar = RunningJar.startWith(
+                    AS_IN_THE_IMAGE,
                     "--path.cgroupfs=" + node.cgroupfs,
                     "--path.procfs=" + node.procfs,
                     "--path.kmsg=" + directory.resolve("none"),

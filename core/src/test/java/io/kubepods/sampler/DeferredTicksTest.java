@@ -15,6 +15,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,9 +28,19 @@ class DeferredTicksTest extends NodeScenario {
     private final long[] periods = new long[PODS];
     private final long[] throttled = new long[PODS];
 
+    @Test
+    void giveTheSameWorstSecondCountersAndHistograms() {
+        compare(1);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
-    void giveTheSameWorstSecondCountersAndHistograms(long seed) {
+    @ValueSource(longs = {2, 3})
+    @Tag("long")
+    void giveTheSameForMoreSeeds(long seed) {
+        compare(seed);
+    }
+
+    private void compare(long seed) {
         Random random = new Random(seed);
         for (int pod = 0; pod < PODS; pod++) {
             add(pod);

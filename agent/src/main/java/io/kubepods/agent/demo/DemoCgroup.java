@@ -132,7 +132,7 @@ final class DemoCgroup {
                 numbers.add(words[0] + " " + words[i]);
             }
         }
-        return numbers;
+        return numbers.stream().map(String::intern).toList(); // then a lookup by a literal compares no characters
     }
 
     /** Sets the files that follow from a spec. The kubelet uses the linear formula for pods and slices, runc 1.3.2 the quadratic one. */

@@ -18,6 +18,7 @@ import java.io.PrintStream;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,13 +27,23 @@ class OneScreenTest {
     private static final int LINES = 30;
     private static final int COLUMNS = 100;
 
+    @Test
+    void theFirstAnswersOfTheDemoFit() throws IOException {
+        assertDemoFits(0);
+    }
+
     /** The demo's slowest cycle of terminations takes 490 s. */
     @Test
+    @Tag("long")
     void everyAnswerOfTheDemoFits() throws IOException {
+        assertDemoFits(500);
+    }
+
+    private static void assertDemoFits(int seconds) throws IOException {
         Set<String> pods = new TreeSet<>();
         try (Node demo = new Node(Fixtures.demoConfig(), () -> 0);
                 NodeSampler sampler = demo.sampler()) {
-            for (int second = 0; second <= 500; second++) {
+            for (int second = 0; second <= seconds; second++) {
                 if (second % 20 == 0) {
                     sampler.nodeReport().containers().forEach(row -> pods.add(row.podPath()));
                     sampler.terminations(all -> IncidentReporter.terminations(all.log(), sampler::withValues))

@@ -1,5 +1,6 @@
 package io.kubepods.agent.contract;
 
+import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.RunningJar;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -20,7 +21,11 @@ class ExitCodesJarIT {
         codes.offer(run(List.of(), "--version") + " after --version");
         codes.offer(run(List.of(), "--no-such-flag") + " after an unknown flag");
         codes.offer(run(withoutHeap(), "snapshot", "--demo") + " after an OutOfMemoryError");
-        try (RunningJar jar = RunningJar.start("--demo")) {
+        Path node = Fixtures.node("kubeadm");
+        try (RunningJar jar = RunningJar.start(
+                "--path.cgroupfs=" + node.resolve("sys/fs/cgroup"),
+                "--path.procfs=" + node.resolve("proc"),
+                "--path.kmsg=" + node.resolve("none"))) {
             codes.offer(jar.stop() + " after SIGTERM");
         }
         codes.check();

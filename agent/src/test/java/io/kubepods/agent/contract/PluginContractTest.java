@@ -69,6 +69,7 @@ class PluginContractTest {
 
     /** Each line of the file is an exit code and a command line that ends with it. New ones are added by hand. */
     @Test
+    @Tag("long") // PluginTest is shorter
     void exitCodes() throws IOException {
         Contract lines = new Contract("plugin-exit-codes.txt", "The plugin no longer exits with %s.", SCRIPTS);
         for (String line : lines.promised()) {

@@ -58,6 +58,7 @@ class OverviewTest {
     }
 
     @Test
+    @Tag("long") // OverviewCommandTest is short
     void tenTroublesFitAScreenWithEachCauseBeforeItsVictims() throws Exception {
         Map<Selection, Overview> last = new HashMap<>();
         watch("many", (plain, now) -> {

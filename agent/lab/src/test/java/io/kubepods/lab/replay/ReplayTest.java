@@ -40,10 +40,23 @@ class ReplayTest {
                 .collect(Collectors.toMap(Trouble::name, each -> each));
     }
 
+    @Test
+    void theAnswersOfThreeWavesAreRight() throws IOException {
+        String expected = Files.readString(Lab.DIRECTORY.resolve("exam/answers.txt"));
+        for (Replay.Result result : replay("calm|cpu|crashes", List.of(), true)) {
+            for (String answer : result.texts().split("(?m)^(?==== )", -1)) {
+                assertTrue(
+                        GoldenFile.UPDATE || expected.contains(answer),
+                        () -> "Not in answers.txt (-Dgolden.update rewrites it):\n" + answer);
+            }
+        }
+    }
+
     /** The seeds are fixed, so that a commit always gets the same result. */
     @Test
+    @Tag("long")
     void everyAnswerIsRight() throws IOException {
-        List<Replay.Result> results = replay(List.of(1L), true);
+        List<Replay.Result> results = replay(ONLY, List.of(1L), true);
         if (ONLY.isEmpty()) {
             GoldenFile.check(
                     Lab.DIRECTORY.resolve("exam/answers.txt"),
@@ -59,6 +72,7 @@ class ReplayTest {
     @Tag("any-jdk")
     void restartsAndDelaysMakeNoAnswerWrong() throws IOException {
         replay(
+                ONLY,
                 Stream.of(System.getProperty("replay.seeds", "2,3,4,5,6,7,8,9").split(",", -1))
                         .map(Long::valueOf)
                         .toList(),
@@ -90,12 +104,12 @@ class ReplayTest {
                 : Replay.of(recording, troubles, seeds.subList(0, 1), Replay.ASK_INTERVAL, own);
     }
 
-    private List<Replay.Result> replay(List<Long> seeds, boolean isQuick) throws IOException {
+    private List<Replay.Result> replay(String only, List<Long> seeds, boolean isQuick) throws IOException {
         List<Replay.Result> results = Recording.all().parallelStream()
-                .filter(recording -> ONLY.isEmpty() || recording.name().matches(ONLY))
+                .filter(recording -> only.isEmpty() || recording.name().matches(only))
                 .map(recording -> replay(recording, seeds, isQuick))
                 .toList();
-        assertFalse(results.isEmpty(), "No recording matches " + ONLY);
+        assertFalse(results.isEmpty(), "No recording matches " + only);
         List<String> faults =
                 results.stream().flatMap(each -> each.faults().stream()).toList();
         assertTrue(faults.isEmpty(), () -> "\n" + String.join("\n", faults) + "\n");
