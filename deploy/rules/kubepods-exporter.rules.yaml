@@ -672,7 +672,7 @@ groups:
     annotations:
       summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} ran out of memory ({{ $labels.cause }}).
       description: >-
-        OOMs in the last 15 minutes: {{ $value | printf `%.0f` }}.
+        OOMs in the last 15 minutes: at least {{ $value | printf `%.0f` }}.
         {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
         {{- $ooms := printf `namespace_pod_container:kubepods_ooms:count15m{%s,container!="",cause=%q}` $pod $labels.cause }}
         {{- $hit := printf `last_over_time(kubepods_container_oom_last_limit_bytes{%s,cause=%q}[15m]) and on (container) %s` $pod $labels.cause $ooms }}
@@ -733,7 +733,7 @@ groups:
     annotations:
       summary: Node {{ or $labels.node $labels.instance }} killed processes of pods that were within their limits ({{ $labels.cause }}).
       description: >-
-        OOMs in the last 15 minutes, caused by a limit on all pods or by the node's own memory: {{ $value | printf `%.0f` }}.
+        OOMs in the last 15 minutes, caused by a limit on all pods or by the node's own memory: at least {{ $value | printf `%.0f` }}.
         Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
 
@@ -745,7 +745,7 @@ groups:
         Pod {{ $labels.namespace }}/{{ $labels.pod }} was OOM-killed because memory was short
         on {{ or $labels.node $labels.instance }} ({{ $labels.cause }}).
       description: >-
-        OOMs in the last 15 minutes: {{ $value | printf `%.0f` }}. The pod was within its own limits, but
+        OOMs in the last 15 minutes: at least {{ $value | printf `%.0f` }}. The pod was within its own limits, but
         {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
         {{- $node := printf "cluster=%q,instance=%q" (index $labels "cluster") $labels.instance }}
         {{- $ooms := printf `namespace_pod_container:kubepods_ooms:count15m{%s,container!="",cause=%q}` $pod $labels.cause }}

@@ -281,7 +281,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, pod: p, job: kubepods-exporter, instance: n1, cause: pod_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 2. Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 2. Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (pod_limit)."
 - name: "KubepodsOom: one that no container can be named for"
@@ -299,7 +299,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, pod: p, job: kubepods-exporter, instance: n1, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
 - name: "KubepodsOom: one OOM of a child long ago"
@@ -346,7 +346,7 @@ tests:
     exp_alerts:
     - exp_labels: {job: kubepods-exporter, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. Container c hit its memory limit. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
   - {alertname: KubepodsOom, eval_time: 19m, exp_alerts: []}
@@ -362,7 +362,7 @@ tests:
     exp_alerts:
     - exp_labels: {job: kubepods-exporter, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
 - name: "KubepodsOom: an old one when Prometheus starts, and after a restart of the agent"
@@ -384,7 +384,7 @@ tests:
     exp_alerts:
     - exp_labels: {job: kubepods-exporter, instance: n1, cause: node, severity: critical}
       exp_annotations:
-        description: "OOMs in the last 15 minutes, caused by a limit on all pods or by the node's own memory: 1. Run: kubectl kubepods incidents -A --node n1"
+        description: "OOMs in the last 15 minutes, caused by a limit on all pods or by the node's own memory: at least 1. Run: kubectl kubepods incidents -A --node n1"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom"
         summary: "Node n1 killed processes of pods that were within their limits (node)."
   - {alertname: KubepodsNodeOom, eval_time: 35m, exp_alerts: []}
@@ -401,7 +401,7 @@ tests:
     exp_alerts:
     - exp_labels: {job: kubepods-exporter, instance: n1, namespace: shop, pod: p, cause: node, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. The pod was within its own limits, but the node had no memory left. Raise requests.memory to what the pods use. A higher limit does not help. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. The pod was within its own limits, but the node had no memory left. Raise requests.memory to what the pods use. A higher limit does not help. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#node_oom_killed"
         summary: "Pod shop/p was OOM-killed because memory was short on n1 (node)."
   - {alertname: KubepodsNodeOomVictim, eval_time: 35m, exp_alerts: []}
@@ -432,7 +432,7 @@ tests:
     exp_alerts:
     - exp_labels: {job: kubepods-exporter, instance: n1, cause: node_allocatable, severity: critical}
       exp_annotations:
-        description: "OOMs in the last 15 minutes, caused by a limit on all pods or by the node's own memory: 1. Run: kubectl kubepods incidents -A --node n1"
+        description: "OOMs in the last 15 minutes, caused by a limit on all pods or by the node's own memory: at least 1. Run: kubectl kubepods incidents -A --node n1"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom"
         summary: "Node n1 killed processes of pods that were within their limits (node_allocatable)."
 - name: "KubepodsNodeOom: a container at its own limit"
@@ -1049,7 +1049,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 2. Container c hit its memory limit. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 2. Container c hit its memory limit. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
   - {alertname: KubepodsOom, eval_time: 41m, exp_alerts: []}
@@ -1065,7 +1065,7 @@ tests:
     exp_alerts:
     - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit of 256Mi. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. Container c hit its memory limit of 256Mi. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
 - name: "KubepodsOom: an older agent, a healthy sidecar, and the same names in another cluster"
@@ -1082,7 +1082,7 @@ tests:
     exp_alerts:
     - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit of 2048Mi. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. Container c hit its memory limit of 2048Mi. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
 - name: "KubepodsOom: two containers, with limits of 1500Mi and of 500M in whole pages"
@@ -1098,7 +1098,7 @@ tests:
     exp_alerts:
     - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 2. Container c hit its memory limit of 1500Mi. Container d hit its memory limit of 477Mi. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 2. Container c hit its memory limit of 1500Mi. Container d hit its memory limit of 477Mi. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
 - name: "KubepodsOom: a leak"
@@ -1113,7 +1113,7 @@ tests:
     exp_alerts:
     - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit of 256Mi. Its memory grows steadily, so look for a leak. A higher limit only delays the next kill. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. Container c hit its memory limit of 256Mi. Its memory grows steadily, so look for a leak. A higher limit only delays the next kill. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
 - name: "KubepodsOom: a leak that has killed before"
@@ -1128,7 +1128,7 @@ tests:
     exp_alerts:
     - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit of 256Mi. Its memory grows steadily, so look for a leak. A higher limit only delays the next kill. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. Container c hit its memory limit of 256Mi. Its memory grows steadily, so look for a leak. A higher limit only delays the next kill. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
 - name: "KubepodsOom: a spike during slow growth"
@@ -1143,7 +1143,7 @@ tests:
     exp_alerts:
     - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit of 256Mi. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. Container c hit its memory limit of 256Mi. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
 - name: "KubepodsOom: the pod's limit"
@@ -1157,7 +1157,7 @@ tests:
     exp_alerts:
     - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: pod_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. The pod hit its memory limit of 1024Mi. Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. The pod hit its memory limit of 1024Mi. Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (pod_limit)."
 - name: "KubepodsOom: the pod's limit, with an older agent"
@@ -1171,7 +1171,7 @@ tests:
     exp_alerts:
     - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: pod_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. The pod hit its memory limit of 1024Mi. Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. The pod hit its memory limit of 1024Mi. Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (pod_limit)."
 - name: "KubepodsOom: a limit inside the container"
@@ -1186,7 +1186,7 @@ tests:
     exp_alerts:
     - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: inner_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. A cgroup inside container c hit its limit of 64Mi. Raise the limit where it is set: in Docker, Podman or systemd inside the container. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. A cgroup inside container c hit its limit of 64Mi. Raise the limit where it is set: in Docker, Podman or systemd inside the container. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (inner_limit)."
 - name: "KubepodsOom: an unknown limit"
@@ -1200,7 +1200,7 @@ tests:
     exp_alerts:
     - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: unknown, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. The agent could not tell which limit was hit. Compare the pod's memory with its limits. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. The agent could not tell which limit was hit. Compare the pod's memory with its limits. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (unknown)."
 - name: "KubepodsNodeOomVictim: the limit of all pods"
@@ -1215,7 +1215,7 @@ tests:
     exp_alerts:
     - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: node_allocatable, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. The pod was within its own limits, but all pods of the node together hit their limit. That limit is 7.5Gi. The pod requested 64Mi. Raise requests.memory to what the pods use. A higher limit does not help. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. The pod was within its own limits, but all pods of the node together hit their limit. That limit is 7.5Gi. The pod requested 64Mi. Raise requests.memory to what the pods use. A higher limit does not help. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#node_oom_killed"
         summary: "Pod shop/p was OOM-killed because memory was short on n1 (node_allocatable)."
 - name: "KubepodsNodeOomVictim: the node's memory"
@@ -1229,7 +1229,7 @@ tests:
     exp_alerts:
     - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: node, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. The pod was within its own limits, but the node had no memory left. The node has 8Gi. Raise requests.memory to what the pods use. A higher limit does not help. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. The pod was within its own limits, but the node had no memory left. The node has 8Gi. Raise requests.memory to what the pods use. A higher limit does not help. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#node_oom_killed"
         summary: "Pod shop/p was OOM-killed because memory was short on n1 (node)."
 - name: "KubepodsPodEvicted: the threshold and the request"
@@ -1435,7 +1435,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit. The agent recommends 368Mi for c. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. Container c hit its memory limit. The agent recommends 368Mi for c. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
   - alertname: KubepodsOom
@@ -1443,7 +1443,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: 1. Container c hit its memory limit. Its memory grows steadily, so look for a leak. A higher limit only delays the next kill. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. Container c hit its memory limit. Its memory grows steadily, so look for a leak. A higher limit only delays the next kill. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
 - name: the alert about a delay has the delay and the recommended limit

@@ -48,7 +48,7 @@ class ReadmeTest {
                             line -> line.matches(
                                             "kubepods_container_cpu_throttle_(ratio|delay_seconds)\\{container=\"search\".*")
                                     || line.matches(
-                                            "kubepods_container_(memory_working_set_bytes|oom_kills_total)\\{.*container=\"checkout\".*} [1-9].*"))
+                                            "kubepods_container_(memory_working_set_bytes|oom_incidents_total)\\{.*container=\"checkout\".*} [1-9].*"))
                     .collect(Collectors.joining("\n"));
             assertEquals(4, lines.lines().count(), lines);
             check(Path.of("../README.md"), "series", "```\n" + lines + "\n```\n");

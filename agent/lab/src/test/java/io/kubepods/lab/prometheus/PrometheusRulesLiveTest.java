@@ -56,7 +56,7 @@ class PrometheusRulesLiveTest {
                     - exp_labels: {namespace: shop, pod: p, cause: container_limit, severity: warning}
                       exp_annotations:
                         summary: Pod shop/p ran out of memory (container_limit).
-                        description: "OOMs in the last 15 minutes: 1. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
+                        description: "OOMs in the last 15 minutes: at least 1. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
                         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
                 """);
         promtool("test", "rules", test.toString());

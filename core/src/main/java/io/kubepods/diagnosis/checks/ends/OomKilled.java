@@ -29,7 +29,9 @@ public final class OomKilled implements Check {
                 ID,
                 Scope.END,
                 "The kernel killed a process at the memory limit of its container, of its pod, or of a cgroup inside the container. The"
-                        + " kernel's counters decide, because the pod's status can be wrong in both directions.",
+                        + " kernel's counters decide, because the pod's status can miss an OOM kill, or claim one that did not happen."
+                        + " Look at the working set before the kill. A leak, or a cache without a bound, grows steadily after each start."
+                        + " Under a limit that is too low, the kill comes at the start or with a peak of load.",
                 "Look for a leak. If there is none, raise the limit that was hit.",
                 OomEvidence.EXPLAINS);
     }
