@@ -50,8 +50,9 @@
     <prometheus.version>1.7.0</prometheus.version><!-- what micrometer-registry-prometheus brings -->
     <slf4j.version>2.0.20</slf4j.version>
 
-    <!-- The profile lint sets this. It must not be empty. -->
-    <compiler.checks>-Xdiags:compact</compiler.checks>
+    <!-- The profile lint sets these two. -->
+    <compiler.checks>-Xdiags:compact</compiler.checks><!-- must not be empty -->
+    <format.check.phase>none</format.check.phase>
     <!-- Arguments of the JVM that runs the tests; the profile jdk22 sets it. -->
     <test.jvm.args></test.jvm.args>
     <!-- As in the image. Most tests also end before the optimizing compiler pays off. -->
@@ -285,8 +286,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- The image's collector. It also takes less CPU time than the default. -->
-            <argLine>-XX:+UseSerialGC ${unit.tests.jit} ${test.jvm.args}</argLine>
+            <!-- The image's collector. It also takes less CPU time than the default. With the second option, LiveHeap needs only one collection. -->
+            <argLine>-XX:+UseSerialGC -XX:MarkSweepAlwaysCompactCount=1 ${unit.tests.jit} ${test.jvm.args}</argLine>
             <environmentVariables>
               <LC_ALL>C.UTF-8</LC_ALL><!-- without a locale, Java cannot create a file whose name is not ASCII -->
             </environmentVariables>
@@ -400,7 +401,7 @@
         </configuration>
         <executions>
           <execution>
-            <phase>verify</phase>
+            <phase>${format.check.phase}</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -429,11 +430,12 @@
         <unit.tests.skip>true</unit.tests.skip>
       </properties>
     </profile>
-    <!-- ./mvnw -Plint clean verify: also Error Prone and NullAway, which take several times as long as the compiler. -->
+    <!-- ./mvnw -Plint clean verify: also the format, Error Prone and NullAway, which take several times as long as the compiler. -->
     <profile>
       <id>lint</id>
       <properties>
         <compiler.checks>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.kubepods -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,org.openjdk.jmh.annotations.Param,picocli.CommandLine.Mixin,picocli.CommandLine.Spec -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</compiler.checks>
+        <format.check.phase>verify</format.check.phase>
       </properties>
     </profile>
     <!-- ./mvnw -Plong verify: also the tests with the tag long. A short test covers the same code as each of them. -->

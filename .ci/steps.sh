@@ -107,7 +107,7 @@ grafana_types() {
 
 chart() { deploy/check; }
 
-# The README's test command. It also checks the format. The profiles add Error Prone, NullAway and the long tests.
+# The README's test command. The profiles add the format, Error Prone, NullAway and the long tests.
 unit_tests() { apart_from_exam && mvnw -Plint,long clean verify; }
 
 unit_and_stress_tests() { beside && mvnw -Plint,stress clean verify; }

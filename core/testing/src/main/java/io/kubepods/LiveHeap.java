@@ -1,12 +1,16 @@
 package io.kubepods;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 
 /** Measures the objects that are still reachable. */
 public final class LiveHeap {
-    /** The serial collector leaves up to 5 % of garbage, except in one of this many runs (MarkSweepAlwaysCompactCount). */
-    private static final int COLLECTIONS = 4;
+    /** The serial collector leaves up to 5 % of garbage, except in one of this many runs. */
+    private static final int COLLECTIONS =
+            Integer.parseInt(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                    .getVMOption("MarkSweepAlwaysCompactCount")
+                    .getValue());
 
     private LiveHeap() {}
 

@@ -29,6 +29,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -103,6 +104,7 @@ class LongestAgeTest {
 
     /** Scrapes skip a settled pod, and they skip the adjustment while the score is the same. These delays must not add up. */
     @Test
+    @Tag("long") // noValueIsOlder is shorter
     void aSettledPodShowsANewOomScoreAdjustmentWithinAMinute() throws IOException {
         node = new SimulatedNode(Fixtures.node("kubeadm"));
         String series = "kubepods_container_oom_score_adj{container=cart, namespace=shop, pod=cart-7d9c6b84f-qk4tz}";

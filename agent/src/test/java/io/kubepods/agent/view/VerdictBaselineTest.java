@@ -42,30 +42,30 @@ class VerdictBaselineTest {
 
     @Test
     void demo() throws IOException {
-        GoldenFile.check(FILES.resolve("demo.txt"), verdicts(Fixtures.demoConfig(), 70));
-    }
-
-    @Test
-    void eachFixOfTheDemoHasTheValueOfTheAdvice() throws IOException {
         try (Node node = new Node(Fixtures.demoConfig(), clock::get);
                 NodeSampler sampler = node.sampler()) {
             run(node, sampler, 70);
-            List<Executable> checks = new ArrayList<>();
-            for (AdviceReport.Container advice : sampler.adviceReport().containers()) {
-                for (Problem problem : PodSearch.explain(sampler, advice.podPath() + "/" + advice.container())
-                        .problems()) {
-                    String setting = (problem.has(Trait.OF_NODE) ? "requests." : "limits.") + problem.resource();
-                    advice.allSettings()
-                            .filter(each -> each.is(ResourceSetting.Change.RAISE)
-                                    && each.setting().endsWith(setting))
-                            .forEach(each -> checks.add(() -> assertTrue(
-                                    problem.fix().contains(" to " + each.recommended()),
-                                    each + " is not in " + problem.fix())));
-                }
-            }
-            assertTrue(checks.size() >= 5, checks.size() + " values");
-            assertAll(checks);
+            GoldenFile.check(FILES.resolve("demo.txt"), verdicts(sampler));
+            assertEachFixHasTheValueOfTheAdvice(sampler);
         }
+    }
+
+    private static void assertEachFixHasTheValueOfTheAdvice(NodeSampler sampler) {
+        List<Executable> checks = new ArrayList<>();
+        for (AdviceReport.Container advice : sampler.adviceReport().containers()) {
+            for (Problem problem : PodSearch.explain(sampler, advice.podPath() + "/" + advice.container())
+                    .problems()) {
+                String setting = (problem.has(Trait.OF_NODE) ? "requests." : "limits.") + problem.resource();
+                advice.allSettings()
+                        .filter(each -> each.is(ResourceSetting.Change.RAISE)
+                                && each.setting().endsWith(setting))
+                        .forEach(each -> checks.add(() -> assertTrue(
+                                problem.fix().contains(" to " + each.recommended()),
+                                each + " is not in " + problem.fix())));
+            }
+        }
+        assertTrue(checks.size() >= 5, checks.size() + " values");
+        assertAll(checks);
     }
 
     @Test
@@ -89,29 +89,32 @@ class VerdictBaselineTest {
         try (Node node = new Node(config, clock::get);
                 NodeSampler sampler = node.sampler()) {
             run(node, sampler, seconds);
-            Set<List<String>> exported = exported(sampler);
-            StringBuilder text = new StringBuilder();
-            List<ContainerReport> rows =
-                    ContainerOrder.NAME.sort(sampler.nodeReport().containers());
-            for (ContainerReport row : rows) {
-                row.reasons().forEach(reason -> text.append("top " + row.path() + ": " + reason + "\n"));
-            }
-            for (String pod :
-                    rows.stream().map(ContainerReport::podPath).distinct().toList()) {
-                PodReport report = PodSearch.explain(sampler, pod);
-                Stream.concat(report.problems().stream(), report.notes().stream())
-                        .forEach(each -> text.append(
-                                each.id() + " " + each.severity() + " " + ProblemLine.of(pod, each) + "\n"));
-            }
-            Set<List<String>> explained = Stream.concat(
-                            rows.stream().map(ContainerReport::podPath),
-                            exported.stream().map(each -> each.get(0)))
-                    .flatMap(pod -> PodSearch.explain(sampler, pod).problems().stream()
-                            .map(each -> List.of(pod, requireNonNullElse(each.container(), ""), each.id())))
-                    .collect(Collectors.toSet());
-            assertEquals(explained, exported);
-            return text.toString().replaceAll("\\d+ days ago", "long ago");
+            return verdicts(sampler);
         }
+    }
+
+    private static String verdicts(NodeSampler sampler) throws IOException {
+        Set<List<String>> exported = exported(sampler);
+        StringBuilder text = new StringBuilder();
+        List<ContainerReport> rows =
+                ContainerOrder.NAME.sort(sampler.nodeReport().containers());
+        for (ContainerReport row : rows) {
+            row.reasons().forEach(reason -> text.append("top " + row.path() + ": " + reason + "\n"));
+        }
+        for (String pod : rows.stream().map(ContainerReport::podPath).distinct().toList()) {
+            PodReport report = PodSearch.explain(sampler, pod);
+            Stream.concat(report.problems().stream(), report.notes().stream())
+                    .forEach(each ->
+                            text.append(each.id() + " " + each.severity() + " " + ProblemLine.of(pod, each) + "\n"));
+        }
+        Set<List<String>> explained = Stream.concat(
+                        rows.stream().map(ContainerReport::podPath),
+                        exported.stream().map(each -> each.get(0)))
+                .flatMap(pod -> PodSearch.explain(sampler, pod).problems().stream()
+                        .map(each -> List.of(pod, requireNonNullElse(each.container(), ""), each.id())))
+                .collect(Collectors.toSet());
+        assertEquals(explained, exported);
+        return text.toString().replaceAll("\\d+ days ago", "long ago");
     }
 
     /** Call before any report, which reads more files than this profile. */

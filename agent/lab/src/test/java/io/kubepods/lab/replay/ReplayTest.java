@@ -41,9 +41,9 @@ class ReplayTest {
     }
 
     @Test
-    void theAnswersOfThreeWavesAreRight() throws IOException {
+    void theAnswersOfFourWavesAreRight() throws IOException {
         String expected = Files.readString(Lab.DIRECTORY.resolve("exam/answers.txt"));
-        for (Replay.Result result : replay("calm|cpu|crashes", List.of(), true)) {
+        for (Replay.Result result : replay("on-call|cpu|crashes|reported", List.of(), true)) {
             for (String answer : result.texts().split("(?m)^(?==== )", -1)) {
                 assertTrue(
                         GoldenFile.UPDATE || expected.contains(answer),
