@@ -25,6 +25,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A pod whose CPU limit is lower than its containers' limits together. The counts are from Linux 6.12 with one CPU, over five seconds. */
 class SharedCpuLimitTest extends NodeScenario {
@@ -81,21 +83,22 @@ class SharedCpuLimitTest extends NodeScenario {
         }
     }
 
-    @Test
-    void theHistoryShowsThatThePodsLimitHeldThemBack() {
+    @ParameterizedTest
+    @CsvSource({"api, log", "log, api"}) // a directory lists them in any order
+    void theHistoryShowsThatThePodsLimitHeldThemBack(String busy, String idle) {
         cgroup(POD, "50000 100000");
         cgroup(API, "100000 100000");
         cgroup(LOG, "100000 100000");
         node.clock.setNanos(0); // ten seconds later, the next span begins
         node.tick();
         counts(POD, 100, 90, 5_000_000, 5_000_000);
-        counts(API, 100, 0, 0, 5_000_000);
-        counts(LOG, 100, 0, 0, 0);
+        Map<String, String> paths = Map.of("api", API, "log", LOG);
+        paths.forEach((name, path) -> counts(path, 100, 0, 0, name.equals(busy) ? 5_000_000 : 0));
         node.clock.advanceSeconds(9);
         node.tick();
 
-        assertEquals(0.9f, lastSpan("api"));
-        assertEquals(0, lastSpan("log"), "it was idle");
+        assertEquals(0.9f, lastSpan(busy));
+        assertEquals(0, lastSpan(idle), "it was idle");
     }
 
     private float lastSpan(String name) {

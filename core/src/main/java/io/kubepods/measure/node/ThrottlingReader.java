@@ -218,6 +218,12 @@ final class ThrottlingReader {
         }
         pod.throttle().skipIdleTime(tickBefore); // if it was not read in every tick
         pod.tick(cgroup, now, tickBefore);
+        // Each container needs the limits of all others, to know whether they share the pod's.
+        for (int i = 0; i < pod.containers.size(); i++) {
+            if (pod.hasQuota() && pod.containers.get(i).ticksSeen == 0) {
+                readLimits(pod.containers.get(i));
+            }
+        }
         for (int i = 0; i < pod.containers.size(); i++) {
             ContainerState container = pod.containers.get(i);
             if (!isKnownSandbox(container)) {
