@@ -8,7 +8,9 @@ import io.kubepods.agent.cli.Version;
 import io.kubepods.agent.logging.Logging;
 import io.netty.util.NetUtil;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +19,9 @@ public final class Main implements Launcher {
     private static final Logger log = LoggerFactory.getLogger(Agent.class);
 
     public static void main(String[] arguments) {
+        // Without a locale, as in most containers, Java would print ? for all that is not ASCII.
+        System.setOut(new PrintStream(System.out, true, StandardCharsets.UTF_8));
+        System.setErr(new PrintStream(System.err, true, StandardCharsets.UTF_8));
         System.exit(Commands.run(new Main(), arguments, System.getenv(), System.out, System.err));
     }
 

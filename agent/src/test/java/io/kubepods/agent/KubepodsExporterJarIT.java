@@ -270,6 +270,23 @@ class KubepodsExporterJarIT {
     }
 
     @Test
+    void printsUtf8WithoutALocale() throws Exception {
+        ProcessBuilder top = new ProcessBuilder(RunningJar.command(
+                "top",
+                "--once",
+                "--path.cgroupfs=" + KUBEADM.resolve("sys/fs/cgroup"),
+                "--path.procfs=" + KUBEADM.resolve("proc"),
+                "--pods.file=" + KUBEADM.resolve("pods.yaml")));
+        top.command().addAll(1, List.of(AS_IN_THE_IMAGE.split(" ", -1)));
+        top.environment().clear();
+
+        String printed = new String(
+                top.redirectErrorStream(true).start().getInputStream().readAllBytes(), UTF_8);
+
+        assertTrue(printed.contains(" · "), printed);
+    }
+
+    @Test
     void knowsItsVersionAndComplainsInOneSentence() throws Exception {
         Process version = new ProcessBuilder(RunningJar.command("--version")).start();
         String printed = new String(version.getInputStream().readAllBytes(), UTF_8);

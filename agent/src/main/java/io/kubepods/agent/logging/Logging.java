@@ -5,6 +5,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
+import java.nio.charset.StandardCharsets;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
@@ -28,6 +29,7 @@ public final class Logging {
         stderr.setTarget("System.err");
         LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
         encoder.setLayout(new LogLayout(format));
+        encoder.setCharset(StandardCharsets.UTF_8);
         stderr.setEncoder(encoder);
         stderr.start();
         Logger root = root();
