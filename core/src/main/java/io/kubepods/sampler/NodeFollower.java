@@ -79,7 +79,7 @@ final class NodeFollower implements CgroupTree.Listener {
         ValueReader values = new ValueReader(files, readErrors, malformed);
         RuntimeFinder runtimes = new RuntimeFinder(values, procfs);
         runtimeWatcher = new RuntimeWatcher(values, runtimes, procfs);
-        advisor = new Advisor(model, pods, reader.cgroups(), runtimes);
+        advisor = new Advisor(model, pods, reader.cgroups(), runtimes, terminations.log());
     }
 
     void tick() {

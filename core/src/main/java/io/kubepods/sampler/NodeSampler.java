@@ -28,10 +28,12 @@ import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.report.AdviceReport;
+import io.kubepods.report.IncidentReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.OngoingProblem;
 import io.kubepods.report.reporter.AdviceReporter;
 import io.kubepods.report.reporter.Forecaster;
+import io.kubepods.report.reporter.IncidentReporter;
 import io.kubepods.report.reporter.NodeReporter;
 import io.kubepods.report.reporter.ProblemTracker;
 import io.kubepods.sizing.Advisor;
@@ -314,6 +316,10 @@ public final class NodeSampler implements AutoCloseable {
                 problem,
                 node.model.recommendation(end.namespace(), end.pod()),
                 pod == null ? PodSpec.NONE : pod.info().spec());
+    }
+
+    public synchronized IncidentReport oomReport() {
+        return IncidentReporter.ooms(node.oomHistory, this::withValues);
     }
 
     public NodeReport nodeReport() {

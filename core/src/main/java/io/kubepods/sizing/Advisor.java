@@ -4,6 +4,7 @@ import static io.kubepods.sizing.PodAdvisor.isSameWork;
 import static io.kubepods.sizing.PodAdvisor.names;
 
 import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.termination.TerminationLog;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupReader;
 import io.kubepods.linux.procfs.RuntimeFinder;
@@ -70,11 +71,16 @@ public final class Advisor {
         ALL
     }
 
-    public Advisor(NodeModel model, PodSource source, CgroupReader reader, RuntimeFinder runtimes) {
+    public Advisor(
+            NodeModel model,
+            PodSource source,
+            CgroupReader reader,
+            RuntimeFinder runtimes,
+            TerminationLog terminations) {
         this.model = model;
         this.source = source;
         this.reader = new NeedsReader(reader, runtimes);
-        kills = new KnownKills(model);
+        kills = new KnownKills(model, terminations);
     }
 
     /** @param isCacheUseKnown false if the kernel's list of active pages does not show which files are in use */

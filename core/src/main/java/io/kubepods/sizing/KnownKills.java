@@ -4,19 +4,25 @@ import static io.kubepods.model.kubelet.Quantities.ABSENT;
 
 import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.TerminationLog;
 import io.kubepods.linux.cgroup.MemoryEvents;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.needs.Needs;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.Measurements;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.runtime.RuntimeFacts;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,14 +30,16 @@ import org.jspecify.annotations.Nullable;
 /** The OOM kills that recommendations must respect: from the agent's incidents, the pods' status and the kernel's counters. */
 final class KnownKills {
     private final NodeModel model;
+    private final TerminationLog terminations;
     /** The memory limit when a kill was first seen, by container id. A resize may change the limit later. */
     private Map<String, Long> limitsAtKills = new HashMap<>();
 
     private Map<String, Long> limitsBefore = Map.of();
     private List<OomIncident> ooms = List.of();
 
-    KnownKills(NodeModel model) {
+    KnownKills(NodeModel model, TerminationLog terminations) {
         this.model = model;
+        this.terminations = terminations;
     }
 
     /** Call before a round that computes all recommendations. */
@@ -101,6 +109,18 @@ final class KnownKills {
                 Resource.MEMORY.limit(advised.container(name).resources()),
                 killsBelow(pod, OomCause.CONTAINER_LIMIT, killedAt)
                         .anyMatch(oom -> oom.container().equals(name)));
+    }
+
+    /** What the processes of the container had shown before its last OOM kill. */
+    Optional<RuntimeFacts> runtimeAtKill(Pod pod, String name) {
+        return terminations.all().stream()
+                .filter(end -> end.oom() != null && end.podUid().equals(pod.uid()))
+                .sorted(Comparator.comparing(Termination::time).reversed())
+                .flatMap(end -> end.measurements().stream())
+                .filter(measured -> measured.container().equals(name))
+                .map(Measurements::runtimeOrUnknown)
+                .filter(RuntimeFacts::isProven)
+                .findFirst();
     }
 
     /** True if its workload was killed at a lower limit in spec.resources. */

@@ -86,7 +86,8 @@ final class PodAdvisor {
                     needs = kills.addTo(needs, spec, run, name, null, heldByPod);
                 }
             }
-            needs = RuntimeNeeds.afterKill(needs, container, spec.container(name));
+            needs = RuntimeNeeds.afterKill(
+                    needs, container, spec.container(name), () -> kills.runtimeAtKill(pod, name));
             Trend trend = container == null || container.forecast() == null ? null : container.trend();
             needs = trend == null ? needs : needs.withGrowth(trend.bytesPerSecond());
             boolean isNew = container != null && container.cgroup().isSeenFromBirth();

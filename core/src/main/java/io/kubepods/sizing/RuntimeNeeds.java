@@ -14,6 +14,8 @@ import io.kubepods.model.kubelet.Resources;
 import io.kubepods.model.runtime.Heap;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.model.runtime.RuntimeState;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Adds what a runtime needs beyond its measured use. */
@@ -68,17 +70,26 @@ final class RuntimeNeeds {
         return need.amount() < 0 ? need : need.atLeast(new Need(now > 0 ? Math.min(least, now) : least, basis, null));
     }
 
-    /** A fifth more may not hold the heap. */
-    static Needs afterKill(Needs needs, @Nullable ContainerState container, ContainerSpec spec) {
+    /**
+     * A fifth more may not hold the heap.
+     *
+     * @param atKill has the victim's command line, which the next instance may not have shown yet
+     */
+    static Needs afterKill(
+            Needs needs,
+            @Nullable ContainerState container,
+            ContainerSpec spec,
+            Supplier<Optional<RuntimeFacts>> atKill) {
         Need limit = needs.memoryLimit();
         long limitNow = spec.limits().memoryBytes();
         if (limit.basis().kind() != Kind.OOM_KILL || limitNow <= 0) {
             return needs;
         }
-        RuntimeFacts runtime =
+        RuntimeFacts known =
                 container == null ? RuntimeState.ofSpec(spec.runtime(), limitNow) : container.runtimeFacts();
+        RuntimeFacts runtime = atKill.get().orElse(known);
         Heap heap = runtime == null ? null : runtime.heap();
-        if (heap == null || !heap.isFixed() || !heap.isTooLargeFor(limitNow)) {
+        if (heap == null || heap.mayFollow(limitNow) || !heap.isTooLargeFor(limitNow)) {
             return needs;
         }
         Need whole = limit.withAmount(Math.max(limit.amount(), heap.nextLimit(limitNow)));

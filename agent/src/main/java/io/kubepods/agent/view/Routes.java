@@ -44,7 +44,7 @@ public final class Routes {
                 Map.entry(
                         "/api/v1/node",
                         request -> FirstRows.answer(request, sampler.nodeReport(), node -> json(200, node))),
-                Map.entry("/api/v1/oom", request -> json(200, sampler.oomHistory(IncidentReporter::ooms))),
+                Map.entry("/api/v1/oom", request -> json(200, sampler.oomReport())),
                 Map.entry("/api/v1/terminations", request -> json(200, terminations())),
                 Map.entry("/api/v1/explain", this::explain),
                 Map.entry("/api/v1/advice", request -> json(200, sampler.adviceReport())),

@@ -123,13 +123,19 @@ final class RowCollector {
                             selection.labels(),
                             String.join(",", fields),
                             json -> ListedPod.of(json)
-                                    .filter(each -> !each.pod().status().equals("Succeeded"))
+                                    .filter(RowCollector::mayMatter)
                                     .ifPresent(objects::add));
         } catch (Cluster.ForbiddenException e) {
             if (!onlyPending) {
                 throw e;
             }
         }
+    }
+
+    /** An agent may still report the problems of a pod that is being deleted. Its object shows whether they are over. */
+    private static boolean mayMatter(ListedPod listed) {
+        return !listed.pod().status().equals("Succeeded")
+                || listed.json().path("metadata").has("deletionTimestamp");
     }
 
     private synchronized void add(

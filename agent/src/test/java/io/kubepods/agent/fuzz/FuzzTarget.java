@@ -143,7 +143,7 @@ enum FuzzTarget {
                 for (OomIncident incident : sampler.ooms()) {
                     isOneLine(IncidentReporter.line(incident));
                 }
-                ReportJson.indented(sampler.oomHistory(IncidentReporter::ooms));
+                ReportJson.indented(sampler.oomReport());
             }
         }
     },

@@ -124,8 +124,7 @@ class LaterStateTest {
         restartAndSave();
 
         JsonNode end = JSON.readTree(ReportJson.indented(terminations())).at("/terminations/2");
-        JsonNode oom = JSON.readTree(ReportJson.indented(sampler.oomHistory(IncidentReporter::ooms)))
-                .at("/incidents/0");
+        JsonNode oom = JSON.readTree(ReportJson.indented(sampler.oomReport())).at("/incidents/0");
 
         assertEquals("unknown", end.path("cause").asString());
         assertTrue(end.path("sentence").asString().contains("frozen"), end::toString);

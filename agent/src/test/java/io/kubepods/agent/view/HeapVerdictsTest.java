@@ -3,10 +3,12 @@ package io.kubepods.agent.view;
 import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.uid;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
 import io.kubepods.agent.support.PodsFileScenario;
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.report.PodReport;
 import java.io.IOException;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** From the processes of a container with a limit of 1Gi to the verdict on its heap. KernelLabRuntimesLiveTest has the real programs. */
 class HeapVerdictsTest extends PodsFileScenario {
@@ -76,6 +79,35 @@ class HeapVerdictsTest extends PodsFileScenario {
             start("java", "java " + each);
         }
         assertVerdict(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theVictimsOptionsDecideTheNewLimit(boolean isSearchedWhileDying) throws IOException {
+        start("tini", "tini");
+        start("java", "java -Xmx1536m Main");
+        ticks(4);
+        node.end(pid);
+        ticks(isSearchedWhileDying ? 1 : 0);
+        node.end(pid - 1);
+        node.count(APP, PlainNode.Event.OOM, 1);
+        node.count(APP, PlainNode.Event.OOM_KILL, 1);
+        ticks(1);
+        node.remove(APP);
+        ticks(5);
+
+        assertVerdict("grow to 1536Mi.*Raise limits.memory from 1Gi to 2Gi");
+        Problem listed = sampler.oomReport().incidents().get(0).problems().get(0);
+        assertEquals("2Gi", listed.edits().get(0).to());
+    }
+
+    @Test
+    void aHelperThatHasEndedIsForgotten() throws IOException {
+        start("sh", "sh");
+        start("java", "java -Xmx4g Migration");
+        assertVerdict("grow to 4Gi");
+        node.end(pid);
+        assertVerdict(null);
     }
 
     @Test

@@ -48,6 +48,7 @@ public final class RuntimeWatcher {
         final long youngUntil;
         long searchAt;
         boolean isSearchOver;
+        boolean mayBeDying;
 
         @Nullable
         AdaptiveRuntime runtime;
@@ -169,9 +170,18 @@ public final class RuntimeWatcher {
         if (found == AdaptiveRuntime.HIDDEN) {
             return; // or it has just ended, and what was seen before explains why
         }
-        each.runtime = found;
         int[] pids =
                 found == null || name(found) == null ? new int[0] : finder.processes(container.processes(), found, now);
+        // Fast growth causes both a search and an OOM kill, whose explanation needs the options of the victim.
+        each.mayBeDying = !each.mayBeDying
+                && pids.length == 0
+                && !container.runtime().processes().isEmpty();
+        if (each.mayBeDying) {
+            each.searchAt = now + SECOND / 2;
+            each.isSearchOver = false;
+            return;
+        }
+        each.runtime = found;
         container.runtime().setProcesses(name(found), pids);
         if (found == AdaptiveRuntime.JVM || found == AdaptiveRuntime.NODE) {
             container.runtime().processes().stream()

@@ -53,6 +53,11 @@ public record Heap(long bytes, String option, boolean isFixed, long initialBytes
         return bytes + (isWholeRuntime() ? 0 : Math.max(least, beside)) > limitBytes;
     }
 
+    /** True if a higher limit may make it larger. No script computes a heap that exceeds the limit. */
+    public boolean mayFollow(long limitBytes) {
+        return isPercentage() || (!isFixed && bytes <= limitBytes);
+    }
+
     /** A memory limit that leaves the usual room beside this heap. */
     public long fittingLimit() {
         long beside = isWholeRuntime() ? bytes / 10 : Math.max(USUALLY_BESIDE, bytes / 3);

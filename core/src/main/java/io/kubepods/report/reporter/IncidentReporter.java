@@ -78,17 +78,21 @@ public final class IncidentReporter {
                 List.of(problem));
     }
 
-    public static IncidentReport ooms(OomHistory ooms) {
+    public static IncidentReport ooms(OomHistory ooms, BiFunction<Problem, Termination, Problem> withValues) {
         return new IncidentReport(
-                ooms.incidents().stream().map(IncidentReporter::incident).toList(),
+                List.copyOf(ooms.incidents()).stream()
+                        .map(oom -> incident(oom, withValues))
+                        .toList(),
                 ooms.gaps().all());
     }
 
-    private static IncidentReport.Incident incident(OomIncident oom) {
+    private static IncidentReport.Incident incident(
+            OomIncident oom, BiFunction<Problem, Termination, Problem> withValues) {
         OomKill kill = oom.victim();
         OomMemory memory = kill == null ? null : kill.memory();
 
-        Problem problem = EndProblems.problem(Termination.of(oom));
+        Termination end = Termination.of(oom);
+        Problem problem = withValues.apply(EndProblems.problem(end), end);
         return new IncidentReport.Incident(
                 oom.time(),
                 Known.text(oom.namespace()),

@@ -19,9 +19,7 @@ import tools.jackson.databind.ObjectMapper;
 /** The verdicts on real JVMs, Node.js and Go programs: {@code ./mvnw -Pkernel-lab verify}, as root on Debian 12. */
 class KernelLabRuntimesLiveTest {
     private static final String BUILD = """
-            . packages.sh
-            command -v go || install_packages golang-go
-            GOCACHE=$1/cache go build -o "$1/spin" guest/spin.go
+            ./go build -o "$1/spin" guest/spin.go
             ./build-runtimes "$1"
             """;
 

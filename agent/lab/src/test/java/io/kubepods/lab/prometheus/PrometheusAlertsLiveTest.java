@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,12 +100,16 @@ class PrometheusAlertsLiveTest {
     void explainAndTopHaveTheSameProblem(String alert, String id, Duration pending) throws Exception {
         List<Moment> firing = firing(alert, pending);
         assertFalse(firing.isEmpty(), alert + " never fires. Cause its problem in TroubledNodes.");
+        // This alert is about the delay, whichever CPU limit causes it.
+        Set<String> ids = alert.equals("KubepodsThrottledTooLong")
+                ? Set.of(id, "throttled_in_bursts", "pod_throttled")
+                : Set.of(id);
         List<String> misses = new ArrayList<>();
         for (Moment moment : firing) {
-            if (!explain.getOrDefault(moment, Set.of()).contains(id)) {
+            if (Collections.disjoint(ids, explain.getOrDefault(moment, Set.of()))) {
                 misses.add(moment + ": explain has " + explain.get(moment));
             }
-            if (top.containsKey(moment) && !top.get(moment).contains(id)) {
+            if (top.containsKey(moment) && Collections.disjoint(ids, top.get(moment))) {
                 misses.add(moment + ": top has " + top.get(moment));
             }
         }

@@ -160,7 +160,11 @@ class PrometheusRulesLiveTest {
                     "1",
                     prometheus.query("count(ALERTS{pod=\"pod-" + HundredPods.THROTTLED + "\", container=\"api\"})"));
             // On a busy machine the agent may be late, which is an alert of its own.
-            assertEquals("1", prometheus.query("count(ALERTS{alertname!~\"KubepodsAgent.*\"})"), "and nothing else");
+            String others = "ALERTS{alertname!~'KubepodsAgent.*'}";
+            // It waits longer, and ends when KubepodsThrottled fires.
+            String delay = "ALERTS{alertname='KubepodsThrottledTooLong', alertstate='pending', pod='pod-"
+                    + HundredPods.THROTTLED + "'}";
+            assertEquals("1", prometheus.query("count(" + others + " unless " + delay + ")"), "and nothing else");
             assertTrue(node.hasGoneOn());
             assertEquals(List.of(), prometheus.complaints());
         }

@@ -62,7 +62,7 @@ public final class HeapFixes {
         if (fitting >= heap.bytes()) {
             return problem.fix(raise(heap, limit, "."));
         }
-        if (!heap.isFixed() && heap.bytes() <= limit) {
+        if (heap.mayFollow(limit)) {
             return problem.fix(lower + ". A higher limit helps only if the option is not computed from it.", edit);
         }
         if (heap.isWholeRuntime() || usedBytes <= fitting * 2 / 3) {
