@@ -7,6 +7,7 @@ import io.kubepods.agent.client.HttpExchange.Reply;
 import io.kubepods.agent.kubernetes.pods.PodReader;
 import io.kubepods.agent.view.AgentVersion.Ability;
 import io.kubepods.agent.view.FirstRows;
+import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.plugin.check.PodDiagnosis;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
@@ -78,8 +79,10 @@ final class RowCollector {
             if (report.containers().isEmpty() && !answer.agent().has(Ability.GAPS)) {
                 throw new IOException("the agent sees no container, not even its own");
             }
-            List<ContainerReport> rows =
-                    report.containers().stream().filter(isSelected).toList();
+            List<ContainerReport> rows = report.containers().stream()
+                    .filter(isSelected)
+                    .filter(row -> isEveryPod || listed.contains(row.podPath()) || !endsWithItsPod(row))
+                    .toList();
             add(node, report.memory(), rows, listed);
             addOmitted(reply);
             addTerminations(node, agent, rows, listed, withExit.getOrDefault(node, Set.of()));
@@ -123,7 +126,7 @@ final class RowCollector {
                             selection.labels(),
                             String.join(",", fields),
                             json -> ListedPod.of(json)
-                                    .filter(RowCollector::mayMatter)
+                                    .filter(each -> !each.pod().status().equals("Succeeded"))
                                     .ifPresent(objects::add));
         } catch (Cluster.ForbiddenException e) {
             if (!onlyPending) {
@@ -132,10 +135,15 @@ final class RowCollector {
         }
     }
 
-    /** An agent may still report the problems of a pod that is being deleted. Its object shows whether they are over. */
-    private static boolean mayMatter(ListedPod listed) {
-        return !listed.pod().status().equals("Succeeded")
-                || listed.json().path("metadata").has("deletionTimestamp");
+    /** The agent drops such a row when the pod is deleted or has succeeded, but may learn of that later than the plugin. */
+    private static boolean endsWithItsPod(ContainerReport row) {
+        ContainerReport.LastTermination end = row.lastTermination();
+        return !row.running()
+                && end != null
+                && end.cause()
+                        .in(TerminationCause.class)
+                        .filter(cause -> !cause.outlivesPod())
+                        .isPresent();
     }
 
     private synchronized void add(

@@ -22,6 +22,11 @@ public enum TerminationCause {
     /** The pod's status does not say how it ended. */
     UNKNOWN;
 
+    /** True if the deletion of the pod is part of the trouble, and does not end it. */
+    public boolean outlivesPod() {
+        return this == EVICTED || this == PREEMPTED || this == STOPPED;
+    }
+
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

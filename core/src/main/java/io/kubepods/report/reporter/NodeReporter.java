@@ -200,9 +200,7 @@ public final class NodeReporter {
                 .filter(end -> end.time().isAfter(since))
                 .flatMap(end -> end.cause().in(TerminationCause.class))
                 .orElse(null);
-        if (cause == TerminationCause.EVICTED
-                || cause == TerminationCause.PREEMPTED
-                || cause == TerminationCause.STOPPED) {
+        if (cause != null && cause.outlivesPod()) {
             return true;
         }
         boolean isRecent = cause != null || (past.oom != null && past.oom.time().isAfter(since));
