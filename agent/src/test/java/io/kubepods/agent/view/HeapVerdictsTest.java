@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,7 +51,7 @@ class HeapVerdictsTest extends PodsFileScenario {
         Files.writeString(Files.createDirectory(node.procfs.resolve("99")).resolve("status"), "Name:\t" + name + "\n");
     }
 
-    private void assertVerdict(String expected) {
+    private void assertVerdict(@Nullable String expected) {
         ticks(3);
         PodReport report = PodSearch.explain(sampler, "shop/cart");
         String verdict = Stream.concat(report.problems().stream().map(ProblemLine::of), report.notChecked().stream())
