@@ -10,5 +10,5 @@ kind: Pod
 spec:
   containers:
   - image: lab/programs:1
-    args: ['(sleep 40; touch leak) & exec /usr/lib/jvm/java-17-openjdk-amd64/bin/java -XX:MaxRAMPercentage=50 -cp /opt/programs HeapUser heap']
+    args: ['(sleep 40; touch leak) & exec /opt/programs/java-17.0.15/bin/java -XX:MaxRAMPercentage=50 -cp /opt/programs HeapUser heap']
     resources: {requests: {memory: 32Mi}, limits: {memory: 300Mi}}
