@@ -127,7 +127,6 @@ class AuditTest extends NodeScenario {
     void newestContainerShowsTheRuntimesFormula() {
         orderApi();
         assertEquals("linear", conversion());
-        node.newest(containerPath(2, 2), containerPath(1, 1));
         container(containerPath(2, 2), "max 100000", 59, "max");
         node.spec(uid(2), "other", PodText.pod("web cpu=500m"), Map.of(id(2), "web"));
         assertEquals("quadratic", conversion());
@@ -255,7 +254,6 @@ class AuditTest extends NodeScenario {
         orderApi();
         node.write(containerPath(1, 1), "memory.oom.group", "0\n");
         assertEquals(List.of(), driftAfterTwo(), "the kubelet may be configured this way");
-        node.newest(containerPath(2, 2), containerPath(1, 1));
         container(containerPath(2, 2), "max 100000", 4, "max");
         node.spec(uid(2), "later", PodText.pod("web cpu=100m"), Map.of(id(2), "web"));
         assertEquals(List.of("api memory.oom.group"), driftAfterTwo(), "it is not: a later one has it");
@@ -388,15 +386,12 @@ class AuditTest extends NodeScenario {
     @Test
     void ignoresQuotasFromAnEarlierKubeletConfiguration() {
         orderApi();
-        node.newest(podPath(2), podPath(1), containerPath(1, 1));
-        node.newest(containerPath(2, 2), podPath(1), containerPath(1, 1));
         later(2, "max 100000");
         assertEquals(List.of(), driftAfterTwo());
         node.write(podPath(2), "cpu.max", "20000 100000\n");
         assertEquals(List.of("c2 cpu.max"), driftAfterTwo(), "its pod has one");
         node.write(podPath(2), "cpu.max", "max 100000\n");
         assertEquals(List.of("pod cpu.max"), driftAfterTwo(), "the pod had one");
-        node.newest(containerPath(3, 3), podPath(2), containerPath(2, 2));
         later(3, "20000 100000");
         assertEquals(List.of("c2 cpu.max", "pod cpu.max"), driftAfterTwo(), "a later one has a quota");
     }

@@ -17,7 +17,6 @@ import io.kubepods.measure.node.Extra;
 import io.kubepods.measure.node.InterfaceState;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.Test;
 class NetworkTest extends NodeScenario {
     private static final int SYSTEMD = 1;
 
-    private final List<String> containers = new ArrayList<>();
     private int rounds;
 
     @BeforeEach
@@ -62,8 +60,7 @@ class NetworkTest extends NodeScenario {
     /** Adds a container that is newer than all others. Its first process is 100 + its number. */
     private int container(int pod, int container, String command) {
         String path = containerPath(pod, container);
-        node.newest(path, containers.toArray(String[]::new));
-        containers.add(path);
+        node.cgroup(path);
         node.init(path, 100 + container, command);
         return 100 + container;
     }
@@ -71,7 +68,6 @@ class NetworkTest extends NodeScenario {
     private void remove(int pod, int container) {
         node.remove(containerPath(pod, container));
         node.end(100 + container);
-        containers.remove(containerPath(pod, container));
     }
 
     /** The received bytes by pod and number of its sandbox; those of the node without either. */
@@ -210,22 +206,22 @@ class NetworkTest extends NodeScenario {
     void aContainerIsInTheNetworkOfTheSandboxBefore() {
         emptySandbox(1);
         String container = podPath(1) + "/crio-" + id(2) + ".scope";
-        node.newest(container, podPath(1) + "/crio-" + id(1) + ".scope");
+        node.cgroup(container);
         node.init(container, 102, "java");
         network(102, 1_000);
         node.name(uid(1), "cart", Map.of(id(2), "cart"));
         received();
         assertEquals(Map.of("node", 7L, "cart 1", 1_000L), received());
 
-        emptySandbox(3, container);
+        emptySandbox(3);
         received();
         assertEquals(Map.of("node", 7L), received());
         assertEquals(Map.of(), connections(NetworkNamespace::sentSegments));
     }
 
-    private void emptySandbox(int number, String... older) {
+    private void emptySandbox(int number) {
         String path = podPath(1) + "/crio-" + id(number) + ".scope";
-        node.newest(path, older);
+        node.cgroup(path);
         node.write(path, "cgroup.events", "populated 0\nfrozen 0\n");
     }
 

@@ -24,8 +24,7 @@ import java.util.stream.Stream;
  * -- net -> ../1/net
  * }</pre>
  *
- * <p>Directories are created in the order of the archive. On a tmpfs, that is also the order of their inodes, the cgroups' ids, and they
- * are listed in the opposite order. Both decide between equal ranks. Packing sorts them by name.
+ * <p>The order of the directories in the archive becomes the order of their inodes, which are the cgroups' ids. Packing sorts them by name.
  */
 public final class NodeArchive {
     private static final String DIRECTORY = "== /";
@@ -49,11 +48,12 @@ public final class NodeArchive {
 
     /** Overwrites no file. */
     public static void unpack(Path archive, Path root) throws IOException {
+        RisingInodes inodes = new RisingInodes(root);
         Path directory = root;
         for (String entry : ENTRY.split(Files.readString(archive, ISO_8859_1), -1)) {
             String header = entry.lines().findFirst().orElse("");
             if (header.startsWith(DIRECTORY)) {
-                directory = Files.createDirectories(root.resolve(header.substring(DIRECTORY.length())));
+                directory = inodes.create(root.resolve(header.substring(DIRECTORY.length())));
             } else if (!header.startsWith(FILE)) {
                 throw new IOException(archive + " is not an archive: " + header);
             } else if (header.contains(LINK)) {
@@ -65,6 +65,7 @@ public final class NodeArchive {
                 Files.writeString(file, text, ISO_8859_1, StandardOpenOption.CREATE_NEW);
             }
         }
+        inodes.deleteSpares();
     }
 
     public static void pack(Path root, Path archive) throws IOException {

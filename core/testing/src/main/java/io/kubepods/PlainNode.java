@@ -45,6 +45,7 @@ public class PlainNode {
     public final Path procfs;
     public final Path kmsg;
     public final Path root;
+    private final RisingInodes inodes;
     private final Map<String, EventCounts> events = new HashMap<>();
 
     /** A node without cgroups and processes. */
@@ -53,6 +54,7 @@ public class PlainNode {
         cgroupfs = root.resolve("sys/fs/cgroup");
         procfs = root.resolve("proc");
         kmsg = root.resolve("kmsg");
+        inodes = new RisingInodes(root);
         make(cgroupfs);
         make(procfs);
     }
@@ -139,7 +141,7 @@ public class PlainNode {
         for (String name : List.of(path.split("/", -1))) {
             at = at.resolve(name);
             if (!Files.isDirectory(at)) {
-                make(at);
+                makeCgroup(at);
                 write(at.resolve("cgroup.procs"), "");
                 write(at.resolve("cpu.stat"), cpuStat);
             }
@@ -147,39 +149,18 @@ public class PlainNode {
         return at;
     }
 
-    /** Creates a cgroup with a higher id than all others, as the kernel does. */
-    public void newest(String path, String... others) {
-        long highest = 0;
-        for (String other : others) {
-            highest = Math.max(highest, inode(other));
+    private void makeCgroup(Path directory) {
+        try {
+            inodes.create(directory);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        cgroup(path.substring(0, path.lastIndexOf('/')));
-        Path spare = cgroupfs.resolveSibling("spare");
-        make(spare);
-        for (int i = 0; ; i++) {
-            Path made = spare.resolve(Integer.toString(i)); // keep the others, so that no inode is used twice
-            make(made);
-            if (inode(made) > highest) {
-                try {
-                    Files.move(made, cgroupfs.resolve(path));
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-                break;
-            }
-        }
-        write(path, "cgroup.procs", "");
-        write(path, "cpu.stat", USED_A_MICROSECOND);
     }
 
     /** Returns the cgroup's id. */
     public long inode(String cgroup) {
-        return inode(cgroupfs.resolve(cgroup));
-    }
-
-    private static long inode(Path path) {
         try {
-            return (Long) Files.getAttribute(path, "unix:ino");
+            return RisingInodes.inode(cgroupfs.resolve(cgroup));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

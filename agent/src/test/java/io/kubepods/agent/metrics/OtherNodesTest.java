@@ -184,7 +184,7 @@ class OtherNodesTest {
         String sandbox = POD + "/" + prefix + "-" + id(9) + suffix;
         String container = POD + "/" + prefix + "-" + id(1) + ".scope";
         node.cgroup(sandbox);
-        node.newest(container, sandbox);
+        node.cgroup(container);
         upwards(container).forEach(node::writeEvents);
         node.init(container, 200, "java");
         node.network(200, "dev", device("eth0", 1_000));

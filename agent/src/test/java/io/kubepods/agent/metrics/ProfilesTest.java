@@ -200,6 +200,12 @@ class ProfilesTest {
     @Test
     void disabledGroupsWinAndAreNotRead() throws IOException {
         NodeSampler sampler = open(Fixtures.node("kubeadm"));
+        for (int second = 0;
+                second < 10;
+                second++) { // a tick samples only a few containers, in the order of their directories
+            now += 1_000_000_000L;
+            sampler.tick();
+        }
         MetricSettings settings =
                 new MetricSettings(Map.of(), Profile.of("lean", List.of("container_*")), Set.of(MetricGroup.DISK));
         List<Sample> served = cadvisor(sampler, settings);
