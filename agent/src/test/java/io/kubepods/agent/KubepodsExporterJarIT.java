@@ -123,9 +123,10 @@ class KubepodsExporterJarIT {
     }
 
     @Test
-    void aSnapshotGoesToStandardOutputAndNothingElseDoes() throws Exception {
+    void aSnapshotGoesToStandardOutputAndNothingElseDoes(@TempDir Path directory) throws Exception {
         Process process = new ProcessBuilder(RunningJar.command(
                         "snapshot",
+                        "--path.kmsg=" + Files.createFile(directory.resolve("kmsg")),
                         "--path.cgroupfs=" + KUBEADM.resolve("sys/fs/cgroup"),
                         "--path.procfs=" + KUBEADM.resolve("proc"),
                         "--pods.file=" + KUBEADM.resolve("pods.yaml")))
