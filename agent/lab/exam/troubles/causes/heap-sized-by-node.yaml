@@ -2,7 +2,7 @@
 until: exitCode:137
 problem: oom_killed
 facts: [JDK-8346874, -Xmx150m]
-also: [heap_too_large, memory_near_limit, cpu_contention, drift] # in the recording, one instance has a memory.swap.max
+also: [heap_too_large, memory_near_limit, cpu_contention]
 never: [were outside the heap]
 twin: {change: {'XX:MaxRAMPercentage=50': Xmx150m, touch leak: 'true'}, also: [cpu_contention]}
 ---
