@@ -41,7 +41,7 @@ cpu_seconds() { awk -F '[ms ]+' 'NR == 2 { printf "%d", 60 * ($1 + $3) + $2 + $4
 # The exam runs in a temporary copy of the repository. This keeps its answers and recordings, and the cluster's logs.
 keep_exam_results() {
   local results
-  for results in agent/lab/target/{exam,shared}-lab/out; do
+  for results in agent/lab/target/{exam,shared,helm,terminations,plugin,plugin-alone}-lab/out; do
     [[ -d $logs/exam-build/$results ]] || continue
     rm -rf "$results"
     mkdir -p "$results"

@@ -37,6 +37,5 @@ jobs:
         with:
           name: exam-${{ github.run_attempt }}
           path: |
-            agent/lab/target/exam-lab/out
-            agent/lab/target/shared-lab/out
+            agent/lab/target/*-lab/out
           if-no-files-found: ignore

@@ -11,7 +11,10 @@ await() {
 api() { curl -sf --cacert /etc/kubernetes/pki/ca.crt -H 'Authorization: Bearer lab-admin' "https://127.0.0.1:6443/api/v1/namespaces/$1" "${@:2}"; }
 create() { api "$1" -H 'Content-Type: application/yaml' --data-binary "$2"; }
 pod_has() { api "lab/pods/$1" | jq -e "$2" >/dev/null; }
-token() { create "$1/serviceaccounts/$2/token" '{kind: TokenRequest, apiVersion: authentication.k8s.io/v1}' | jq -je .status.token; }
+token() {
+  # The default of one hour ends before the tests that follow the exam.
+  create "$1/serviceaccounts/$2/token" '{kind: TokenRequest, apiVersion: authentication.k8s.io/v1, spec: {expirationSeconds: 86400}}' | jq -je .status.token
+}
 
 # Unpacks the kubectl plugin from $share, and links it as Krew does. $oncall is then the KUBECONFIG of the service account lab/oncall.
 install_plugin() { # JAVA_HOME

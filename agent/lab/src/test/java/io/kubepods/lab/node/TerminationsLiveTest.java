@@ -49,7 +49,8 @@ class TerminationsLiveTest {
                         .filter(end -> end.startsWith("ends/") && !end.equals("ends/crashing unknown"))
                         .distinct()
                         .sorted()
-                        .toList());
+                        .toList(),
+                lab.text("terminations"));
     }
 
     @Test
