@@ -101,6 +101,10 @@ static void *serve(void *unused) {
   }
 }
 
+static void sleep_forever(void) {
+  for (;;) pause();
+}
+
 static void hold(long mib) {
   check(mmap(NULL, mib * MIB, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_POPULATE, -1, 0) != MAP_FAILED, "hold");
 }
@@ -116,6 +120,22 @@ static long cgroup_value(const char *path, const char *key) {
 static long available_mib(void) {
   long working_set = cgroup_value("/kubepods/memory.current", "") - cgroup_value("/kubepods/memory.stat", "inactive_file");
   return (cgroup_value("/kubepods/memory.max", "") - working_set) / MIB;
+}
+
+// Child processes hold the memory, because one process may not get more than 256 MiB here (see lab/run).
+static void fill(long mib_left) {
+  int done[2];
+  check(pipe(done) == 0, "pipe");
+  while (available_mib() > mib_left) {
+    pid_t child = fork();
+    check(child >= 0, "fork");
+    if (child == 0) {
+      for (long held = 0; held < 200 && available_mib() > mib_left; held += 4) hold(4);
+      check(write(done[1], "", 1) == 1, "pipe");
+      sleep_forever();
+    }
+    check(read(done[0], block, 1) == 1, "pipe");
+  }
 }
 
 // Syncs each MiB, because dirty pages cannot be reclaimed at a limit.
@@ -154,10 +174,6 @@ static void write_message(const char *text) {
   int file = creat("/dev/termination-log", 0644);
   dprintf(file, "%s", text);
   close(file);
-}
-
-static void sleep_forever(void) {
-  for (;;) pause();
 }
 
 static int was_refused;
@@ -204,7 +220,7 @@ static void act(char *argument) {
   ON("hold") hold(number);
   ON("leak") for (;; sleep(1)) hold(number);
   ON("drip") for (;; sleep(number)) hold(1);
-  ON("fill") while (available_mib() > number) hold(4);
+  ON("fill") fill(number);
   ON("write") write_file(number, after + 1);
   ON("take") take(number * MIB, after + 1);
   ON("leave") leave(number, after + 1);

@@ -28,11 +28,12 @@ await has_new_agent
 agent=$(agent_address) began=$EPOCHSECONDS
 await create '' '{apiVersion: v1, kind: Namespace, metadata: {name: ends}}' >/dev/null
 run_pod crashing 'exit 3' 8Mi
-run_pod victim 'on-term 143, hold 300' 50Mi
+run_pod victim 'on-term 143, hold 200' 50Mi
 run_pod modest 'hold 8' 50Mi
 await has victim '.status.containerStatuses[0].ready'
 await has modest '.status.containerStatuses[0].ready'
-await has crashing '.status.containerStatuses[0].restartCount > 1'
+# The kubelet evicts it first only while it has no statistics. Its next back-off of 80 s outlasts the eviction.
+await has crashing '.status.containerStatuses[0].restartCount > 3'
 while sleep 1; do
   echo "time $EPOCHSECONDS"
   curl -s "$agent/metrics?name%5B%5D=kubepods_pod_eviction_rank" || true
