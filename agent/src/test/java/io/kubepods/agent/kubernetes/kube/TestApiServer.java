@@ -291,7 +291,6 @@ public final class TestApiServer implements AutoCloseable {
         return requests;
     }
 
-    /** Adds or changes a pod. */
     /** Returns a pod in the namespace shop whose status has the container api. */
     public static Pod pod(String uid, String name, String containerId) {
         return new PodBuilder()
@@ -309,6 +308,7 @@ public final class TestApiServer implements AutoCloseable {
                 .build();
     }
 
+    /** Adds or changes a pod. */
     public synchronized void put(Pod pod) {
         pod.getMetadata().setResourceVersion(Long.toString(++version));
         String key = pod.getMetadata().getUid();
