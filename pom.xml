@@ -255,7 +255,6 @@
             <compilerArgs>
               <!-- processing complains of annotations no processor claims, options of the release being older than the JDK. -->
               <arg>-Xlint:all,-processing,-options</arg>
-              <arg>-Werror</arg>
               <!-- Otherwise the JVM generates classes for concatenations, and keeps them in memory. -->
               <arg>-XDstringConcat=inline</arg>
               <!-- The next two are what Error Prone needs of javac: whole classes at a time, and flow analysis even after an error. -->
@@ -436,6 +435,8 @@
       <properties>
         <compiler.checks>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.kubepods -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,org.openjdk.jmh.annotations.Param,picocli.CommandLine.Mixin,picocli.CommandLine.Spec -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</compiler.checks>
         <format.check.phase>verify</format.check.phase>
+        <!-- Only here, because each new JDK has new warnings, which must not break a user's build. -->
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
       </properties>
     </profile>
     <!-- ./mvnw -Plong verify: also the tests with the tag long. A short test covers the same code as each of them. -->
