@@ -94,14 +94,11 @@ scrape() (
   head -n 1 $state/scrape | grep -q ' 200 '
 ) 2>/dev/null
 
-# cpu PID: the CPU time of its threads in nanoseconds.
+# cpu PID: its CPU time in nanoseconds, in steps of 10 ms. Unlike the threads' schedstat, this includes threads that have ended.
 cpu() {
-  local file ran sum=0
-  for file in /proc/"$1"/task/*/schedstat; do
-    read -r ran _ <"$file"
-    ((sum += ran))
-  done
-  echo "$sum"
+  local stat
+  read -ra stat </proc/"$1"/stat
+  echo $(((stat[13] + stat[14]) * 10000000))
 }
 
 # pass SECONDS PORT: scrapes every 15 s.
