@@ -56,6 +56,7 @@ jvm() { # NAME OPTIONS ARGUMENT ...
 
 has() { get agent "/api/v1/explain?pod=$1" >"$1.http" && grep -q "$2" "$1.http"; }
 is_checked() { ! has "$1" 'garbage collector ('; }
+is_full() { has "$1" 'its heap is full'; } # a slow guest gets heap_full earlier, with another title, while the program loads its data
 report() { until "$@"; do sleep 2; done; }
 end() {
   local name
@@ -96,15 +97,15 @@ report has launcher-fits problems
 
 jvm default-heap -XX:+UseSerialGC churn 100
 version=8 jvm full-heap-8 '-XX:+UseParallelGC -XX:-UseGCOverheadLimit -Xms32m -Xmx32m' churn 22
-report has default-heap heap_full
-report has full-heap-8 heap_full
+report is_full default-heap
+report is_full full-heap-8
 end default-heap full-heap-8
 
 jvm full-heap '-XX:+UseSerialGC -Xms32m -Xmx32m' churn 24
 jvm roomy-heap '-XX:+UseSerialGC -Xms160m -Xmx160m' churn 24
 launch go-64 "$programs/spin"
 launch go-2 "$programs/spin"
-report has full-heap heap_full
+report is_full full-heap
 await_ticks agent 20
 report is_checked roomy-heap
 report has go-64 '"throttled"'

@@ -74,8 +74,11 @@ public final class HeapFull implements Check {
         Long byDefault = runtime.defaultHeapBytes();
         Long limit = measured.memory().limitBytes();
         if (byDefault != null && limit != null && anon != null && shared != null) {
+            if (anon + shared < byDefault / 2) {
+                return Result.of(farBelowDefault(problem.title(takes), anon + shared, byDefault));
+            }
             long beside = anon + shared - byDefault;
-            if (beside > -byDefault / 2 && beside <= MOST_BESIDE_HEAP + byDefault / 10) {
+            if (beside <= MOST_BESIDE_HEAP + byDefault / 10) {
                 return Result.of(ofDefault(problem, byDefault, beside, limit, runtime.nodeHeap() != null));
             }
         }
@@ -86,6 +89,14 @@ public final class HeapFull implements Check {
         }
         problem.evidence(heap.option() + " limits the heap to " + limit(heap.bytes()) + ".");
         return Result.of(HeapFixes.enlarge(problem, heap, limit, THEN));
+    }
+
+    private static Problem.Builder farBelowDefault(Problem.Builder problem, long used, long byDefault) {
+        return problem.evidence("It uses " + bytes(used) + ", although HotSpot's default heap may grow to "
+                        + limit(byDefault) + ".")
+                .suspicion(
+                        "An option that the agent cannot see sets a smaller heap, or the program is still loading data or calls System.gc().")
+                .fix("Find the cause of the collections with -Xlog:gc. If the heap is full, raise -Xmx.");
     }
 
     private static Problem.Builder ofDefault(
