@@ -147,6 +147,9 @@ class HeapVerdictsTest extends PodsFileScenario {
             cpuset        | Monitor Deflati | -Xmx512m                | 19 | 20  |
             cpuset        | Monitor Deflati | -XX:MaxRAMPercentage=50 | 19 | 300 | the heap of app .the JVM may
             cpuset        | Monitor Deflati | -XX:MaxRAMPercentage=50 | 99 | 20  | the heap of app .the JVM may
+            cpuset        | Monitor Deflati | -Xms7g                  | 10 | 20  | the heap of app .the JVM may
+            cpuset        | Monitor Deflati | -XX:MinHeapSize=7g      | 10 | 20  | the heap of app .the JVM may
+            cpuset        | Monitor Deflati | -Xms256m                | 11 | 20  | JDK-8346874.*about 8Gi
             cpuset        | ZWorker#0       | -XX:MaxRAMPercentage=50 | 19 | 20  | the heap of app .the JVM may
             """)
     void aJvmThatMissesItsLimit(

@@ -41,7 +41,8 @@ public record JvmSigns(
         }
         // The collectors' tables take up to a tenth of the heap.
         double leastHeap = (addressBytes - MOST_BESIDE_HEAP - threads * MOST_PER_THREAD) / 1.1;
-        boolean isLikely = !hasZgc && leastHeap > limitBytes && leastHeap <= bytes;
+        boolean hasOtherCause = hasZgc || JvmHeap.isExceeded(leastHeap, options);
+        boolean isLikely = !hasOtherCause && leastHeap > limitBytes && leastHeap <= bytes;
         return new RuntimeFacts.NodeHeap(bytes, isLikely, areControllersListed);
     }
 }

@@ -38,7 +38,7 @@ public record RuntimeFacts(
     /**
      * The heap that a JVM has if it takes its percentage of the node's memory.
      *
-     * @param isLikely true if no heap within the limit explains the addresses that it has reserved
+     * @param isLikely true if neither its options nor a heap within the limit explain the addresses that it has reserved
      * @param areControllersListed see {@link JvmSigns}
      */
     public record NodeHeap(long bytes, boolean isLikely, boolean areControllersListed) {}
