@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kubepods.agent.kubernetes.kube.Wait;
 import io.kubepods.agent.server.http.HttpServer;
-import io.kubepods.agent.server.http.ListenAddress;
+import io.kubepods.agent.server.http.PatientServer;
 import io.kubepods.agent.server.http.Response;
 import io.kubepods.agent.server.http.Route;
 import io.kubepods.agent.server.http.ServerSecurity;
@@ -219,8 +219,7 @@ class PluginEvidenceTest {
     void theErrorOfAPrometheusBehindItsServiceIsShown() throws IOException {
         addUnreadyPod();
         Route refusal = request -> Response.text(422, "{\"status\": \"error\", \"error\": \"too many samples\"}");
-        try (HttpServer store =
-                HttpServer.start(new ListenAddress("127.0.0.1", 0), Map.of("/", refusal), ServerSecurity.NONE)) {
+        try (HttpServer store = PatientServer.start(Map.of("/", refusal), ServerSecurity.NONE)) {
             cluster.services.put(
                     "shop/store:9090",
                     List.of("http://127.0.0.1:" + store.address().getPort() + "/?"));

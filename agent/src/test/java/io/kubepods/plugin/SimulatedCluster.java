@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kubepods.Repository;
 import io.kubepods.agent.kubernetes.kube.ClientTls;
 import io.kubepods.agent.server.http.HttpServer;
-import io.kubepods.agent.server.http.ListenAddress;
+import io.kubepods.agent.server.http.PatientServer;
 import io.kubepods.agent.server.http.Response;
 import io.kubepods.agent.server.http.Route;
 import io.kubepods.agent.server.http.ServerSecurity;
@@ -217,7 +217,7 @@ public final class SimulatedCluster implements AutoCloseable {
         answers.forEach((path, yaml) -> routes.put(
                 path,
                 request -> Response.text(200, YAMLMapper.shared().readTree(yaml).toString())));
-        HttpServer agent = HttpServer.start(new ListenAddress("127.0.0.1", 0), routes, ServerSecurity.NONE);
+        HttpServer agent = PatientServer.start(routes, ServerSecurity.NONE);
         servers.add(agent);
         return addAgent(node, agent.address().getPort(), "HTTP");
     }

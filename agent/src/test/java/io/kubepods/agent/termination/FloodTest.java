@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Seed;
 import io.kubepods.agent.server.http.HttpServer;
-import io.kubepods.agent.server.http.ListenAddress;
+import io.kubepods.agent.server.http.PatientServer;
 import io.kubepods.agent.server.http.ServerSecurity;
 import io.kubepods.agent.termination.TenantNode.TenantPod;
 import io.kubepods.agent.view.Routes;
@@ -55,8 +55,7 @@ class FloodTest extends TenantNode {
     private void ask(Consumer<SimulatedCluster> questions) throws Exception {
         Routes routes = new Routes(sampler, "oak", "1", "/metrics");
         try (SimulatedCluster cluster = new SimulatedCluster(node.root);
-                HttpServer agent =
-                        HttpServer.start(new ListenAddress("127.0.0.1", 0), routes.byPath(), ServerSecurity.NONE)) {
+                HttpServer agent = PatientServer.start(routes.byPath(), ServerSecurity.NONE)) {
             cluster.addAgent("oak", agent.address().getPort(), "HTTP");
             cluster.add("{kind: Namespace, metadata: {name: ci}}");
             cluster.add("{kind: Namespace, metadata: {name: bank}}");

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.server.http.HttpServer;
-import io.kubepods.agent.server.http.ListenAddress;
+import io.kubepods.agent.server.http.PatientServer;
 import io.kubepods.agent.server.http.Response;
 import io.kubepods.agent.text.PrivateKeysTest;
 import java.io.BufferedReader;
@@ -136,8 +136,7 @@ class ExporterToolkitRulesTest {
 
     private void check(String yaml, String client, String answer) throws Exception {
         WebSecurity security = open(yaml);
-        HttpServer server = HttpServer.start(
-                ListenAddress.parse("127.0.0.1:0"), Map.of("/", request -> Response.text(200, "ok")), security);
+        HttpServer server = PatientServer.start(Map.of("/", request -> Response.text(200, "ok")), security);
         String got = get(server.address().getPort(), client.split(" ", -1));
         assertEquals(answer, answer.contains(" ") ? got : got.split(" ", 2)[0]);
     }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.server.http.HttpServer;
-import io.kubepods.agent.server.http.ListenAddress;
+import io.kubepods.agent.server.http.PatientServer;
 import io.kubepods.agent.server.http.Response;
 import io.kubepods.agent.server.http.Route;
 import io.kubepods.agent.text.PrivateKeysTest;
@@ -96,7 +96,7 @@ class ProtectedServerTest {
         Files.writeString(directory.resolve("web.yml"), yaml);
         WebSecurity security = new WebSecurity(
                 null, directory.resolve("web.yml"), Runnable::run, () -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(1)));
-        return HttpServer.start(ListenAddress.parse("127.0.0.1:0"), routes, security);
+        return PatientServer.start(routes, security);
     }
 
     private void put(String name, String by) throws IOException {
