@@ -11,7 +11,7 @@ permissions:
 jobs:
   script:
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 300
     container:
       image: debian:12
       # The image's build mounts file systems. User-mode Linux executes its memory, which is a file in /dev/shm.
