@@ -5,6 +5,7 @@ import static io.kubepods.diagnosis.HumanUnits.cores;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.kubelet.PodResources;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +29,7 @@ public final class CpuHog implements Check {
                 Scope.POD,
                 "Other pods wait for CPUs, and this pod uses at least twice its request. The excess over its request must be at least 250m, and at least a"
                         + " quarter of the node's CPU use. Pods that are half as far above their own requests do not count as victims."
-                        + " It is not reported in the pod's first minute.",
+                        + " A container does not count in its first minute.",
                 FIX);
     }
 
@@ -37,15 +38,11 @@ public final class CpuHog implements Check {
         if (!facts.spec().isKnown()) {
             return Result.FINE;
         }
-        double used = facts.running().stream()
-                .flatMap(each -> Stream.ofNullable(each.cpu().cores()))
-                .mapToDouble(each -> each)
-                .sum();
+        double used = usedBy(facts.running().stream());
+        double usedAfterStart = usedBy(facts.running().stream().filter(each -> isPastItsStart(each, facts)));
         double request = Math.max(0, PodResources.of(facts.spec()).requests().cpuMillis()) / 1e3;
-        double excess = used - request;
-        if (excess < Math.max(MIN_EXCESS_CORES, request)
-                || isStarting(facts)
-                || excess < MIN_SHARE * usedByNode(facts, used)) {
+        double excess = usedAfterStart - request;
+        if (excess < Math.max(MIN_EXCESS_CORES, request) || excess < MIN_SHARE * usedByNode(facts, used)) {
             return Result.FINE;
         }
         List<String> victims = facts.neighbours().stream()
@@ -63,16 +60,20 @@ public final class CpuHog implements Check {
                 .fix(FIX));
     }
 
-    /** Many programs need much more CPU for their start than afterwards. */
-    private static boolean isStarting(Facts facts) {
+    private static double usedBy(Stream<Measurements> containers) {
+        return containers
+                .flatMap(each -> Stream.ofNullable(each.cpu().cores()))
+                .mapToDouble(each -> each)
+                .sum();
+    }
+
+    /** Many programs need much more CPU for their start than afterwards. A container that the status does not show yet has just started. */
+    private static boolean isPastItsStart(Measurements measured, Facts facts) {
         Instant since = facts.time().minus(START);
-        List<Instant> starts = Stream.ofNullable(facts.pod())
+        return Stream.ofNullable(facts.pod())
                 .flatMap(pod -> pod.containers().values().stream())
-                .filter(each -> each.current() && each.exit() == null)
-                .flatMap(each -> Stream.ofNullable(each.startedAt()))
-                .toList();
-        boolean isStatusLate = facts.pod() != null && facts.pod().containers().isEmpty();
-        return isStatusLate || (!starts.isEmpty() && starts.stream().allMatch(since::isBefore));
+                .filter(each -> each.name().equals(measured.container()) && each.current() && each.exit() == null)
+                .anyMatch(each -> each.startedAt() == null || !each.startedAt().isAfter(since));
     }
 
     private static double usedByNode(Facts facts, double own) {

@@ -10,6 +10,7 @@ import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.IoWait;
 import io.kubepods.diagnosis.checks.cpu.CpuContention;
 import io.kubepods.diagnosis.checks.ends.ProbeFailed;
+import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodResources;
 import io.kubepods.model.kubelet.PodText;
@@ -17,6 +18,7 @@ import io.kubepods.model.kubelet.Workload;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -110,6 +112,25 @@ class HostChecksTest {
                 "uid", "shop", "cart", Map.of("id", new Pod.Container("app", true, "", "", "", start, 0)), info);
         String verdict = verdict(new CpuHog(), pod, paths("cpu.cores=1.8, other.cpu.contention=0.6"));
         assertEquals(isHog, !verdict.equals("fine"), verdict);
+    }
+
+    /** The status still shows the end of the last instance, so the new one has its id as its name. */
+    @Test
+    void aRestartThatTheStatusDoesNotShowYetIsNoCpuHog() {
+        ContainerExit exit = new ContainerExit(ContainerExit.SIGKILL, "Error", FactsText.NOW.minusSeconds(8), null);
+        Pod.Container ended = new Pod.Container("app", true, "", "", "", FactsText.NOW.minusSeconds(600), 0, exit);
+        String facts = "running.1.container=c097718e676f, running.1.cpu.cores=1.8, other.cpu.contention=0.6";
+        assertVerdict("fine", verdict(new CpuHog(), "app", Map.of("id", ended), paths(facts)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, 600, fine", "600, 30, 20 uses far more CPU…"})
+    void eachContainerHasItsOwnFirstMinute(int busySeconds, int idleSeconds, String verdict) {
+        Map<String, Pod.Container> status = Map.of(
+                "busy", new Pod.Container("app", true, "", "", "", FactsText.NOW.minusSeconds(busySeconds), 0),
+                "idle", new Pod.Container("proxy", true, "", "", "", FactsText.NOW.minusSeconds(idleSeconds), 0));
+        String facts = "cpu.cores=1.8, running.1.container=proxy, running.1.cpu.cores=0.01, other.cpu.contention=0.6";
+        assertVerdict(verdict, verdict(new CpuHog(), "app", status, paths(facts)));
     }
 
     /** WAITS and EVICTED stand for what has happened to shop/db. */
