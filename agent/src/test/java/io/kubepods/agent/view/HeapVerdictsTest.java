@@ -102,6 +102,23 @@ class HeapVerdictsTest extends PodsFileScenario {
         assertEquals("2Gi", listed.edits().get(0).to());
     }
 
+    /** A kill makes the agent read the limits again, and the runtime delete the cgroup. Here, the runtime is faster. */
+    @Test
+    void theVictimsHeapIsKnownIfItsCgroupIsDeletedDuringTheTick() throws IOException {
+        start("java", "java -XX:MaxRAMPercentage=100 Main");
+        ticks(10);
+        node.end(pid);
+        node.count(APP, PlainNode.Event.OOM, 1);
+        node.count(APP, PlainNode.Event.OOM_KILL, 1);
+        Files.delete(node.cgroupfs.resolve(APP + "/memory.max"));
+        Files.delete(node.cgroupfs.resolve(APP + "/cgroup.procs"));
+        ticks(1);
+        node.remove(APP);
+        ticks(5);
+
+        assertVerdict("OOM-killed.*grow to 1Gi");
+    }
+
     @Test
     void aHelperThatHasEndedIsForgotten() throws IOException {
         start("sh", "sh");

@@ -60,7 +60,7 @@ public final class CgroupReader {
      * Reads the given files of a cgroup, except those known to be unchanged.
      *
      * @param now {@link System#nanoTime()}
-     * @return false if the cgroup was deleted meanwhile; then its sample must not be used
+     * @return false if the cgroup was deleted meanwhile; then only the settings in its sample may be used
      */
     public boolean read(Cgroup cgroup, CgroupFile[] which, long now) {
         if (cgroup.recheck.isDue(Recheck.FIVE_MINUTES, now)) {
@@ -264,11 +264,15 @@ public final class CgroupReader {
             }
             return true;
         }
+        boolean isMissing = length == -Errno.ENOENT || length == -Errno.ENODEV;
+        if (isMissing && hasSetting(cgroup.sample(), which) && !isThere(cgroup, now)) {
+            return false; // the last limits of a deleted cgroup explain its end
+        }
         value.clear();
         if (length == -Errno.ENOENT && which.rereadWhen == CgroupFile.RereadWhen.WRITTEN) {
             value.knownAt = ++readings; // it appears only if the controller is enabled in the parent, which is watched
         }
-        if (length == -Errno.ENOENT || length == -Errno.ENODEV) {
+        if (isMissing) {
             return false;
         }
         boolean psiIsOff = length == -Errno.EOPNOTSUPP && value instanceof Pressure;
@@ -279,7 +283,13 @@ public final class CgroupReader {
         return true;
     }
 
-    /** Called if a file is missing that every cgroup has (cpu.stat, cgroup.events). Reading cgroup.procs shows if the cgroup exists. */
+    private static boolean hasSetting(CgroupSample sample, CgroupFile which) {
+        return which.rereadWhen == CgroupFile.RereadWhen.WRITTEN
+                && (which == CgroupFile.CPU_MAX ? sample.cpuMax().periodMicros() : sample.single(which))
+                        != Value.ABSENT;
+    }
+
+    /** Called if a file is missing that the cgroup should have. Reading cgroup.procs shows if the cgroup exists. */
     private boolean isThere(Cgroup cgroup, long now) {
         KernelFile file = new KernelFile(cgroup.directory, CGROUP_PROCS, KernelFile.Use.RARELY);
         int length = files.read(file, 0, text);

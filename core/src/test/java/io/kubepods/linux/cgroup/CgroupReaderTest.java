@@ -194,14 +194,17 @@ class CgroupReaderTest {
 
     @ParameterizedTest
     @CsvSource({"2, 2", "19, 19", "19, 2", "2, 19"})
-    void aCgroupWithoutCpuStatAndProcessesHasGone(int cpuStat, int procs) {
+    void aCgroupWithoutCpuStatAndProcessesHasGoneAndKeepsOnlyItsSettings(int cpuStat, int procs) {
+        assertTrue(reader.read(cgroup, ALL, 0));
+        Map<CgroupFile, Long> expected = sample();
+        expected.replaceAll((file, last) -> file.rereadWhen == CgroupFile.RereadWhen.WRITTEN ? last : Value.ABSENT);
         assertFalse(readTwice(() -> {
             texts.clear();
             fails("cpu.stat", cpuStat);
             fails("cgroup.procs", procs);
         }));
         nothingIsCounted();
-        sample().forEach((file, value) -> assertEquals(Value.ABSENT, value, file::fileName));
+        assertEquals(expected, sample());
     }
 
     @ParameterizedTest
