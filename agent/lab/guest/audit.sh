@@ -79,11 +79,17 @@ drift() {
   get agent /metrics | sed -n 's/^kubepods_\(container\|pod\|slice\)_drift{\(.*\)} 1.0\r*$/\1 \2/p' | tr '\n' ' '
 }
 
+has_drift() { [[ $(drift) ]]; }
+has_no_drift() { ! has_drift; }
+
+# The processes of a pod that has not changed for a minute are read only once a minute.
 change() {
   local what=$1 path=$2 file=$3 value=$4 before=$5
   echo "$value" >"$path/$file"
+  [[ $path != /proc/* ]] || await has_drift
   echo "$what: $(drift)" >>changes
   echo "$before" >"$path/$file"
+  [[ $path != /proc/* ]] || await has_no_drift
   echo "$what, put back: $(drift)" >>changes
 }
 
