@@ -1,7 +1,7 @@
 package io.kubepods.lab.node;
 
-import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.view.ReportJson;
@@ -75,27 +75,37 @@ class TerminationsLiveTest {
     /** The kubelet ranks by statistics that can be 15 s old, so its order must be one of the agent's since then. */
     @Test
     void theEvictionRankIsTheKubelets() throws IOException {
-        NavigableMap<Long, String> ours = ranks();
+        NavigableMap<Long, List<String>> ours = ranks();
         Matcher logged = Pattern.compile("(?m)^(\\d+).*pods ranked for eviction\" pods=\\[(.*)]")
                 .matcher(lab.text("kubelet-ranks"));
-        List<String> orders = new ArrayList<>();
+        List<List<String>> orders = new ArrayList<>();
         while (logged.find()) {
             long second = Long.parseLong(logged.group(1));
-            String order = Pattern.compile("\"ends/([^\"]*)")
+            List<String> order = Pattern.compile("\"ends/([^\"]*)")
                     .matcher(logged.group(2))
                     .results()
                     .map(pod -> pod.group(1))
-                    .collect(joining(" "));
-            Map<Long, String> around = ours.subMap(second - 15, true, second + 2, true);
+                    .toList();
+            Map<Long, List<String>> around = ours.subMap(second - 15, true, second + 2, true);
             assertTrue(around.containsValue(order), order + " is not in " + around);
             orders.add(order);
+            // The kubelet evicts the first pod and ranks the rest at once, so there may be no scrape in between.
+            ours.replaceAll((time, pods) ->
+                    pods.stream().filter(pod -> !pod.equals(order.get(0))).toList());
         }
-        assertTrue(orders.get(0).startsWith("crashing victim "), orders.toString());
+        assertEquals(List.of("crashing", "victim"), orders.get(0).subList(0, 2), orders.toString());
+    }
+
+    @Test
+    void anEvictedPodLosesItsRank() throws IOException {
+        String metrics = lab.text("metrics");
+        assertTrue(metrics.contains("kubepods_pod_eviction_rank{namespace=\"ends\",pod=\"modest\"}"));
+        assertFalse(metrics.contains("kubepods_pod_eviction_rank{namespace=\"ends\",pod=\"crashing\"}"));
     }
 
     /** Returns the agent's order of the test's pods, by the second. */
-    private static NavigableMap<Long, String> ranks() throws IOException {
-        TreeMap<Long, String> orders = new TreeMap<>();
+    private static NavigableMap<Long, List<String>> ranks() throws IOException {
+        TreeMap<Long, List<String>> orders = new TreeMap<>();
         for (String scrape : lab.text("ranks").split("(?m)^time ", -1)) {
             String[] parts = scrape.split("\n", 2);
             if (parts.length == 2) {
@@ -105,7 +115,7 @@ class TerminationsLiveTest {
                                 .filter(rank -> rank.getKey().label("namespace").equals("ends"))
                                 .sorted(Map.Entry.comparingByValue())
                                 .map(rank -> rank.getKey().label("pod"))
-                                .collect(joining(" ")));
+                                .toList());
             }
         }
         return orders;
