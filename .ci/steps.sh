@@ -107,6 +107,8 @@ grafana_types() {
 
 chart() { deploy/check; }
 
+lab_timer() { agent/lab/timer-test; }
+
 # The README's test command. The profiles add the format, Error Prone, NullAway and the long tests.
 unit_tests() { apart_from_exam && mvnw -Plint,long clean verify; }
 
