@@ -136,7 +136,8 @@ class CalmPodReadsTest extends NodeScenario {
         for (String level : List.of(POD, API, inner)) {
             node.write(level, "cpu.max", "20000 100000\n");
         }
-        calm(2);
+        // Without inotify, a resize is found within 16 ticks, and the tick that finds it is not counted.
+        calm(Boolean.getBoolean("kubepods.unwatched") ? 16 : 2);
 
         node.write(inner, "cpu.stat", PlainNode.cpuStat(200_000, 20, 8, 240_000));
         second(200_000, 10, 0, 0);
