@@ -121,17 +121,25 @@ public final class CpuHistory {
         return series(throttled, throttledNow, 100, endNanos);
     }
 
-    /** Each value has the time of the end of its span. */
     private Series series(Ring completed, double current, int factor, long endNanos) {
         Series.Builder series = new Series.Builder(endNanos);
         for (long each = span - SPANS; each < span; each++) {
-            series.add((each + 1) * SPAN_NANOS, factor * completed.get(each));
+            series.add(timeOf(each, (each + 1) * SPAN_NANOS, endNanos), factor * completed.get(each));
         }
         if (lastTime != beginTime) {
-            series.add(lastTime, factor * current);
+            series.add(timeOf(span, lastTime, endNanos), factor * current);
         }
         return series.build();
     }
+
+    /**
+     * A value has the time of the end of its span. The span in which the series ends is cut there, and not dropped: a
+     * kill is often recorded some ticks later, and a young container has no other span.
+     */
+    private static long timeOf(long span, long spanEndNanos, long endNanos) {
+        return span * SPAN_NANOS <= endNanos ? Math.min(spanEndNanos, endNanos) : spanEndNanos;
+    }
+
     /** The share of throttled periods in each completed span, oldest first; NaN if unknown or if there were no periods. */
     public float[] throttled() {
         float[] all = new float[SPANS - 1];

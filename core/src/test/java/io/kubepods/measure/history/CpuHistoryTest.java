@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CpuHistoryTest {
     private static final float SLACK = 1e-6f;
@@ -71,6 +72,32 @@ class CpuHistoryTest {
         assertEquals(1.5, history.coresNow(), SLACK);
         tick(110, 11_000_000, 0, 0);
         assertEquals(1.1, history.coresNow(), SLACK, "of the span before, for this one has just begun");
+    }
+
+    /** A container starts at second 100, and the kernel kills one of its processes at second 103. */
+    @ParameterizedTest
+    @ValueSource(ints = {103, 104, 105, 109, 110, 125})
+    void theSpanOfAKillStaysWhenItIsRecordedLate(int recordedAt) {
+        for (long second = 100; second <= recordedAt; second++) {
+            tick(second, second * 500_000, second * 10, second * 8);
+        }
+        long kill = TimeUnit.SECONDS.toNanos(103);
+
+        assertEquals(new Series(new int[] {0}, new long[] {500}), history.millicoresBefore(kill));
+        assertEquals(new Series(new int[] {0}, new long[] {80}), history.throttledPercentBefore(kill));
+    }
+
+    @Test
+    void earlierSpansKeepTheirTimesAndLaterOnesAreLeftOut() {
+        tick(100, 0, 0, 0);
+        tick(110, 1_000_000, 0, 0);
+        tick(120, 3_000_000, 0, 0);
+        tick(130, 6_000_000, 0, 0);
+        tick(135, 8_000_000, 0, 0);
+
+        assertEquals(
+                new Series(new int[] {4, 0}, new long[] {100, 200}),
+                history.millicoresBefore(TimeUnit.SECONDS.toNanos(114)));
     }
 
     @Test
