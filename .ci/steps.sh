@@ -1,10 +1,10 @@
 # shellcheck shell=bash
 # The steps of .ci/run and .ci/full, and the functions that run them. Source it from the repository's root.
 #
-# The first run builds a kernel, in about ten minutes. KERNEL names a ready one instead; so does a file ../shared/node-lab/linux.
+# The first run builds a kernel, in about ten minutes. KERNEL names a ready one instead; so does a file ../shared/node-lab/kernel/linux.
 set -euo pipefail
 
-KERNEL=${KERNEL-$(realpath -qe ../shared/node-lab/linux || true)}
+KERNEL=${KERNEL-$(realpath -qe ../shared/node-lab/kernel/linux || true)}
 export KERNEL
 [[ -z $KERNEL ]] || echo "Using the ready kernel $KERNEL to save time. Without it, the same tests run on one from agent/lab/build-kernel."
 
@@ -108,6 +108,8 @@ grafana_types() {
 chart() { deploy/check; }
 
 lab_timer() { agent/lab/timer-test; }
+
+lab_amx() { agent/lab/amx-test; }
 
 # The README's test command. The profiles add the format, Error Prone, NullAway and the long tests.
 unit_tests() { apart_from_exam && mvnw -Plint,long clean verify; }

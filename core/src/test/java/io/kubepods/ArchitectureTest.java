@@ -45,6 +45,27 @@ class ArchitectureTest {
         slices().matching("io.kubepods.(*).(*)..").should().beFreeOfCycles().check(CORE);
     }
 
+    /** They get numbers and a time. Only readers and schedules know when and how a file is read. */
+    @Test
+    void stateAndAccountingUseNoReader() {
+        String state =
+                "io\\.kubepods\\.(measure\\.(node|throttling|history|growth|needs|audit|storage)|ends\\.oom)\\.[\\w$]+";
+        // OomHistory follows the kernel log, and OomState has its position. No count comes from the log.
+        String exceptions = ".*\\.(OomCauseReader|OomHistory|OomState)(\\$.*)?";
+        noClasses()
+                .that()
+                .haveNameMatching(state)
+                .and()
+                .haveNameNotMatching(exceptions)
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.kubepods.measure.readers..", "io.kubepods.linux.kernel..")
+                .orShould()
+                .dependOnClassesThat()
+                .haveNameMatching(".*(Reader|Sampler|Schedule|Track|CgroupTree|NestedCgroups)(\\$.*)?")
+                .check(CORE);
+    }
+
     @Test
     void coreStandsOnTheJdkJnaSlf4jAndJspecify() {
         classes()

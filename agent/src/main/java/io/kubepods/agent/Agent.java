@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class Agent implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Agent.class);
 
-    private final Node node;
+    private final Sources sources;
     private final TickLoop loop;
     private final Runnable afterTick;
     private final AgentMetrics agentMetrics;
@@ -39,21 +39,21 @@ public final class Agent implements AutoCloseable {
 
     private Agent(Config config, Runnable afterTick) throws IOException {
         this.afterTick = afterTick;
-        node = new Node(config);
+        sources = new Sources(config);
         try {
-            loop = new TickLoop(config.sampleInterval(), this::tick, node::samplePeriods);
+            loop = new TickLoop(config.sampleInterval(), this::tick, sources::samplePeriods);
             security = new WebSecurity(
-                    config.web().kubernetesAuth() ? node.api : null,
+                    config.web().kubernetesAuth() ? sources.api : null,
                     config.web().configFile(),
                     new FileThread("web config file"));
             agentMetrics = new AgentMetrics(
-                    node.sampler,
+                    sources.sampler,
                     Version.NUMBER,
-                    StatusFamilies.of(node, loop, security),
+                    StatusFamilies.of(sources, loop, security),
                     config.metrics().profile());
             server = HttpServer.start(config.web().listenAddress(), routes(config), security);
         } catch (IOException | RuntimeException e) {
-            node.close();
+            sources.close();
             throw e;
         }
     }
@@ -62,11 +62,11 @@ public final class Agent implements AutoCloseable {
         MetricSettings settings = config.metrics();
         String metricsPath = config.web().telemetryPath();
         MetricSource nodeMetrics =
-                new NodeMetrics(node.sampler, settings, !config.web().privateReports());
-        Probes probes = new Probes(loop, node);
+                new NodeMetrics(sources.sampler, settings, !config.web().privateReports());
+        Probes probes = new Probes(loop, sources);
 
         Map<String, Route> routes =
-                new HashMap<>(new Routes(node.sampler, config.nodeName(), Version.NUMBER, metricsPath).byPath());
+                new HashMap<>(new Routes(sources.sampler, config.nodeName(), Version.NUMBER, metricsPath).byPath());
         if (config.web().privateReports()) {
             routes.replaceAll((path, report) -> Route.loopbackOnly(report));
         }
@@ -75,7 +75,8 @@ public final class Agent implements AutoCloseable {
             agentMetrics.collect(scrape); // last, so that errors while reading the node are already counted
         }));
         routes.put(
-                Config.Web.CADVISOR_PATH, route(new CadvisorMetrics(node.sampler, InstantSource.system(), settings)));
+                Config.Web.CADVISOR_PATH,
+                route(new CadvisorMetrics(sources.sampler, InstantSource.system(), settings)));
         routes.put(Config.Web.LIVENESS_PATH, Route.probe(request -> probes.healthz()));
         routes.put(Config.Web.READINESS_PATH, Route.probe(request -> probes.readyz()));
         return routes;
@@ -86,7 +87,7 @@ public final class Agent implements AutoCloseable {
     }
 
     private void tick() {
-        agentMetrics.measure(node::tick);
+        agentMetrics.measure(sources::tick);
         afterTick.run();
     }
 
@@ -120,6 +121,6 @@ public final class Agent implements AutoCloseable {
         server.close();
         loop.close();
         agentMetrics.close();
-        node.close();
+        sources.close();
     }
 }

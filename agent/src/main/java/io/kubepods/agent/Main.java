@@ -27,7 +27,7 @@ public final class Main implements Launcher {
 
     @Override
     public LocalNode open(Config config) throws IOException {
-        return new Node(config);
+        return new Sources(config);
     }
 
     @Override

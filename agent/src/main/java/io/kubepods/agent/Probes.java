@@ -4,7 +4,7 @@ import io.kubepods.agent.server.http.Response;
 import java.time.Duration;
 
 /** Answers the kubelet's liveness and readiness probes. */
-record Probes(TickLoop loop, Node node) {
+record Probes(TickLoop loop, Sources sources) {
     /** If no tick began for this long, the agent hangs. */
     private static final Duration MAX_TICK_AGE = Duration.ofMinutes(2);
 
@@ -18,7 +18,7 @@ record Probes(TickLoop loop, Node node) {
         if (!loop.hasTicked()) {
             return Response.text(503, "The node's files have not been read yet.");
         }
-        return node.isDoneWaitingForNames()
+        return sources.isDoneWaitingForNames()
                 ? Response.text(200, "ok")
                 : Response.text(503, "Waiting for pod names from the API server.");
     }

@@ -2,8 +2,10 @@ package io.kubepods.agent;
 
 import io.kubepods.agent.demo.DemoNode;
 import io.kubepods.agent.kubernetes.pods.PodsFile;
+import io.kubepods.ends.oom.OomHistory;
 import io.kubepods.ends.termination.Terminations;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -44,10 +46,11 @@ final class Simulation {
 
     /** Simulates the last ten minutes as fast as possible, most of them in long steps. */
     void replayHistory(NodeSampler sampler, PodsFile pods) {
-        sampler.useWallClock(() -> startedAt.plusNanos(simulatedNanos.get()).toEpochMilli());
+        sampler.settings()
+                .useWallClock(() -> startedAt.plusNanos(simulatedNanos.get()).toEpochMilli());
         sampler.tick();
-        var unused =
-                sampler.nodeReport(); // like a first scrape, it finds the processes whose open files the ticks then
+        var unused = new Reports(sampler)
+                .node(); // like a first scrape, it finds the processes whose open files the ticks then
         // count
 
         for (int steps = 0; steps < MAX_STEPS && behind().toSeconds() > 0; steps++) {
@@ -58,7 +61,7 @@ final class Simulation {
             sampler.tick();
         }
 
-        sampler.takeNewOoms(); // the log is for what happens from now on
+        sampler.oomHistory(OomHistory::drainNewIncidents); // the log is for what happens from now on
         sampler.terminations(Terminations::drainNews);
     }
 

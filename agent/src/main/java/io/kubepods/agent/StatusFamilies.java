@@ -18,70 +18,68 @@ import org.jspecify.annotations.Nullable;
 final class StatusFamilies {
     private StatusFamilies() {}
 
-    static List<Family<Status>> of(Node node, TickLoop loop, WebSecurity security) {
-        Families<Status> all = new Families<>("kubepods_agent_");
-        all.add("tick_lag_seconds", status -> loop.lagSeconds())
+    static List<Family<Status>> of(Sources sources, TickLoop loop, WebSecurity security) {
+        Families<Status> all = new Families<>();
+        all.add("kubepods_agent_tick_lag_seconds", status -> loop.lagSeconds())
                 .help("Delay between the planned and the actual start of the last tick.");
-        all.add("tick_failures_total", status -> loop.failures())
+        all.add("kubepods_agent_tick_failures_total", status -> loop.failures())
                 .help("Ticks that failed because of a bug in the agent.");
-        all.add(
-                        "diagnosis_failures_total",
-                        status -> node.sampler.checkFailures().count())
+        all.add("kubepods_agent_diagnosis_failures_total", Status::checkFailures)
                 .help("Diagnoses of a pod that failed because of a bug in the agent.");
-        all.add("ticks_skipped_total", status -> loop.skipped())
+        all.add("kubepods_agent_ticks_skipped_total", status -> loop.skipped())
                 .help("Ticks skipped because earlier ones took too long.");
-        PodsFile pods = node.pods;
+        PodsFile pods = sources.pods;
         if (pods != null) {
-            all.add("pods_file_errors_total", status -> pods.errors())
+            all.add("kubepods_agent_pods_file_errors_total", status -> pods.errors())
                     .help("Changes of the pods file that could not be read. The agent keeps the pods from before.");
         }
-        PodWatcher watcher = node.watcher;
+        PodWatcher watcher = sources.watcher;
         if (watcher != null) {
-            all.add("pod_watch_up", status -> watcher.isUp() ? 1 : 0)
+            all.add("kubepods_agent_pod_watch_up", status -> watcher.isUp() ? 1 : 0)
                     .help("1 while the watch on the API server is connected.");
-            all.add("pod_watch_last_event_timestamp_seconds", status -> {
+            all.add("kubepods_agent_pod_watch_last_event_timestamp_seconds", status -> {
                         long millis = watcher.lastEventMillis();
                         return millis == 0 ? Double.NaN : millis / 1e3;
                     })
                     .help("Time of the last list, event or bookmark from the API server. Bookmarks arrive about once a"
                             + " minute.");
-            all.add("pod_watch_errors_total", "reason")
+            all.add("kubepods_agent_pod_watch_errors_total", "reason")
                     .help("Problems with the API server. The agent keeps the known names and tries again.");
             for (Reason reason : Reason.values()) {
                 all.with(reason.label(), status -> watcher.errors(reason));
             }
         }
-        StateFile state = node.state;
+        StateFile state = sources.state;
         if (state != null) {
-            all.add("state_file_errors_total", status -> state.errors())
+            all.add("kubepods_agent_state_file_errors_total", status -> state.errors())
                     .help("Failed writes of the state file, and ticks in which a write hung. The agent keeps trying.");
         }
-        PodEvents events = node.events;
+        PodEvents events = sources.events;
         if (events != null) {
-            all.add("events_failed_total", status -> events.failed())
+            all.add("kubepods_agent_events_failed_total", status -> events.failed())
                     .help("Events on pods that the API server did not accept.");
         }
-        dropped(all, node.sampler, events);
+        dropped(all, sources.sampler, events);
         if (watcher != null) {
             all.with("ended_pods", status -> watcher.dropped());
         }
-        all.add("kmsg_up", status -> node.monitor.readsKernelLog() ? 1 : 0)
+        all.add("kubepods_agent_kmsg_up", status -> sources.lifecycle.readsKernelLog() ? 1 : 0)
                 .help("1 while the kernel log is readable. It names the victims of OOM kills and the limit that was"
                         + " hit.");
-        all.amount("kmsg_records_lost_total", status -> node.sampler.lostLogRecords())
+        all.amount("kubepods_agent_kmsg_records_lost_total", Status::lostLogRecords)
                 .help("Kernel log records that were overwritten before the agent read them.");
-        all.add("web_config_errors_total", status -> security.configErrors())
+        all.add("kubepods_agent_web_config_errors_total", status -> security.configErrors())
                 .help("Changes of the web config file, or of files it names, that were rejected. The previous"
                         + " configuration stays active.");
-        all.add("web_config_rejected", status -> security.isConfigRejected() ? 1 : 0)
+        all.add("kubepods_agent_web_config_rejected", status -> security.isConfigRejected() ? 1 : 0)
                 .help("1 while the latest version of the web config file, or of a file it names, is rejected.");
-        all.add("web_auth_failures_total", status -> security.authFailures())
+        all.add("kubepods_agent_web_auth_failures_total", status -> security.authFailures())
                 .help("Failed requests to the API server to authorize a client.");
         return all.toList();
     }
 
     private static void dropped(Families<Status> all, NodeSampler sampler, @Nullable PodEvents events) {
-        all.add("dropped_total", "list")
+        all.add("kubepods_agent_dropped_total", "list")
                 .help("Entries dropped from a full list. The namespace with the most entries loses its oldest.");
         all.with("ooms", status -> sampler.oomHistory(ooms -> ooms.gaps().dropped()));
         all.with(
@@ -91,8 +89,8 @@ final class StatusFamilies {
                 "termination_series",
                 status -> sampler.terminations(ends -> ends.log().droppedCounts()));
         all.with("termination_log_lines", status -> sampler.terminations(Terminations::droppedNews));
-        all.with("ended_needs", status -> sampler.advisor().droppedInstances());
-        all.with("problem_series", status -> sampler.droppedProblems());
+        all.with("ended_needs", Status::droppedNeeds);
+        all.with("problem_series", Status::droppedProblems);
         if (events != null) {
             all.with("events", status -> events.dropped());
         }

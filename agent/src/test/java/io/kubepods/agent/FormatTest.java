@@ -45,7 +45,7 @@ class FormatTest {
     @ValueSource(strings = {"kubeadm", "worked-examples", "odd", "crio-crun", "empty"})
     void theSameSamplesInEachFormat(String node) throws Exception {
         AtomicLong now = new AtomicLong(1);
-        try (Node opened = new Node(Fixtures.config(Fixtures.node(node)), now::get)) {
+        try (Sources opened = new Sources(Fixtures.config(Fixtures.node(node)), now::get)) {
             opened.awaitNames();
             opened.sampler.sample(model -> model);
             now.addAndGet(2_000_000_000L); // differences from the spec are exported if they last

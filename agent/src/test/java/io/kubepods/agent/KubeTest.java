@@ -129,7 +129,7 @@ class KubeTest {
     void withoutAnyApiServerItIsReadyAfterAWhileAndServesAllNumbers() throws Exception {
         node.add(uid(1), id(1));
         server.stop();
-        try (CapturedLog log = new CapturedLog(Node.class);
+        try (CapturedLog log = new CapturedLog(Sources.class);
                 Agent agent = start(Duration.ofSeconds(2))) {
             Wait.until("it is said", () -> log.lines().stream().anyMatch(line -> line.contains("is ready without")));
             Wait.until("ready", () -> get(agent, "/readyz").statusCode() == 200);

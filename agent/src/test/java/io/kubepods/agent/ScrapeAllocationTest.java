@@ -45,7 +45,7 @@ class ScrapeAllocationTest {
     @EnumSource
     void aSteadyScrapeMakesHardlyAnythingForASeries(Format format) throws Exception {
         try (BenchmarkNode files = new BenchmarkNode(directory.resolve("node"), PODS);
-                Node node = new Node(Fixtures.config(files.directory()), () -> now)) {
+                Sources node = new Sources(Fixtures.config(files.directory()), () -> now)) {
             NodeMetrics metrics =
                     new NodeMetrics(node.sampler, new MetricSettings(Map.of(), Set.of(MetricGroup.PROBLEMS)));
             long series = Exposition.text(metrics)

@@ -50,7 +50,7 @@ class TerminationMessageTest {
         node.bootId("boot");
         Path stateFile = directory.resolve("state.json");
         Map<String, String> written = new HashMap<>();
-        try (CapturedLog log = new CapturedLog(NodeMonitor.class);
+        try (CapturedLog log = new CapturedLog(SamplerLifecycle.class);
                 TestApiServer server = new TestApiServer(Files.createDirectory(directory.resolve("serviceaccount")));
                 Agent agent = Agent.start(config(node, stateFile, server))) {
             server.put(new KubernetesSerialization().unmarshal(pod, Pod.class));

@@ -1,6 +1,15 @@
 package io.kubepods.sampler;
 
-/** The agent's own state, for its metrics. */
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.kernel.ErrorCounts;
+import java.util.Map;
+
+/**
+ * The agent's own state, for its metrics.
+ *
+ * @param lostLogRecords records of the kernel log that were overwritten before they were read; negative if the log is not read
+ */
 public record Status(
         int cgroups,
         int kubepodsTrees,
@@ -15,4 +24,11 @@ public record Status(
         int openDirectories,
         int watchedDirectories,
         boolean hiddenByCgroupNamespace,
-        boolean hiddenByPidNamespace) {}
+        boolean hiddenByPidNamespace,
+        Map<CgroupFile, CgroupReader.Totals> files,
+        ErrorCounts readErrors,
+        ErrorCounts malformedFiles,
+        long lostLogRecords,
+        long checkFailures,
+        long droppedProblems,
+        long droppedNeeds) {}

@@ -36,8 +36,6 @@ public final class Advisor {
     /** How long a replica that ended early keeps its series: a few scrapes, because Prometheus remembers the highest value. */
     private static final long EXPORT_NANOS = 5 * UsageObserver.MINUTE_NANOS;
 
-    private static final long MAX_AGE_OF_SETTLED_NANOS = 3 * UsageObserver.MINUTE_NANOS;
-
     private final NodeModel model;
     private final PodSource source;
     private final NeedsReader reader;
@@ -50,7 +48,6 @@ public final class Advisor {
 
     private List<OomIncident> ooms = List.of();
     private NodeRoom room = NodeRoom.UNKNOWN;
-    private List<PodRecommendation> recommendations = List.of();
 
     /** By the pod's uid. */
     private Map<String, Result> results = Map.of();
@@ -59,17 +56,9 @@ public final class Advisor {
     private int observed;
     private int growing;
     private long updatedAt;
-    private long allUpdatedAt;
     private boolean isOutdated = true;
 
     private record Result(Inputs inputs, @Nullable PodRecommendation recommendation) {}
-
-    /** Which pods are computed again although their inputs are the same. */
-    private enum Refresh {
-        NONE,
-        UNSETTLED,
-        ALL
-    }
 
     public Advisor(
             NodeModel model,
@@ -86,11 +75,6 @@ public final class Advisor {
     /** @param isCacheUseKnown false if the kernel's list of active pages does not show which files are in use */
     public void configure(AdviceSettings settings, boolean isCacheUseKnown) {
         reader.configure(settings, isCacheUseKnown);
-    }
-
-    /** The same list as long as no value changes. */
-    public List<PodRecommendation> recommendations() {
-        return recommendations;
     }
 
     /** The ended containers that were forgotten early, because there were too many. Any thread may call it. */
@@ -139,16 +123,10 @@ public final class Advisor {
         ended.add(new Ended(pod, container.name(), container.id(), needs, now, isSeenFromBirth));
     }
 
-    /**
-     * Computes all values once a minute and after a kill. In between, it computes those of the pods that have changed.
-     *
-     * @param withSettledPods false if the values of pods that are {@linkplain PodState#isLongSettled long settled} may be older
-     */
-    public void update(List<OomIncident> incidents, boolean withSettledPods, long now) {
+    /** Computes all values once a minute and after a kill. In between, it computes those of the pods that have changed. */
+    public void update(List<OomIncident> incidents, long now) {
         int enough = countObserved(model.shownContainers());
-        long maxAge = withSettledPods ? UsageObserver.MINUTE_NANOS : MAX_AGE_OF_SETTLED_NANOS;
-        boolean areAllDue = now - allUpdatedAt >= maxAge || !incidents.equals(ooms);
-        boolean isDue = areAllDue || now - updatedAt >= UsageObserver.MINUTE_NANOS;
+        boolean isDue = now - updatedAt >= UsageObserver.MINUTE_NANOS || !incidents.equals(ooms);
         int growingNow = countGrowing(model.shownContainers());
         if (!isDue && !isOutdated && enough == observed && growingNow == growing && generation == source.generation()) {
             return;
@@ -159,20 +137,17 @@ public final class Advisor {
         generation = source.generation();
         ended.update(source, now);
         NodeRoom newRoom = NodeRoom.find(model, source);
-        boolean isOfAll = areAllDue || results.isEmpty() || !newRoom.equals(room);
-        Refresh refresh = isOfAll ? Refresh.ALL : isDue ? Refresh.UNSETTLED : Refresh.NONE;
+        boolean isOfAll = isDue || results.isEmpty() || !newRoom.equals(room);
         if (isOfAll) {
-            allUpdatedAt = now;
-        }
-        if (refresh != Refresh.NONE) {
             ooms = incidents;
             room = newRoom;
             updatedAt = now;
             kills.update(incidents);
         }
-        List<PodRecommendation> all = new Round(refresh, now).recommendAll();
-        recommendations = all.equals(recommendations) ? recommendations : all;
-        model.setRecommendations(recommendations);
+        List<PodRecommendation> all = new Round(isOfAll, now).recommendAll();
+        if (!all.equals(model.recommendations())) {
+            model.setRecommendations(all);
+        }
     }
 
     private static int countObserved(List<ContainerState> containers) {
@@ -203,7 +178,9 @@ public final class Advisor {
     /** One pass over all pods. */
     private final class Round {
         private final PodAdvisor advisor = new PodAdvisor(model, reader, kills, room);
-        private final Refresh refresh;
+        /** False if only pods with other inputs are computed again. */
+        private final boolean isOfAll;
+
         private final long now;
         private final Map<String, Result> before = results;
         private final Map<WorkloadId, List<Ended>> endedOf = ended.byWorkload();
@@ -213,8 +190,8 @@ public final class Advisor {
         private final Map<WorkloadId, List<Pod>> advised = new HashMap<>();
         private final Map<String, PodRecommendation> byName = new LinkedHashMap<>();
 
-        Round(Refresh refresh, long now) {
-            this.refresh = refresh;
+        Round(boolean isOfAll, long now) {
+            this.isOfAll = isOfAll;
             this.now = now;
         }
 
@@ -257,14 +234,6 @@ public final class Advisor {
             return gone;
         }
 
-        private boolean isDue(List<ContainerState> running) {
-            return switch (refresh) {
-                case NONE -> false;
-                case UNSETTLED -> running.isEmpty() || !running.get(0).pod().isLongSettled(now);
-                case ALL -> true;
-            };
-        }
-
         private Stream<Pod> advisedLike(Pod pod) {
             return advised.getOrDefault(WorkloadId.of(pod), List.of()).stream();
         }
@@ -279,7 +248,7 @@ public final class Advisor {
                     endedOf.getOrDefault(workload, List.of()),
                     killedRunsOf.getOrDefault(workload, List.of()));
             Result result = before.get(pod.uid());
-            if (result == null || isDue(running) || !result.inputs.equals(inputs)) {
+            if (result == null || isOfAll || !result.inputs.equals(inputs)) {
                 Result computed = new Result(inputs, advisor.recommend(inputs, now));
                 result = result != null && result.equals(computed) ? result : computed; // the new one dies young
             }

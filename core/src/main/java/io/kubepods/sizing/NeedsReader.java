@@ -111,7 +111,7 @@ final class NeedsReader {
                 ? settings
                 : new AdviceSettings(settings.cpuMargin(), settings.memoryMargin(), 0, 0);
         Resources now = withPodsMemoryLimit(spec, container.name());
-        observer.cpu().setDelayedBursts(container.delays().burstCores());
+        observer.cpu().setDelayedBursts(container.cpu().burstCores());
         Needs measured = observer.needs(now, container.throttledAt(), own, isCacheUseKnown);
         Needs needs = RuntimeNeeds.add(measured, runtime, now, observer.memory().peakWithoutCache());
         if (container.forecast() != null) {

@@ -152,12 +152,12 @@ class AdviceTest extends NodeScenario {
     void aRuntimeThatStartsLateIsFoundByItsMemory(String name, AdaptiveRuntime expected) {
         node.init(API, 70, "sh");
         run(610, 1_000);
-        node.sampler.adviceReport();
+        new Reports(node.sampler).advice();
         assertEquals(null, observer.runtime());
         node.init(API, 70, name);
         memory(300, 10);
         run(70, 1_000);
-        node.sampler.adviceReport();
+        new Reports(node.sampler).advice();
         assertEquals(expected, observer.runtime());
     }
 

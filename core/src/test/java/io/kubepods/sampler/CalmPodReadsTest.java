@@ -5,7 +5,6 @@ import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.kubepods.PlainNode;
 import io.kubepods.measure.throttling.ThrottleWindow;
@@ -13,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A pod and its container have a quota of 50 ms, and use 2 ms in each second. */
 class CalmPodReadsTest extends NodeScenario {
@@ -57,23 +54,20 @@ class CalmPodReadsTest extends NodeScenario {
     }
 
     @Test
-    void readsThePodInEachFifthTickAndNeverTheLocalFile() {
-        assumeFalse(Boolean.getBoolean("kubepods.unwatched"));
+    void neverReadsTheLocalFile() {
         node.reads.clear();
         calm(30);
 
         assertEquals(30, node.readsOf(API, "cpu.stat"));
-        assertEquals(6, node.readsOf(POD, "cpu.stat"));
+        assertEquals(30, node.readsOf(POD, "cpu.stat"));
         assertEquals(0, node.readsOf(API, "cpu.stat.local"));
         assertEquals(
                 node.only().throttle().histogram().count(),
                 podWindow().histogram().count());
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2, 3, 4})
-    void theFirstBurstIsTheWorstSecond(int moreCalmSeconds) {
-        calm(moreCalmSeconds);
+    @Test
+    void theFirstBurstIsTheWorstSecond() {
         node.reads.clear();
         second(160_000, 5, 2, 3);
         assertEquals(1, node.readsOf(API, "cpu.stat.local"));
@@ -86,10 +80,8 @@ class CalmPodReadsTest extends NodeScenario {
     }
 
     /** With equal quotas, the kernel may count a stop for the pod alone. */
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2, 3, 4})
-    void aBurstThatOnlyThePodCountsIsSeenAtOnce(int moreCalmSeconds) {
-        calm(moreCalmSeconds);
+    @Test
+    void aBurstThatOnlyThePodCountsIsSeenAtOnce() {
         second(60_000, 4, 0, 1);
 
         assertEquals(0.25, podWindow().worst(), 1e-9);
@@ -98,31 +90,11 @@ class CalmPodReadsTest extends NodeScenario {
 
     /** Threads on many CPUs can take the whole quota in slices without using it. */
     @Test
-    void throttlingWithoutUsageIsCountedWithinFiveTicks() {
+    void throttlingWithoutUsageIsCountedAtOnce() {
         second(2_000, 4, 0, 2);
-        calm(4);
 
         assertEquals(0.5, podWindow().worst(), 1e-9);
         assertEquals(60_000, node.only().throttle().throttledMicros());
-    }
-
-    /** Two containers run at different times, so the pod has more periods than each. */
-    @Test
-    void aPodWithTwoActiveContainersIsReadInEachTick() {
-        String log = containerPath(1, 2);
-        node.cgroup(log);
-        node.write(log, "cpu.max", "50000 100000\n");
-        node.write(POD, "cpu.max", "100000 100000\n");
-        node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log"));
-        for (int i = 0; i < 20; i++) {
-            if (i == 10) {
-                node.reads.clear();
-            }
-            node.write(log, "cpu.stat", PlainNode.cpuStat(usage, periods, 0, 0));
-            calm(1);
-        }
-
-        assertEquals(10, node.readsOf(POD, "cpu.stat"));
     }
 
     @Test
@@ -143,15 +115,5 @@ class CalmPodReadsTest extends NodeScenario {
         second(200_000, 10, 0, 0);
 
         assertEquals(0.8, node.only().throttle().worst(), 1e-9);
-    }
-
-    @Test
-    void aSharedLimitIsReadInEachTick() {
-        node.write(API, "cpu.max", "max 100000\n");
-        node.sample(model -> model);
-        node.reads.clear();
-        calm(10);
-
-        assertEquals(10, node.readsOf(POD, "cpu.stat"));
     }
 }

@@ -39,7 +39,7 @@ class FindingsTest extends NodeScenario {
         node.shown();
         ContainerState container = node.only();
         return Stream.of(Finding.values())
-                .filter(container::has)
+                .filter(container.audit()::has)
                 .map(Finding::label)
                 .collect(Collectors.joining(", "));
     }

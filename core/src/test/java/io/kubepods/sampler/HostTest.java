@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,11 +114,12 @@ class HostTest extends NodeScenario {
                     "   8       0 sda 0 0 0 0 " + all * second + " 0 " + 2_048L * all * second + " 0 0 "
                             + 10L * busy * second + " 0\n");
         });
-        String line = node.sampler.nodeReport().containers().stream()
-                .filter(row -> row.podPath().equals("shop/db"))
-                .map(row -> ProblemLine.of(row.problems().get(0)))
-                .findFirst()
-                .orElseThrow();
+        String line = new Reports(node.sampler)
+                .node().containers().stream()
+                        .filter(row -> row.podPath().equals("shop/db"))
+                        .map(row -> ProblemLine.of(row.problems().get(0)))
+                        .findFirst()
+                        .orElseThrow();
         assertTrue(("db io_wait: " + line).startsWith(WAITS + rest), line);
         assertEquals(Map.of(), node.errors());
     }
@@ -125,7 +127,10 @@ class HostTest extends NodeScenario {
     @Test
     void noDiskFileIsReadWhileNobodyWaits() throws IOException {
         run(0, 70, second -> waitForIo(10_000 * second));
-        assertEquals(0, node.sampler.reads(CgroupFile.IO_STAT));
+        assertEquals(
+                0,
+                Objects.requireNonNull(node.sampler.status().files().get(CgroupFile.IO_STAT))
+                        .reads());
         assertTrue(node.reads.stream().noneMatch(path -> path.endsWith("diskstats")));
     }
 }

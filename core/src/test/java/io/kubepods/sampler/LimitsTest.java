@@ -89,7 +89,8 @@ class LimitsTest extends NodeScenario {
         node.write(APP, "cgroup.threads", "0\n".repeat(alive));
         node.write(APP, "cgroup.stat", "nr_descendants " + children + "\n");
         node.problems();
-        Problem worst = node.sampler.nodeReport().containers().get(0).problems().get(0);
+        Problem worst =
+                new Reports(node.sampler).node().containers().get(0).problems().get(0);
         FactsText.assertVerdict(expected, FactsText.line(worst));
     }
 

@@ -13,10 +13,10 @@ import io.kubepods.linux.kernel.ErrorCounts.Kind;
 import io.kubepods.linux.procfs.NetDev;
 import io.kubepods.linux.procfs.NetworkNamespace;
 import io.kubepods.measure.node.ContainerState;
-import io.kubepods.measure.node.Extra;
 import io.kubepods.measure.node.InterfaceState;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
+import io.kubepods.measure.readers.Extra;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +91,7 @@ class NetworkTest extends NodeScenario {
     /** A value of all pods, without absent ones. */
     private Map<String, Long> connections(ToLongFunction<NetworkNamespace> value) {
         node.clock.advanceSeconds(60);
-        return node.sampler.sampleConnectionsToo(model -> {
+        return node.sampler.sample(Extra.OF_DIAGNOSIS, model -> {
             Map<String, Long> values = new TreeMap<>();
             for (PodState pod : model.shownPods()) {
                 if (value.applyAsLong(pod.network()) != Value.ABSENT) {
@@ -309,7 +309,7 @@ class NetworkTest extends NodeScenario {
         node.sampler.sample(SampledNode.CADVISOR, model -> model); // the interfaces are from the second before
         node.reads.clear();
         node.sampler.sample(SampledNode.CADVISOR, model -> model);
-        node.sampler.sampleConnectionsToo(model -> model);
+        node.sampler.sample(Extra.OF_DIAGNOSIS, model -> model);
         assertEquals(List.of(), node.reads);
     }
 
@@ -340,18 +340,8 @@ class NetworkTest extends NodeScenario {
     }
 
     @Test
-    void scrapesReadALongSettledPodEveryTwoMinutesUntilItOverflows() {
+    void scrapesReadConnectionsOnceAMinute() {
         network(container(1, 1, "pause"), 1_000);
-        readsInFourMinutes();
-        assertEquals(4, readsInFourMinutes());
-        readsInFourMinutes();
-        assertEquals(2, readsInFourMinutes());
-        for (long sent = 1; sent <= 2; sent++) {
-            network(101, sent);
-            assertEquals(Map.of(uid(1), sent), connections(NetworkNamespace::sentSegments), "in a report");
-        }
-
-        node.network(101, "netstat", "TcpExt: ListenOverflows ListenDrops TCPSynRetrans\nTcpExt: 9 9 600\n");
         readsInFourMinutes();
         assertEquals(4, readsInFourMinutes());
     }

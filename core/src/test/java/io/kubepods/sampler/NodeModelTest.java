@@ -460,7 +460,10 @@ class NodeModelTest extends NodeScenario {
         container(1, 1, "java");
         node.write(containerPath(1, 1), "cpu.stat", "usage_usec 1\nnew_key 2\n");
         node.only();
-        assertEquals(1, node.sampler.unknownKeys(CgroupFile.CPU_STAT));
+        assertEquals(
+                1,
+                Objects.requireNonNull(node.sampler.status().files().get(CgroupFile.CPU_STAT))
+                        .unknownKeys());
     }
 
     @Test
@@ -486,7 +489,7 @@ class NodeModelTest extends NodeScenario {
     private Set<String> containersWithOoms() {
         return node.sample(model -> {
             Set<String> names = new HashSet<>();
-            node.sampler
+            new Reports(node.sampler)
                     .oomTotals()
                     .containers()
                     .forEach(series -> names.add("/" + series.pod() + "/" + series.container()));

@@ -77,7 +77,7 @@ class PodChangeCostTest {
         };
         Inotify watches = Objects.requireNonNull(Inotify.open().watches());
         try (NodeSampler sampler = node.samplerBuilder().files(files).build(source)) {
-            sampler.watch(watches);
+            sampler.settings().watch(watches);
             ticks(sampler, 15);
             List<Integer> revisions = revisions(sampler);
             ticks(sampler, 15);

@@ -10,8 +10,8 @@ import io.kubepods.linux.kernel.Inotify;
 import io.kubepods.linux.kernel.KernelFile;
 import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.measure.node.ContainerState;
-import io.kubepods.measure.node.Extra;
 import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.readers.Extra;
 import io.kubepods.model.kubelet.NodeStatus;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodResources;
@@ -82,7 +82,8 @@ public final class SampledNode extends SimulatedNode implements PodSource {
                 .directories(real -> (which, each) -> isBlind ? -Errno.EMFILE : real.list(which, each))
                 .build(this);
         if (!Boolean.getBoolean("kubepods.unwatched")) {
-            sampler.watch(Objects.requireNonNull(WATCHES.watches(), "no inotify: fs.inotify.max_user_instances"));
+            sampler.settings()
+                    .watch(Objects.requireNonNull(WATCHES.watches(), "no inotify: fs.inotify.max_user_instances"));
         }
     }
 
@@ -207,13 +208,14 @@ public final class SampledNode extends SimulatedNode implements PodSource {
     /** Returns the container, id and title of each problem that the node's report has. */
     public List<String> problems() {
         sample(model -> model);
-        return sampler.nodeReport().containers().stream()
-                .flatMap(row -> row.problems().stream())
-                .map(each ->
-                        Objects.requireNonNullElse(each.container(), "pod") + " " + each.id() + ": " + each.title())
-                .distinct()
-                .sorted()
-                .toList();
+        return new Reports(sampler)
+                .node().containers().stream()
+                        .flatMap(row -> row.problems().stream())
+                        .map(each -> Objects.requireNonNullElse(each.container(), "pod") + " " + each.id() + ": "
+                                + each.title())
+                        .distinct()
+                        .sorted()
+                        .toList();
     }
 
     /** Returns the exported containers by name. */
@@ -238,7 +240,8 @@ public final class SampledNode extends SimulatedNode implements PodSource {
 
     Map<Kind, Long> errors() {
         Map<Kind, Long> all = new HashMap<>();
-        for (ErrorCounts errors : List.of(sampler.readErrors(), sampler.malformedFiles())) {
+        for (ErrorCounts errors :
+                List.of(sampler.status().readErrors(), sampler.status().malformedFiles())) {
             errors.forEach(all::put);
         }
         return all;

@@ -63,15 +63,16 @@ class ThrottleDelayTest extends NodeScenario {
                 .filter(each -> each.name().equals(container))
                 .findFirst()
                 .orElseThrow()
-                .delays()
-                .seconds());
+                .cpu()
+                .delaySeconds());
     }
 
     private String verdict() {
-        return node.sampler.nodeReport().containers().stream()
-                .flatMap(row -> row.problems().stream())
-                .map(each -> Level.of(each.severity()) + " " + each.container() + ": " + each.title())
-                .collect(Collectors.joining("; "));
+        return new Reports(node.sampler)
+                .node().containers().stream()
+                        .flatMap(row -> row.problems().stream())
+                        .map(each -> Level.of(each.severity()) + " " + each.container() + ": " + each.title())
+                        .collect(Collectors.joining("; "));
     }
 
     @ParameterizedTest
@@ -114,7 +115,7 @@ class ThrottleDelayTest extends NodeScenario {
 
     @Test
     void theThresholdCanBeSet() {
-        node.sampler.warnOfDelaysFrom(Duration.ofSeconds(2));
+        node.sampler.settings().warnOfDelaysFrom(Duration.ofSeconds(2));
         create();
         bursts(10);
         assertEquals("INFO api: its CPU limit of 200m delays work by up to about 1.5 s", verdict());

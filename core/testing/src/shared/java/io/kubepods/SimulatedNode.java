@@ -99,8 +99,8 @@ public class SimulatedNode extends PlainNode {
 
         public NodeSampler build(PodSource pods) {
             NodeSampler sampler = new NodeSampler(posix, files, directories, cgroupfs, procfs, pods, nanos, room);
-            sampler.useWallClock(clock::millis);
-            sampler.readCommandLinesOn(Runnable::run);
+            sampler.settings().useWallClock(clock::millis);
+            sampler.settings().readCommandLinesOn(Runnable::run);
             return sampler;
         }
     }

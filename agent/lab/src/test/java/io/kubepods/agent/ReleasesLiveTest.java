@@ -12,6 +12,7 @@ import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.RunningJar;
 import io.kubepods.plugin.SimulatedCluster;
 import io.kubepods.plugin.SimulatedCluster.Result;
+import io.kubepods.sampler.SavedState;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -302,11 +303,11 @@ class ReleasesLiveTest {
 
     /** The demo has ends of every kind, but keeps no state itself. */
     private static void writeStateOfDemo(StateFile file) throws IOException {
-        try (Node demo = new Node(Fixtures.demoConfig())) {
-            demo.sampler.markStateUnsaved();
+        try (Sources demo = new Sources(Fixtures.demoConfig())) {
+            new SavedState(demo.sampler).markUnsaved();
             assertTrue(file.write(
                     new StateFile.State(
-                            Objects.requireNonNull(demo.sampler.takeState(file.bootId())),
+                            Objects.requireNonNull(new SavedState(demo.sampler).takeOoms(file.bootId())),
                             demo.sampler.terminations(all -> all.log().save())),
                     0));
         }

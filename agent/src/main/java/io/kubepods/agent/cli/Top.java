@@ -4,6 +4,7 @@ import io.kubepods.agent.view.TopText;
 import io.kubepods.linux.kernel.TerminalSize;
 import io.kubepods.report.NodeReport;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
 import java.io.PrintStream;
 import java.util.concurrent.Callable;
 
@@ -23,7 +24,7 @@ final class Top {
             Explain.settle(sampler);
             Callable<NodeReport> view = () -> {
                 node.tick();
-                return sampler.nodeReport();
+                return new Reports(sampler).node();
             };
             show(config.demo() ? "" : Explain.NO_HISTORY + "\n", view, once, out);
         }

@@ -67,32 +67,32 @@ final class AdviceFamilies {
     private static List<Family<Row>> containers(Profile profile) {
         ToLongFunction<Row> cpuLimit = limit(CPU, profile, "kubepods_container_cpu_recommended_limit_cores");
         ToLongFunction<Row> memoryLimit = limit(MEMORY, profile, "kubepods_container_memory_recommended_limit_bytes");
-        Families<Row> all = new Families<>("kubepods_container_");
+        Families<Row> all = new Families<>();
         all.add(
-                        "cpu_recommended_request_cores",
+                        "kubepods_container_cpu_recommended_request_cores",
                         row -> cores(row.advice.request(CPU).need()))
                 .help("CPU request that was enough for 95 % of the last hour, including time that the container waited."
                         + OF_AN_HOUR);
-        all.add("cpu_recommended_limit_cores", row -> cores(cpuLimit.applyAsLong(row)))
+        all.add("kubepods_container_cpu_recommended_limit_cores", row -> cores(cpuLimit.applyAsLong(row)))
                 .help(
                         "CPU limit that covers the container's start and 99 % of its periods in the last hour, with a margin."
                                 + OF_AN_HOUR);
         all.amount(
-                        "memory_recommended_request_bytes",
+                        "kubepods_container_memory_recommended_request_bytes",
                         row -> row.advice.request(MEMORY).need())
                 .help("Memory request that covers the working set and swap of the last hour; more after an OOM kill."
                         + OF_AN_HOUR);
-        all.amount("memory_recommended_limit_bytes", memoryLimit)
+        all.amount("kubepods_container_memory_recommended_limit_bytes", memoryLimit)
                 .help(
                         "Memory limit that covers the container's peaks and its page cache in use, with a margin; more after an OOM kill."
                                 + OF_AN_HOUR);
-        all.add("recommendation_lower_bound", "resource")
+        all.add("kubepods_container_recommendation_lower_bound", "resource")
                 .help(
                         "1 if the container was throttled, waited for CPU or memory, or was OOM-killed, so that it may need more than the"
                                 + " recommended values. No series otherwise.")
                 .with("cpu", row -> row.advice.isLowerBound(CPU) ? 1 : Double.NaN)
                 .with("memory", row -> row.advice.isLowerBound(MEMORY) ? 1 : Double.NaN);
-        all.add("recommendation_withheld", "reason", "setting")
+        all.add("kubepods_container_recommendation_withheld", "reason", "setting")
                 .help(
                         "1 if the need for this request or limit is not known, so that it must not be lowered. No series otherwise.");
         for (Kind reason : EnumSet.range(Kind.NOT_OBSERVED, Kind.KILLED)) {
@@ -117,20 +117,21 @@ final class AdviceFamilies {
     }
 
     private static List<Family<PodRecommendation>> pods() {
-        Families<PodRecommendation> all = new Families<>("kubepods_pod_");
+        Families<PodRecommendation> all = new Families<>();
         String ofPod =
                 " request of the pod with the needs of its containers in the last hour. Init containers, withheld values and the pod's own"
                         + " resources count as in the spec.";
-        all.add("cpu_recommended_request_cores", pod -> cores(needed(pod, CPU))).help("CPU" + ofPod);
-        all.amount("memory_recommended_request_bytes", pod -> needed(pod, MEMORY))
+        all.add("kubepods_pod_cpu_recommended_request_cores", pod -> cores(needed(pod, CPU)))
+                .help("CPU" + ofPod);
+        all.amount("kubepods_pod_memory_recommended_request_bytes", pod -> needed(pod, MEMORY))
                 .help("Memory" + ofPod);
         String ownLimit = " limit to write into the pod's own spec.resources. No series unless that limit must rise.";
-        all.add("cpu_recommended_limit_cores", pod -> cores(raisedLimit(pod, CPU)))
+        all.add("kubepods_pod_cpu_recommended_limit_cores", pod -> cores(raisedLimit(pod, CPU)))
                 .help("CPU" + ownLimit);
-        all.amount("memory_recommended_limit_bytes", pod -> raisedLimit(pod, MEMORY))
+        all.amount("kubepods_pod_memory_recommended_limit_bytes", pod -> raisedLimit(pod, MEMORY))
                 .help("Memory" + ownLimit);
         all.add(
-                        "recommendation_observed_seconds",
+                        "kubepods_pod_recommendation_observed_seconds",
                         pod -> Math.ceil(pod.observed().toNanos() / 1e9))
                 .help(
                         "Shortest time for which a container of the pod was observed for its recommended values, at most an hour.")

@@ -6,6 +6,7 @@ import io.kubepods.agent.metrics.exposition.Family;
 import io.kubepods.agent.metrics.exposition.MetricSource;
 import io.kubepods.agent.metrics.exposition.Scrape;
 import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupReader;
 import io.kubepods.linux.kernel.ErrorCounts;
 import io.kubepods.linux.kernel.ErrorCounts.Kind;
 import io.kubepods.sampler.NodeSampler;
@@ -36,6 +37,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -65,58 +67,59 @@ public final class AgentMetrics implements MetricSource, AutoCloseable {
     public AgentMetrics(NodeSampler sampler, String version, List<Family<Status>> more, Profile profile) {
         this.profile = profile;
         this.sampler = sampler;
-        Families<Status> all = new Families<>("kubepods_agent_");
-        all.add("cgroups", Status::cgroups).help("Known cgroups, inside and outside of kubepods.");
-        all.add("kubepods_trees", Status::kubepodsTrees)
+        Families<Status> all = new Families<>();
+        all.add("kubepods_agent_cgroups", Status::cgroups).help("Known cgroups, inside and outside of kubepods.");
+        all.add("kubepods_agent_kubepods_trees", Status::kubepodsTrees)
                 .help("Root cgroups of kubelets. 0 until a kubelet has created one.");
-        all.add("cgroups_unknown", Status::unknownCgroups)
+        all.add("kubepods_agent_cgroups_unknown", Status::unknownCgroups)
                 .help("Directories below kubepods whose names are not recognised.");
-        all.add("cgroups_unnamed", Status::unnamedContainers)
+        all.add("kubepods_agent_cgroups_unnamed", Status::unnamedContainers)
                 .help("Containers exported under their id, because neither the API nor the pods file has named them"
                         + " yet.");
-        all.add("capped_pods", Status::cappedPods)
+        all.add("kubepods_agent_capped_pods", Status::cappedPods)
                 .help("Pods with more than 256 cgroups directly below their own. The oldest 256 are exported.");
         if (profile.has("kubepods_container_oom_rank")) { // otherwise the processes are not read
-            all.add("capped_containers", Status::cappedContainers)
+            all.add("kubepods_agent_capped_containers", Status::cappedContainers)
                     .help(
                             "Containers with too many processes or cgroups to read them all. Their OOM rank considers only"
                                     + " the first ones found.");
         }
-        all.add("containers_left_out", Status::containersLeftOut)
+        all.add("kubepods_agent_containers_left_out", Status::containersLeftOut)
                 .help("Containers that do not fit into the heap. Only their pods' values include them. Increase -Xmx"
                         + " and the memory limit.");
-        all.add("pods_qos_mismatched", Status::podsQosMismatched)
+        all.add("kubepods_agent_pods_qos_mismatched", Status::podsQosMismatched)
                 .help("Pods whose cgroup belongs to another QoS class than their status says.");
-        all.add("open_files", Status::openFiles).help("Open descriptors of interface files.");
-        all.add("open_files_limit", Status::openFilesLimit)
+        all.add("kubepods_agent_open_files", Status::openFiles).help("Open descriptors of interface files.");
+        all.add("kubepods_agent_open_files_limit", Status::openFilesLimit)
                 .help("Maximum number of interface files kept open. The others are opened for each read.");
-        all.add("open_directories", Status::openDirectories).help("Open descriptors of cgroup directories.");
-        all.add("watched_directories", Status::watchedDirectories)
+        all.add("kubepods_agent_open_directories", Status::openDirectories)
+                .help("Open descriptors of cgroup directories.");
+        all.add("kubepods_agent_watched_directories", Status::watchedDirectories)
                 .help("Cgroup directories watched with inotify. The others are read in every tick.");
-        all.add("hidden", "by")
+        all.add("kubepods_agent_hidden", "by")
                 .help("1 if the agent's own namespace of this kind hides the node's pods or processes.")
                 .with("cgroup_namespace", status -> status.hiddenByCgroupNamespace() ? 1 : 0)
                 .with("pid_namespace", status -> status.hiddenByPidNamespace() ? 1 : 0);
-        all.add("reads_total", "file").help("Reads of an interface file, over all cgroups.");
+        all.add("kubepods_agent_reads_total", "file").help("Reads of an interface file, over all cgroups.");
         for (CgroupFile file : CgroupFile.values()) {
-            all.with(file.fileName(), status -> sampler.reads(file));
+            all.with(file.fileName(), status -> totals(status, file).reads());
         }
-        all.add("read_seconds_total", "file")
+        all.add("kubepods_agent_read_seconds_total", "file")
                 .help("Time the kernel took to open and read an interface file, over all cgroups.");
         for (CgroupFile file : CgroupFile.values()) {
-            all.with(file.fileName(), status -> sampler.readNanos(file) / 1e9);
+            all.with(file.fileName(), status -> totals(status, file).nanos() / 1e9);
         }
-        all.add("unknown_keys", "file")
+        all.add("kubepods_agent_unknown_keys", "file")
                 .help("Highest number of keys in one interface file that this version does not know.");
         for (CgroupFile file : CgroupFile.values()) {
             if (file.hasKeys()) {
-                all.with(file.fileName(), status -> sampler.unknownKeys(file));
+                all.with(file.fileName(), status -> totals(status, file).unknownKeys());
             }
         }
         all.addAll(more);
         families = all.toList();
         process();
-        // Micrometer recognises an info metric by this ending.
+        // Micrometer makes kubepods_agent_build_info and kubepods_agent_scan_duration_seconds of these names.
         Gauge.builder("kubepods.agent.build.info", () -> 1)
                 .description("Always 1. The labels have the versions of the agent and of Java.")
                 .tags("version", version, "java_version", System.getProperty("java.version", ""))
@@ -124,6 +127,10 @@ public final class AgentMetrics implements MetricSource, AutoCloseable {
         ticks = Timer.builder("kubepods.agent.scan.duration")
                 .description("Duration of a tick: finding cgroups, and reading the files that are read every time.")
                 .register(registry);
+    }
+
+    private static CgroupReader.Totals totals(Status status, CgroupFile file) {
+        return Objects.requireNonNull(status.files().get(file));
     }
 
     /** JVM and process metrics, with Micrometer's names. */
@@ -183,14 +190,14 @@ public final class AgentMetrics implements MetricSource, AutoCloseable {
         Status status = sampler.status(); // once, so that all values belong to the same moment
         families.forEach(family -> scrape.add(snapshot(family, status)));
         scrape.add(errors(
-                "read_errors",
+                "kubepods_agent_read_errors_total",
                 "Failed reads of interface files. Missing files and cgroups are not errors.",
-                sampler.readErrors(),
+                status.readErrors(),
                 kind -> Labels.of("errno", kind.problem(), "file", kind.file())));
         scrape.add(errors(
-                "malformed_files",
+                "kubepods_agent_malformed_files_total",
                 "Interface files with content that no kernel writes. Values that could not be parsed have no series.",
-                sampler.malformedFiles(),
+                status.malformedFiles(),
                 kind -> Labels.of("file", kind.file())));
         registry.getPrometheusRegistry().scrape(this::isInProfile).forEach(scrape::add);
     }
@@ -202,7 +209,7 @@ public final class AgentMetrics implements MetricSource, AutoCloseable {
 
     /** Unlike the node's metrics and like Micrometer's, they have no unit, and in protobuf counters have the time of their creation. */
     private MetricSnapshot snapshot(Family<Status> family, Status status) {
-        MetricMetadata metadata = new MetricMetadata(family.name().replaceFirst("_total$", ""), family.help());
+        MetricMetadata metadata = new MetricMetadata(withoutTotal(family.name()), family.help());
         List<CounterDataPointSnapshot> counters = new ArrayList<>();
         List<GaugeDataPointSnapshot> gauges = new ArrayList<>();
         for (Family.Point<Status> point : family.points()) {
@@ -217,11 +224,15 @@ public final class AgentMetrics implements MetricSource, AutoCloseable {
         return gauges.isEmpty() ? new CounterSnapshot(metadata, counters) : new GaugeSnapshot(metadata, gauges);
     }
 
+    private static String withoutTotal(String name) {
+        return name.replaceFirst("_total$", "");
+    }
+
     private CounterSnapshot errors(String name, String help, ErrorCounts errors, Function<Kind, Labels> labels) {
         List<CounterDataPointSnapshot> counters = new ArrayList<>();
         errors.forEach((kind, count) ->
                 counters.add(new CounterDataPointSnapshot(count, labels.apply(kind), null, createdAt)));
-        return new CounterSnapshot(new MetricMetadata("kubepods_agent_" + name, help), counters);
+        return new CounterSnapshot(new MetricMetadata(withoutTotal(name), help), counters);
     }
 
     @Override

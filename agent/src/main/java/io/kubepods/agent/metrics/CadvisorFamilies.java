@@ -20,7 +20,6 @@ import io.kubepods.model.kubelet.Cpu;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
@@ -33,38 +32,38 @@ import java.util.function.ToLongFunction;
  * </pre>
  */
 final class CadvisorFamilies {
-    static final List<Family<OomSeries>> OOMS = new Families<OomSeries>("container_")
-            .amount("oom_events_total", series -> series.counts().incidents())
+    static final List<Family<OomSeries>> OOMS = new Families<OomSeries>()
+            .amount("container_oom_events_total", series -> series.counts().incidents())
             .help("OOM events of the container, across restarts. Without a container name: those of the pod that"
                     + " belong to none of its containers, such as its sandbox.")
             .toList();
 
-    static final List<Family<NodeState>> MACHINE = new Families<NodeState>("machine_")
-            .add("cpu_cores", node -> MetricUnits.cores(node.status().capacity()))
+    static final List<Family<NodeState>> MACHINE = new Families<NodeState>()
+            .add("machine_cpu_cores", node -> MetricUnits.cores(node.status().capacity()))
             .help("CPUs of the node (status.capacity of the Node object).")
-            .amount("memory_bytes", node -> node.memory().total())
+            .amount("machine_memory_bytes", node -> node.memory().total())
             .help("Memory of the machine (MemTotal).")
-            .amount("swap_bytes", node -> node.memory().swap())
+            .amount("machine_swap_bytes", node -> node.memory().swap())
             .help("Swap space of the machine (SwapTotal).")
             .toList();
 
     /** Network interfaces. Those of a pod have the labels of its sandbox container, or of the pod if there is none. */
-    static final List<Family<InterfaceState>> INTERFACES = new Families<InterfaceState>("container_network_")
-            .add("receive_bytes_total", counter(NetDev.Counter.RECEIVED_BYTES))
+    static final List<Family<InterfaceState>> INTERFACES = new Families<InterfaceState>()
+            .add("container_network_receive_bytes_total", counter(NetDev.Counter.RECEIVED_BYTES))
             .help("Bytes received.")
-            .add("receive_packets_total", counter(NetDev.Counter.RECEIVED_PACKETS))
+            .add("container_network_receive_packets_total", counter(NetDev.Counter.RECEIVED_PACKETS))
             .help("Packets received.")
-            .add("receive_errors_total", counter(NetDev.Counter.RECEIVE_ERRORS))
+            .add("container_network_receive_errors_total", counter(NetDev.Counter.RECEIVE_ERRORS))
             .help("Packets that arrived damaged.")
-            .add("receive_packets_dropped_total", counter(NetDev.Counter.RECEIVE_DROPS))
+            .add("container_network_receive_packets_dropped_total", counter(NetDev.Counter.RECEIVE_DROPS))
             .help("Received packets that were dropped, for example because there was no buffer.")
-            .add("transmit_bytes_total", counter(NetDev.Counter.SENT_BYTES))
+            .add("container_network_transmit_bytes_total", counter(NetDev.Counter.SENT_BYTES))
             .help("Bytes sent.")
-            .add("transmit_packets_total", counter(NetDev.Counter.SENT_PACKETS))
+            .add("container_network_transmit_packets_total", counter(NetDev.Counter.SENT_PACKETS))
             .help("Packets sent.")
-            .add("transmit_errors_total", counter(NetDev.Counter.SEND_ERRORS))
+            .add("container_network_transmit_errors_total", counter(NetDev.Counter.SEND_ERRORS))
             .help("Packets that could not be sent.")
-            .add("transmit_packets_dropped_total", counter(NetDev.Counter.SEND_DROPS))
+            .add("container_network_transmit_packets_dropped_total", counter(NetDev.Counter.SEND_DROPS))
             .help("Packets that were dropped before sending.")
             .toList();
 
@@ -72,21 +71,41 @@ final class CadvisorFamilies {
 
     /** @param clock for the time of the scrape */
     static List<Family<CadvisorRow>> rows(InstantSource clock, DiskFamilies disks) {
-        Families<CadvisorRow> all = new Families<>("container_");
+        Families<CadvisorRow> all = new Families<>();
         cpu(all);
         memory(all);
-        for (CgroupFile file : List.of(CgroupFile.CPU_PRESSURE, CgroupFile.MEMORY_PRESSURE, CgroupFile.IO_PRESSURE)) {
-            String resource = "pressure_" + file.fileName().replace(".pressure", "");
-            all.add(resource + "_waiting_seconds_total", pressure(file, Pressure::someMicros))
-                    .help("Time in which at least one task waited for the resource.");
-            all.add(resource + "_stalled_seconds_total", pressure(file, Pressure::fullMicros))
-                    .help("Time in which all tasks waited for the resource at once.");
-        }
+        pressure(all);
         spec(all);
         processes(all);
-        all.add("last_seen", row -> clock.millis() / 1_000.0).help("Time of the scrape in seconds since 1970.");
+        all.add("container_last_seen", row -> clock.millis() / 1_000.0)
+                .help("Time of the scrape in seconds since 1970.");
         disks.addTo(all);
         return all.toList();
+    }
+
+    private static void pressure(Families<CadvisorRow> all) {
+        pressure(
+                all,
+                CgroupFile.CPU_PRESSURE,
+                "container_pressure_cpu_waiting_seconds_total",
+                "container_pressure_cpu_stalled_seconds_total");
+        pressure(
+                all,
+                CgroupFile.MEMORY_PRESSURE,
+                "container_pressure_memory_waiting_seconds_total",
+                "container_pressure_memory_stalled_seconds_total");
+        pressure(
+                all,
+                CgroupFile.IO_PRESSURE,
+                "container_pressure_io_waiting_seconds_total",
+                "container_pressure_io_stalled_seconds_total");
+    }
+
+    private static void pressure(Families<CadvisorRow> all, CgroupFile file, String waiting, String stalled) {
+        all.add(waiting, pressure(file, Pressure::someMicros))
+                .help("Time in which at least one task waited for the resource.");
+        all.add(stalled, pressure(file, Pressure::fullMicros))
+                .help("Time in which all tasks waited for the resource at once.");
     }
 
     private static ToDoubleFunction<CadvisorRow> pressure(CgroupFile file, ToLongFunction<Pressure> micros) {
@@ -94,22 +113,22 @@ final class CadvisorFamilies {
     }
 
     private static void cpu(Families<CadvisorRow> all) {
-        all.add("cpu_usage_seconds_total", "cpu")
+        all.add("container_cpu_usage_seconds_total", "cpu")
                 .help("CPU time used.")
                 .with("total", row -> seconds(row, CpuStat.USAGE_USEC));
-        all.add("cpu_user_seconds_total", row -> seconds(row, CpuStat.USER_USEC))
+        all.add("container_cpu_user_seconds_total", row -> seconds(row, CpuStat.USER_USEC))
                 .help("CPU time used in user mode.");
-        all.add("cpu_system_seconds_total", row -> seconds(row, CpuStat.SYSTEM_USEC))
+        all.add("container_cpu_system_seconds_total", row -> seconds(row, CpuStat.SYSTEM_USEC))
                 .help("CPU time used in kernel mode.");
-        all.add("cpu_cfs_periods_total", cfs(CpuStat.NR_PERIODS))
+        all.add("container_cpu_cfs_periods_total", cfs(CpuStat.NR_PERIODS))
                 .help("Enforcement periods in which there was something to run. Only with a CPU quota.");
-        all.add("cpu_cfs_throttled_periods_total", cfs(CpuStat.NR_THROTTLED))
+        all.add("container_cpu_cfs_throttled_periods_total", cfs(CpuStat.NR_THROTTLED))
                 .help("Periods that ended throttled. Only with a CPU quota.");
-        all.add("cpu_cfs_throttled_seconds_total", cfs(CpuStat.THROTTLED_USEC))
+        all.add("container_cpu_cfs_throttled_seconds_total", cfs(CpuStat.THROTTLED_USEC))
                 .help("Time throttled, summed over CPUs. Only with a CPU quota.");
-        all.add("cpu_cfs_burst_periods_total", cfs(CpuStat.NR_BURSTS))
+        all.add("container_cpu_cfs_burst_periods_total", cfs(CpuStat.NR_BURSTS))
                 .help("Periods in which burst time was used. Only with a CPU quota.");
-        all.add("cpu_cfs_burst_seconds_total", cfs(CpuStat.BURST_USEC))
+        all.add("container_cpu_cfs_burst_seconds_total", cfs(CpuStat.BURST_USEC))
                 .help("CPU time used above the quota. Only with a CPU quota.");
     }
 
@@ -122,37 +141,39 @@ final class CadvisorFamilies {
     }
 
     private static void memory(Families<CadvisorRow> all) {
-        all.amount("memory_usage_bytes", CadvisorRow::usage).help("Memory usage, including page cache.");
-        all.amount("memory_working_set_bytes", CadvisorRow::workingSet).help("Memory usage minus inactive page cache.");
-        all.add("memory_rss", stat(MemoryStat.ANON)).help("Anonymous memory.");
-        all.add("memory_cache", stat(MemoryStat.FILE)).help("Page cache, including tmpfs and shared memory.");
-        all.add("memory_mapped_file", stat(MemoryStat.FILE_MAPPED)).help("Mapped files.");
-        all.amount("memory_swap", CadvisorRow::swap).help("Swap used.");
-        all.add("memory_kernel_usage", stat(MemoryStat.KERNEL)).help("Kernel memory.");
-        all.add("memory_max_usage_bytes", single(CgroupFile.MEMORY_PEAK)).help("Highest memory usage so far.");
-        all.add("memory_total_active_file_bytes", stat(MemoryStat.ACTIVE_FILE)).help("Active page cache.");
-        all.add("memory_total_inactive_file_bytes", stat(MemoryStat.INACTIVE_FILE))
+        all.amount("container_memory_usage_bytes", CadvisorRow::usage).help("Memory usage, including page cache.");
+        all.amount("container_memory_working_set_bytes", CadvisorRow::workingSet)
+                .help("Memory usage minus inactive page cache.");
+        all.add("container_memory_rss", stat(MemoryStat.ANON)).help("Anonymous memory.");
+        all.add("container_memory_cache", stat(MemoryStat.FILE)).help("Page cache, including tmpfs and shared memory.");
+        all.add("container_memory_mapped_file", stat(MemoryStat.FILE_MAPPED)).help("Mapped files.");
+        all.amount("container_memory_swap", CadvisorRow::swap).help("Swap used.");
+        all.add("container_memory_kernel_usage", stat(MemoryStat.KERNEL)).help("Kernel memory.");
+        all.add("container_memory_max_usage_bytes", single(CgroupFile.MEMORY_PEAK))
+                .help("Highest memory usage so far.");
+        all.add("container_memory_total_active_file_bytes", stat(MemoryStat.ACTIVE_FILE))
+                .help("Active page cache.");
+        all.add("container_memory_total_inactive_file_bytes", stat(MemoryStat.INACTIVE_FILE))
                 .help("Inactive page cache.");
-        all.add("memory_failures_total", "failure_type", "scope")
+        all.add("container_memory_failures_total", "failure_type", "scope")
                 .help("Page faults. Both scopes have the same value on cgroup v2.");
         for (String scope : List.of("container", "hierarchy")) {
             all.with(List.of("pgfault", scope), stat(MemoryStat.PGFAULT));
             all.with(List.of("pgmajfault", scope), stat(MemoryStat.PGMAJFAULT));
         }
-        for (MemoryEvents key : List.of(MemoryEvents.HIGH, MemoryEvents.MAX)) {
-            String name = key.name().toLowerCase(Locale.ROOT);
-            all.amount("memory_events_" + name + "_total", row -> row.sample().memoryEvents(key))
-                    .help("Events counted in memory.events as " + name + ".");
-        }
-        all.add("memory_file_dirty_bytes", stat(MemoryStat.FILE_DIRTY))
+        all.amount("container_memory_events_high_total", row -> row.sample().memoryEvents(MemoryEvents.HIGH))
+                .help("Events counted in memory.events as high.");
+        all.amount("container_memory_events_max_total", row -> row.sample().memoryEvents(MemoryEvents.MAX))
+                .help("Events counted in memory.events as max.");
+        all.add("container_memory_file_dirty_bytes", stat(MemoryStat.FILE_DIRTY))
                 .help("Modified page cache that is not yet written to disk.");
-        all.add("memory_file_writeback_bytes", stat(MemoryStat.FILE_WRITEBACK))
+        all.add("container_memory_file_writeback_bytes", stat(MemoryStat.FILE_WRITEBACK))
                 .help("Page cache that is being written to disk.");
-        all.add("memory_pgscan_total", stat(MemoryStat.PGSCAN)).help("Pages scanned for reclaim.");
-        all.add("memory_pgsteal_total", stat(MemoryStat.PGSTEAL)).help("Pages reclaimed.");
-        all.add("memory_workingset_refault_file_total", stat(MemoryStat.WORKINGSET_REFAULT_FILE))
+        all.add("container_memory_pgscan_total", stat(MemoryStat.PGSCAN)).help("Pages scanned for reclaim.");
+        all.add("container_memory_pgsteal_total", stat(MemoryStat.PGSTEAL)).help("Pages reclaimed.");
+        all.add("container_memory_workingset_refault_file_total", stat(MemoryStat.WORKINGSET_REFAULT_FILE))
                 .help("File pages that were read again soon after they had been reclaimed.");
-        all.add("memory_workingset_refault_anon_total", stat(MemoryStat.WORKINGSET_REFAULT_ANON))
+        all.add("container_memory_workingset_refault_anon_total", stat(MemoryStat.WORKINGSET_REFAULT_ANON))
                 .help("Anonymous pages that were swapped in again soon after they had been swapped out.");
     }
 
@@ -165,33 +186,35 @@ final class CadvisorFamilies {
     }
 
     private static void spec(Families<CadvisorRow> all) {
-        all.amount("spec_cpu_period", row -> row.cpuMax().periodMicros())
+        all.amount("container_spec_cpu_period", row -> row.cpuMax().periodMicros())
                 .help("Period of the CPU quota in microseconds.");
         all.add(
-                        "spec_cpu_quota",
+                        "container_spec_cpu_quota",
                         CgroupFamilies.ifLimited(
                                 CadvisorRow::cpuMax, row -> row.cpuMax().quotaMicros()))
                 .help("CPU quota in microseconds.");
-        all.add("spec_cpu_shares", CadvisorFamilies::shares).help("CPU shares from which cpu.weight was computed.");
-        all.add("spec_memory_limit_bytes", limit(CgroupFile.MEMORY_MAX)).help("Memory limit. 0 = no limit.");
-        all.add("spec_memory_swap_limit_bytes", limit(CgroupFile.MEMORY_SWAP_MAX))
+        all.add("container_spec_cpu_shares", CadvisorFamilies::shares)
+                .help("CPU shares from which cpu.weight was computed.");
+        all.add("container_spec_memory_limit_bytes", limit(CgroupFile.MEMORY_MAX))
+                .help("Memory limit. 0 = no limit.");
+        all.add("container_spec_memory_swap_limit_bytes", limit(CgroupFile.MEMORY_SWAP_MAX))
                 .help("Swap limit. 0 = no limit.");
-        all.add("spec_memory_reservation_limit_bytes", limit(CgroupFile.MEMORY_MIN))
+        all.add("container_spec_memory_reservation_limit_bytes", limit(CgroupFile.MEMORY_MIN))
                 .help("Memory that is never reclaimed (memory.min).");
-        all.add("start_time_seconds", CadvisorRow::startTime)
+        all.add("container_start_time_seconds", CadvisorRow::startTime)
                 .help("Start time in seconds since 1970: for a container the one in the pod's status, otherwise the"
                         + " creation of the cgroup.");
     }
 
     private static void processes(Families<CadvisorRow> all) {
-        all.add("threads", single(CgroupFile.PIDS_CURRENT)).help("Threads.");
-        all.add("threads_max", limit(CgroupFile.PIDS_MAX)).help("Highest number of threads. 0 = no limit.");
-        all.add("processes", row -> {
+        all.add("container_threads", single(CgroupFile.PIDS_CURRENT)).help("Threads.");
+        all.add("container_threads_max", limit(CgroupFile.PIDS_MAX)).help("Highest number of threads. 0 = no limit.");
+        all.add("container_processes", row -> {
                     ContainerState container = row.container();
                     return container == null ? Double.NaN : MetricUnits.of(container.processCount());
                 })
                 .help("Processes.");
-        all.add("ulimits_soft", "ulimit")
+        all.add("container_ulimits_soft", "ulimit")
                 .help("Soft limits of the container's first process.")
                 .with("max_open_files", row -> {
                     ContainerState container = row.container();
@@ -214,7 +237,7 @@ final class CadvisorFamilies {
     private static double shares(CadvisorRow row) {
         long weight = row.sample().single(CgroupFile.CPU_WEIGHT);
         ContainerState container = row.container();
-        long asked = container == null ? 0 : container.sharesOf(weight);
+        long asked = container == null ? 0 : container.audit().sharesOf(weight);
         return weight <= 0 ? Double.NaN : asked > 0 ? asked : Cpu.linearShares(weight);
     }
 

@@ -7,13 +7,15 @@ import io.kubepods.agent.metrics.exposition.Table;
 import io.kubepods.ends.oom.OomSeries;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupName;
-import io.kubepods.measure.node.Extra;
 import io.kubepods.measure.node.InterfaceState;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.NodeState;
 import io.kubepods.measure.node.PodState;
+import io.kubepods.measure.readers.Extra;
 import io.kubepods.model.kubelet.NodeStatus;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
+import io.kubepods.sampler.SavedState;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.lang.ref.SoftReference;
 import java.time.InstantSource;
@@ -60,7 +62,7 @@ public final class CadvisorMetrics implements MetricSource {
         oomTable = settings.table(CadvisorFamilies.OOMS, CadvisorOoms::labels);
         machine = settings.table(CadvisorFamilies.MACHINE, CadvisorMetrics::machineLabels);
         interfaces = settings.table(CadvisorFamilies.INTERFACES, CadvisorFamilies::interfaceLabels);
-        ooms = new CadvisorOoms(sampler::markStateUnsaved);
+        ooms = new CadvisorOoms(new SavedState(sampler)::markUnsaved);
     }
 
     private static Labels machineLabels(NodeState node) {
@@ -76,7 +78,7 @@ public final class CadvisorMetrics implements MetricSource {
             table.collect(rows.all, scrape);
             withoutPods.collect(rows.withoutPods, scrape);
             machine.collect(model.node(), scrape);
-            oomTable.collect(ooms.series(model, sampler.oomTotals().all()), scrape);
+            oomTable.collect(ooms.series(model, new Reports(sampler).oomTotals().all()), scrape);
             interfaces.collect(model.shownInterfaces(), scrape);
             return model;
         });

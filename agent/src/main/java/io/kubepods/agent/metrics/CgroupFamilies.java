@@ -23,22 +23,24 @@ import java.util.function.ToLongFunction;
 
 /**
  * Metric families that containers, pods and slices have in common, under their own names. {@code SUBJECT} in a help text stands for the
- * subject.
+ * subject. A comment has the full names of each family, so that a search finds it.
  */
 final class CgroupFamilies<T> extends Families<T> {
     static final String POD_SPEC = "the pod's spec in two scrapes in a row";
 
     private static final double MICROS_PER_SECOND = 1e6;
 
+    private final String prefix;
     private final String subject;
     private final Function<T, Cgroup> cgroup;
 
     /**
+     * @param prefix of the subject's metric names: {@code kubepods_pod_}
      * @param subject the noun for the help texts: {@code the pod}
      * @param cgroup the cgroup whose counters include its descendants
      */
     CgroupFamilies(String prefix, String subject, Function<T, Cgroup> cgroup) {
-        super(prefix);
+        this.prefix = prefix;
         this.subject = subject;
         this.cgroup = cgroup;
     }
@@ -57,7 +59,8 @@ final class CgroupFamilies<T> extends Families<T> {
      * @param spec what the file is compared with, and how long a difference must last
      */
     void drift(Function<T, Audit> audit, Collection<EnforcedFile> files, String spec) {
-        add("drift", "file")
+        // kubepods_container_drift, kubepods_pod_drift, kubepods_slice_drift
+        add(prefix + "drift", "file")
                 .help("1 if a kernel file of SUBJECT does not match " + spec
                         + ", 0 if it matches or a resize is in progress. No series without the file or the spec, or"
                         + " until a new difference is confirmed.");
@@ -75,16 +78,18 @@ final class CgroupFamilies<T> extends Families<T> {
     }
 
     void cpuTime() {
-        cpuTime("usage", "", CpuStat.USAGE_USEC);
-        cpuTime("user", " in user mode", CpuStat.USER_USEC);
-        cpuTime("system", " in kernel mode", CpuStat.SYSTEM_USEC);
+        // kubepods_container_cpu_usage_seconds_total, kubepods_pod_cpu_usage_seconds_total
+        cpuTime(prefix + "cpu_usage_seconds_total", "", CpuStat.USAGE_USEC);
+        // kubepods_container_cpu_user_seconds_total, kubepods_pod_cpu_user_seconds_total
+        cpuTime(prefix + "cpu_user_seconds_total", " in user mode", CpuStat.USER_USEC);
+        // kubepods_container_cpu_system_seconds_total, kubepods_pod_cpu_system_seconds_total
+        cpuTime(prefix + "cpu_system_seconds_total", " in kernel mode", CpuStat.SYSTEM_USEC);
     }
 
     private void cpuTime(String name, String mode, CpuStat key) {
-        add(
-                        "cpu_" + name + "_seconds_total",
-                        state -> MetricUnits.seconds(sample(state).cpuStat(key)))
-                .help("CPU time used by SUBJECT" + mode + " (cpu.stat " + name + "_usec).");
+        add(name, state -> MetricUnits.seconds(sample(state).cpuStat(key)))
+                .help("CPU time used by SUBJECT" + mode + " (cpu.stat "
+                        + key.name().toLowerCase(Locale.ROOT) + ").");
     }
 
     /** Returns the value, or NaN (no series) without a quota. */
@@ -100,23 +105,30 @@ final class CgroupFamilies<T> extends Families<T> {
     }
 
     void quota(Function<T, CpuMax> limit, ToLongBiFunction<T, CpuStat> cpuStat) {
-        add("cpu_periods_total", counter(limit, cpuStat, CpuStat.NR_PERIODS))
+        // kubepods_container_cpu_periods_total, kubepods_pod_cpu_periods_total
+        add(prefix + "cpu_periods_total", counter(limit, cpuStat, CpuStat.NR_PERIODS))
                 .help("Enforcement periods of the CPU quota in which SUBJECT had something to run, and the idle"
                         + " period after each (cpu.stat nr_periods).");
-        add("cpu_throttled_periods_total", counter(limit, cpuStat, CpuStat.NR_THROTTLED))
+        // kubepods_container_cpu_throttled_periods_total, kubepods_pod_cpu_throttled_periods_total
+        add(prefix + "cpu_throttled_periods_total", counter(limit, cpuStat, CpuStat.NR_THROTTLED))
                 .help("Periods at whose end SUBJECT was throttled by its own quota (cpu.stat nr_throttled).");
-        add("cpu_throttled_seconds_total", counter(limit, cpuStat, CpuStat.THROTTLED_USEC))
+        // kubepods_container_cpu_throttled_seconds_total, kubepods_pod_cpu_throttled_seconds_total
+        add(prefix + "cpu_throttled_seconds_total", counter(limit, cpuStat, CpuStat.THROTTLED_USEC))
                 .help("Time SUBJECT was throttled by its own quota, summed over CPUs. Added when it runs again"
                         + " (cpu.stat throttled_usec).");
-        add("cpu_bursts_total", counter(limit, cpuStat, CpuStat.NR_BURSTS))
+        // kubepods_container_cpu_bursts_total, kubepods_pod_cpu_bursts_total
+        add(prefix + "cpu_bursts_total", counter(limit, cpuStat, CpuStat.NR_BURSTS))
                 .help("Periods in which SUBJECT used burst time, which is quota saved in earlier periods (cpu.stat"
                         + " nr_bursts).");
-        add("cpu_burst_seconds_total", counter(limit, cpuStat, CpuStat.BURST_USEC))
+        // kubepods_container_cpu_burst_seconds_total, kubepods_pod_cpu_burst_seconds_total
+        add(prefix + "cpu_burst_seconds_total", counter(limit, cpuStat, CpuStat.BURST_USEC))
                 .help("CPU time that SUBJECT used above its quota as burst (cpu.stat burst_usec).");
-        add("cpu_limit_cores", state -> limit.apply(state).cores())
+        // kubepods_container_cpu_limit_cores, kubepods_pod_cpu_limit_cores
+        add(prefix + "cpu_limit_cores", state -> limit.apply(state).cores())
                 .help("CPU limit of SUBJECT: quota divided by period (cpu.max).");
+        // kubepods_container_cpu_limit_period_seconds, kubepods_pod_cpu_limit_period_seconds
         add(
-                        "cpu_limit_period_seconds",
+                        prefix + "cpu_limit_period_seconds",
                         ifLimited(
                                 limit,
                                 state -> MetricUnits.seconds(limit.apply(state).periodMicros())))
@@ -132,16 +144,21 @@ final class CgroupFamilies<T> extends Families<T> {
      */
     void throttle(
             Function<T, CpuMax> limit, ToDoubleFunction<T> anyLimit, String whose, Function<T, ThrottleWindow> window) {
-        add("cpu_throttle_ratio", ifLimited(limit, state -> window.apply(state).ratio()))
+        // kubepods_container_cpu_throttle_ratio, kubepods_pod_cpu_throttle_ratio
+        add(
+                        prefix + "cpu_throttle_ratio",
+                        ifLimited(limit, state -> window.apply(state).ratio()))
                 .help("Share of periods in the last minute at whose end SUBJECT was throttled by its own quota, 0"
                         + " to 1. No series with fewer than 10 periods.");
+        // kubepods_container_cpu_throttle_ratio_max, kubepods_pod_cpu_throttle_ratio_max
         add(
-                        "cpu_throttle_ratio_max",
+                        prefix + "cpu_throttle_ratio_max",
                         ifLimited(limit, state -> window.apply(state).worst()))
                 .help("Highest share of throttled periods in a single tick (1 s by default) of the last minute."
                         + " Ticks with fewer than 30 % of the possible periods are ignored.");
+        // kubepods_container_cpu_throttle_wait_seconds, kubepods_pod_cpu_throttle_wait_seconds
         add(
-                        "cpu_throttle_wait_seconds",
+                        prefix + "cpu_throttle_wait_seconds",
                         state -> Double.isNaN(anyLimit.applyAsDouble(state))
                                 ? Double.NaN
                                 : window.apply(state).waitMicros() / MICROS_PER_SECOND)
@@ -149,8 +166,9 @@ final class CgroupFamilies<T> extends Families<T> {
                         + ". No series if no period ended throttled, or if more than 10 % of the time comes"
                         + " from throttling that ended within its period, which the kernel does not count as a"
                         + " throttled period.");
+        // kubepods_container_cpu_throttle_tick_ratio, kubepods_pod_cpu_throttle_tick_ratio
         histogram(
-                        "cpu_throttle_tick_ratio",
+                        prefix + "cpu_throttle_tick_ratio",
                         state -> limit.apply(state).hasQuota()
                                 ? window.apply(state).histogram()
                                 : null)
@@ -159,7 +177,8 @@ final class CgroupFamilies<T> extends Families<T> {
     }
 
     void cpuWeight() {
-        single("cpu_weight", CgroupFile.CPU_WEIGHT)
+        // kubepods_container_cpu_weight, kubepods_pod_cpu_weight, kubepods_slice_cpu_weight
+        single(prefix + "cpu_weight", CgroupFile.CPU_WEIGHT)
                 .help("CPU weight of SUBJECT relative to its siblings when CPUs are busy, 1 to 10000 (cpu.weight).");
     }
 
@@ -169,14 +188,18 @@ final class CgroupFamilies<T> extends Families<T> {
     }
 
     void pressure() {
-        pressure("waiting", Pressure::someMicros)
+        // kubepods_container_pressure_waiting_seconds_total, kubepods_pod_pressure_waiting_seconds_total,
+        // kubepods_slice_pressure_waiting_seconds_total
+        pressure(prefix + "pressure_waiting_seconds_total", Pressure::someMicros)
                 .help("Time in which at least one task of SUBJECT waited for the resource (*.pressure some).");
-        pressure("stalled", Pressure::fullMicros)
+        // kubepods_container_pressure_stalled_seconds_total, kubepods_pod_pressure_stalled_seconds_total,
+        // kubepods_slice_pressure_stalled_seconds_total
+        pressure(prefix + "pressure_stalled_seconds_total", Pressure::fullMicros)
                 .help("Time in which all tasks of SUBJECT waited for the resource at once (*.pressure full).");
     }
 
     private Families<T> pressure(String name, ToLongFunction<Pressure> micros) {
-        add("pressure_" + name + "_seconds_total", "resource");
+        add(name, "resource");
         for (CgroupFile file : List.of(CgroupFile.CPU_PRESSURE, CgroupFile.MEMORY_PRESSURE, CgroupFile.IO_PRESSURE)) {
             String resource = file.fileName().replace(".pressure", "");
             with(
@@ -188,29 +211,37 @@ final class CgroupFamilies<T> extends Families<T> {
     }
 
     void memoryUsage() {
-        single("memory_usage_bytes", CgroupFile.MEMORY_CURRENT)
+        // kubepods_container_memory_usage_bytes, kubepods_pod_memory_usage_bytes, kubepods_slice_memory_usage_bytes
+        single(prefix + "memory_usage_bytes", CgroupFile.MEMORY_CURRENT)
                 .help("Memory charged to SUBJECT, including page cache, tmpfs and kernel memory (memory.current).");
-        amount("memory_working_set_bytes", state -> sample(state).workingSet())
+        // kubepods_container_memory_working_set_bytes, kubepods_pod_memory_working_set_bytes,
+        // kubepods_slice_memory_working_set_bytes
+        amount(prefix + "memory_working_set_bytes", state -> sample(state).workingSet())
                 .help("Working set of SUBJECT: memory.current minus inactive_file of memory.stat, as the kubelet"
                         + " computes it for eviction.");
     }
 
     void memoryLimit(ToLongFunction<T> limit) {
-        add("memory_limit_bytes", state -> MetricUnits.limit(limit.applyAsLong(state)))
+        // kubepods_container_memory_limit_bytes, kubepods_pod_memory_limit_bytes, kubepods_slice_memory_limit_bytes
+        add(prefix + "memory_limit_bytes", state -> MetricUnits.limit(limit.applyAsLong(state)))
                 .help("Memory limit of SUBJECT (memory.max).");
     }
 
     void memoryHigh(ToLongFunction<T> high) {
-        add("memory_high_bytes", state -> MetricUnits.limit(high.applyAsLong(state)))
+        // kubepods_container_memory_high_bytes, kubepods_pod_memory_high_bytes
+        add(prefix + "memory_high_bytes", state -> MetricUnits.limit(high.applyAsLong(state)))
                 .help("Memory usage above which the kernel slows SUBJECT and reclaims its memory (memory.high).");
     }
 
     /** @param local the events at the limits of the subject itself */
     void memoryEvents(ToLongBiFunction<T, MemoryEvents> local) {
-        events("memory_events_total", (state, key) -> sample(state).memoryEvents(key))
+        // kubepods_container_memory_events_total, kubepods_pod_memory_events_total, kubepods_slice_memory_events_total
+        events(prefix + "memory_events_total", (state, key) -> sample(state).memoryEvents(key))
                 .help("Memory events of SUBJECT and its descendants, removed ones included: max = reclaim at a"
                         + " limit, oom = reclaim failed at a limit, oom_kill = processes killed (memory.events).");
-        events("memory_local_events_total", local)
+        // kubepods_container_memory_local_events_total, kubepods_pod_memory_local_events_total,
+        // kubepods_slice_memory_local_events_total
+        events(prefix + "memory_local_events_total", local)
                 .help("Memory events at the limits of SUBJECT itself. oom_kill counts processes killed directly in its"
                         + " cgroup, whichever limit was hit (memory.events.local).");
     }

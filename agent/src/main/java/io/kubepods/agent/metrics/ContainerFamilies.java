@@ -40,7 +40,7 @@ final class ContainerFamilies {
         memory(all);
         processes(all);
         all.drift(ContainerState::audit, List.of(EnforcedFile.values()), CgroupFamilies.POD_SPEC);
-        all.add("oom_rank", container -> container.oomRank() == 0 ? Double.NaN : container.oomRank())
+        all.add("kubepods_container_oom_rank", container -> container.oomRank() == 0 ? Double.NaN : container.oomRank())
                 .help("Position in the order in which the kernel would kill the containers' processes if the node"
                         + " ran out of memory now, 1 = first. Computed for the worst process, from its RSS, swap"
                         + " and page tables plus oom_score_adj thousandths of all memory (/proc/PID/status,"
@@ -51,11 +51,11 @@ final class ContainerFamilies {
     }
 
     private static void findings(CgroupFamilies<ContainerState> all) {
-        all.add("finding", "finding")
+        all.add("kubepods_container_finding", "finding")
                 .help("1 if the container's spec, or how it was applied, has this problem. See Findings in the"
                         + " documentation.");
         for (Finding finding : Finding.values()) {
-            all.with(finding.label(), container -> container.has(finding) ? 1 : Double.NaN);
+            all.with(finding.label(), container -> container.audit().has(finding) ? 1 : Double.NaN);
         }
     }
 
@@ -75,45 +75,49 @@ final class ContainerFamilies {
                 "the container's or its pod's quota, whichever throttled more periods",
                 ContainerState::throttle);
         // A rule cannot count the ticks in a native histogram without histogram_count(), which older servers reject.
-        all.add("cpu_throttle_ticks_total", "throttled")
+        all.add("kubepods_container_cpu_throttle_ticks_total", "throttled")
                 .help(
                         "Ticks in which the container's own quota throttled more than half of the periods (most), or fewer (few),"
                                 + " as in cpu_throttle_tick_ratio. No series before the first tick with most.")
                 .with("few", container -> ticks(container, hasHistogram, each -> each.count() - each.mostlyThrottled()))
                 .with("most", container -> ticks(container, hasHistogram, TickHistogram::mostlyThrottled));
         all.add(
-                        "cpu_throttle_delay_seconds",
-                        container -> Math.ceil(1_000 * container.delays().seconds()) / 1_000)
+                        "kubepods_container_cpu_throttle_delay_seconds",
+                        container -> Math.ceil(1_000 * container.cpu().delaySeconds()) / 1_000)
                 .help(
                         "Estimate of the longest delay that its own or its pod's CPU limit added to the container's work in the last minute."
                                 + " No series without throttling, or while the container is always at its limit: then its delay is unknown.");
-        all.add("cpu_throttle_ratio_by_pod", ContainerState::podThrottleRatio)
+        all.add("kubepods_container_cpu_throttle_ratio_by_pod", ContainerState::podThrottleRatio)
                 .help("Share of periods in the last minute at whose end the pod's CPU limit throttled the container,"
                         + " 0 to 1. 0 if the container waited for less than 1 % of the minute. No series unless"
                         + " the limits of the pod's containers add up to more than the pod's, or one has none.");
         all.add(
-                        "cpu_burst_limit_seconds",
+                        "kubepods_container_cpu_burst_limit_seconds",
                         container ->
                                 container.cpuMax().hasQuota() ? MetricUnits.seconds(container.cpuBurst()) : Double.NaN)
                 .help("Quota that the container may save for bursts (cpu.max.burst).");
-        all.add("cpu_stalled_seconds_total", container -> MetricUnits.seconds(container.stalledMicros()))
+        all.add(
+                        "kubepods_container_cpu_stalled_seconds_total",
+                        container -> MetricUnits.seconds(container.stalledMicros()))
                 .help("Time the container had something to run while its own or an ancestor's quota throttled it,"
                         + " summed over CPUs (cpu.stat.local). Estimated before Linux 6.6: the container's"
                         + " throttled time when the agent first saw it, plus in each tick the larger increase of"
                         + " its own and its pod's throttled time, even if the container had nothing to run. No"
                         + " estimate if only a quota above the pod applies.");
-        all.add("cpu_contention_ratio", container -> Math.rint(1_000 * container.contention()) / 1_000)
+        all.add(
+                        "kubepods_container_cpu_contention_ratio",
+                        container -> Math.rint(1_000 * container.contention()) / 1_000)
                 .help(
                         "Share of the last minute in which the container waited for CPUs that others used, 0 to 1: cpu.pressure without"
                                 + " throttling and without threads that wait for each other. No series if it was idle, or throttling hides the value.");
-        all.add("cpu_effective_limit_cores", ContainerState::effectiveCpuLimit)
+        all.add("kubepods_container_cpu_effective_limit_cores", ContainerState::effectiveCpuLimit)
                 .help("Lowest CPU limit of the container and its ancestors (cpu.max).");
         all.cpuWeight();
         all.pressure();
     }
 
     private static void timeToLimit(CgroupFamilies<ContainerState> all) {
-        all.add("memory_time_to_limit_seconds", "limit")
+        all.add("kubepods_container_memory_time_to_limit_seconds", "limit")
                 .help(
                         "Time until the container's memory reaches this limit, if it keeps growing as it does. No series"
                                 + " unless it has the problem memory_grows. A leak that has already caused an OOM kill has none.");
@@ -131,59 +135,63 @@ final class ContainerFamilies {
 
     private static void memory(CgroupFamilies<ContainerState> all) {
         all.memoryUsage();
-        all.single("memory_peak_bytes", CgroupFile.MEMORY_PEAK)
+        all.single("kubepods_container_memory_peak_bytes", CgroupFile.MEMORY_PEAK)
                 .help("Highest memory usage of the container so far (memory.peak).");
         all.memoryLimit(container -> container.limit(CgroupFile.MEMORY_MAX));
         timeToLimit(all);
         all.memoryHigh(container -> container.limit(CgroupFile.MEMORY_HIGH));
-        all.single("memory_low_bytes", CgroupFile.MEMORY_LOW)
+        all.single("kubepods_container_memory_low_bytes", CgroupFile.MEMORY_LOW)
                 .help("Memory of the container that is reclaimed only if no unprotected memory is left (memory.low).");
-        all.single("memory_min_bytes", CgroupFile.MEMORY_MIN)
+        all.single("kubepods_container_memory_min_bytes", CgroupFile.MEMORY_MIN)
                 .help("Memory that is never reclaimed from the container (memory.min).");
-        all.amount("memory_oom_group", ContainerState::oomGroup)
+        all.amount("kubepods_container_memory_oom_group", ContainerState::oomGroup)
                 .help("1 if the OOM killer kills all processes of the container together (memory.oom.group).");
-        all.single("swap_usage_bytes", CgroupFile.MEMORY_SWAP_CURRENT)
+        all.single("kubepods_container_swap_usage_bytes", CgroupFile.MEMORY_SWAP_CURRENT)
                 .help("Swap used by the container (memory.swap.current).");
-        all.add("swap_limit_bytes", container -> MetricUnits.limit(container.limit(CgroupFile.MEMORY_SWAP_MAX)))
+        all.add(
+                        "kubepods_container_swap_limit_bytes",
+                        container -> MetricUnits.limit(container.limit(CgroupFile.MEMORY_SWAP_MAX)))
                 .help("Swap limit of the container (memory.swap.max).");
         swapEvents(all);
         memoryStat(all);
-        all.add("memory_page_faults_total", "type")
+        all.add("kubepods_container_memory_page_faults_total", "type")
                 .help("Page faults of the container. Major faults read from disk (memory.stat pgfault, pgmajfault).")
                 .with("minor", container -> minorFaults(container))
                 .with("major", container -> stat(container, MemoryStat.PGMAJFAULT));
-        all.add("memory_refaults_total", "type")
+        all.add("kubepods_container_memory_refaults_total", "type")
                 .help("Pages of the container that were needed again soon after they had been reclaimed"
                         + " (memory.stat workingset_refault_*).")
                 .with("anon", container -> stat(container, MemoryStat.WORKINGSET_REFAULT_ANON))
                 .with("file", container -> fileRefaults(container));
-        all.add("memory_scanned_pages_total", container -> stat(container, MemoryStat.PGSCAN))
+        all.add("kubepods_container_memory_scanned_pages_total", container -> stat(container, MemoryStat.PGSCAN))
                 .help("Pages of the container that the kernel scanned for reclaim (memory.stat pgscan).");
         all.memoryEvents(ContainerState::localEvents);
     }
 
     private static void processes(CgroupFamilies<ContainerState> all) {
-        all.add("oom_score_adj", container -> ofInit(container, InitProcess::oomScoreAdj))
+        all.add("kubepods_container_oom_score_adj", container -> ofInit(container, InitProcess::oomScoreAdj))
                 .help("oom_score_adj of the container's first process, -1000 to 1000 (/proc/PID/oom_score_adj).");
-        all.add("oom_score", container -> ofInit(container, InitProcess::oomScore))
+        all.add("kubepods_container_oom_score", container -> ofInit(container, InitProcess::oomScore))
                 .help("OOM score of the container's first process. The kernel kills the process with the highest score"
                         + " first (/proc/PID/oom_score).");
-        all.single("threads", CgroupFile.PIDS_CURRENT)
+        all.single("kubepods_container_threads", CgroupFile.PIDS_CURRENT)
                 .help("Threads of all processes in the container (pids.current).");
-        all.add("threads_limit", container -> MetricUnits.limit(container.limit(CgroupFile.PIDS_MAX)))
+        all.add(
+                        "kubepods_container_threads_limit",
+                        container -> MetricUnits.limit(container.limit(CgroupFile.PIDS_MAX)))
                 .help("Maximum number of threads in the container (pids.max).");
     }
 
     /** Families whose values come from the API. */
     private static void status(CgroupFamilies<ContainerState> all) {
-        all.add("info", container -> container.isNamed() ? 1 : Double.NaN)
+        all.add("kubepods_container_info", container -> container.isNamed() ? 1 : Double.NaN)
                 .help("Always 1. The labels have the container's id, and its image and runtime from the pod's"
                         + " status.")
                 .text("container_id", ContainerState::id)
                 .text("image", container -> text(container, Pod.Container::image))
                 .text("image_id", container -> text(container, Pod.Container::imageId))
                 .text("runtime", container -> text(container, Pod.Container::runtime));
-        all.add("start_time_seconds", ContainerFamilies::startTime)
+        all.add("kubepods_container_start_time_seconds", ContainerFamilies::startTime)
                 .help("Start time of the container in seconds since 1970 (status.state of the pod's status).");
     }
 
@@ -199,7 +207,7 @@ final class ContainerFamilies {
     }
 
     private static void swapEvents(CgroupFamilies<ContainerState> all) {
-        all.add("swap_events_total", "event")
+        all.add("kubepods_container_swap_events_total", "event")
                 .help("Swap events of the container: high = usage above memory.swap.high, max = allocation at the"
                         + " limit, fail = failed allocation (memory.swap.events).");
         for (SwapEvents key : SwapEvents.values()) {
@@ -211,7 +219,7 @@ final class ContainerFamilies {
 
     /** Has every key of memory.stat that is a number of bytes, except the sum of the two slabs. */
     private static void memoryStat(CgroupFamilies<ContainerState> all) {
-        all.add("memory_stat_bytes", "type").help("Memory of the container by type (memory.stat).");
+        all.add("kubepods_container_memory_stat_bytes", "type").help("Memory of the container by type (memory.stat).");
         for (MemoryStat key : EnumSet.range(MemoryStat.ANON, MemoryStat.HUGETLB)) {
             if (key != MemoryStat.SLAB) {
                 all.with(key.name().toLowerCase(Locale.ROOT), container -> stat(container, key));

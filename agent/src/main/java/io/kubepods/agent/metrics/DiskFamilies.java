@@ -46,18 +46,18 @@ final class DiskFamilies {
     }
 
     void addTo(Families<CadvisorRow> all) {
-        add(all, "reads_bytes", IoStat.Key.RBYTES).help("Bytes read from the disk.");
-        add(all, "writes_bytes", IoStat.Key.WBYTES).help("Bytes written to the disk.");
-        add(all, "reads", IoStat.Key.RIOS).help("Reads from the disk.");
-        add(all, "writes", IoStat.Key.WIOS).help("Writes to the disk.");
+        add(all, "container_fs_reads_bytes_total", IoStat.Key.RBYTES).help("Bytes read from the disk.");
+        add(all, "container_fs_writes_bytes_total", IoStat.Key.WBYTES).help("Bytes written to the disk.");
+        add(all, "container_fs_reads_total", IoStat.Key.RIOS).help("Reads from the disk.");
+        add(all, "container_fs_writes_total", IoStat.Key.WIOS).help("Writes to the disk.");
         Family.Sparse<CadvisorRow> usage =
                 series(new Column(IoStat.Key.RBYTES, Disk::read), new Column(IoStat.Key.WBYTES, Disk::write));
-        all.sparse("blkio_device_usage_total", List.of("device", "major", "minor", "operation"), usage)
+        all.sparse("container_blkio_device_usage_total", List.of("device", "major", "minor", "operation"), usage)
                 .help("Bytes read from and written to the disk.");
     }
 
     private Families<CadvisorRow> add(Families<CadvisorRow> all, String name, IoStat.Key key) {
-        return all.sparse("fs_" + name + "_total", List.of("device"), series(new Column(key, Disk::device)));
+        return all.sparse(name, List.of("device"), series(new Column(key, Disk::device)));
     }
 
     private Family.Sparse<CadvisorRow> series(Column... columns) {

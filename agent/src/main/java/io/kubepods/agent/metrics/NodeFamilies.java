@@ -20,8 +20,8 @@ final class NodeFamilies {
     private NodeFamilies() {}
 
     private static List<Family<NodeState>> all() {
-        Families<NodeState> all = new Families<>("kubepods_node_");
-        all.add("info", node -> 1)
+        Families<NodeState> all = new Families<>();
+        all.add("kubepods_node_info", node -> 1)
                 .help("Always 1. The labels have the kubelet's cgroup driver, the kernel release, the page size in"
                         + " bytes, and how the container runtime converts CPU requests to cpu.weight: linear (runc"
                         + " up to 1.3.1), quadratic (runc from 1.3.2, crun from 1.23), or unknown until a"
@@ -31,42 +31,64 @@ final class NodeFamilies {
                 .text("cpu_weight_conversion", NodeState::cpuWeightConversion)
                 .text("kernel", NodeState::kernel)
                 .text("page_size", node -> Integer.toString(node.pageSize()));
-        all.add("cpu_capacity_cores", node -> MetricUnits.cores(node.status().capacity()))
+        all.add(
+                        "kubepods_node_cpu_capacity_cores",
+                        node -> MetricUnits.cores(node.status().capacity()))
                 .help("CPUs of the node (status.capacity of the Node object).");
-        all.amount("memory_capacity_bytes", node -> node.status().capacity().memoryBytes())
+        all.amount(
+                        "kubepods_node_memory_capacity_bytes",
+                        node -> node.status().capacity().memoryBytes())
                 .help("Memory of the node (status.capacity of the Node object).");
-        all.add("cpu_requests_cores", node -> MetricUnits.cores(node.totals().requests()))
+        all.add(
+                        "kubepods_node_cpu_requests_cores",
+                        node -> MetricUnits.cores(node.totals().requests()))
                 .help("Sum of the CPU requests of all pods on the node.");
-        all.amount("memory_requests_bytes", node -> node.totals().requests().memoryBytes())
+        all.amount(
+                        "kubepods_node_memory_requests_bytes",
+                        node -> node.totals().requests().memoryBytes())
                 .help("Sum of the memory requests of all pods on the node.");
-        all.add("cpu_limits_cores", node -> MetricUnits.cores(node.totals().limits()))
+        all.add(
+                        "kubepods_node_cpu_limits_cores",
+                        node -> MetricUnits.cores(node.totals().limits()))
                 .help("Sum of the CPU limits in the specs of all pods on the node. Pods without a limit add nothing.");
-        all.amount("memory_limits_bytes", node -> node.totals().limits().memoryBytes())
+        all.amount(
+                        "kubepods_node_memory_limits_bytes",
+                        node -> node.totals().limits().memoryBytes())
                 .help("Sum of the memory limits in the specs of all pods on the node. Pods without a limit add"
                         + " nothing.");
-        all.amount("memory_available_bytes", node -> node.memory().evictionAvailable())
+        all.amount("kubepods_node_memory_available_bytes", node -> node.memory().evictionAvailable())
                 .help("The kubelet's eviction signal memory.available: MemTotal minus anonymous memory and file pages"
                         + " that are not inactive (/proc/meminfo, the root cgroup's memory.stat).");
-        all.amount("memory_eviction_threshold_bytes", node -> node.memory().evictionThreshold())
+        all.amount(
+                        "kubepods_node_memory_eviction_threshold_bytes",
+                        node -> node.memory().evictionThreshold())
                 .help("The kubelet evicts pods when memory.available falls below this (the higher of evictionHard and"
                         + " evictionSoft). If its configuration is unknown: evictionHard, computed as memory.max of"
                         + " kubepods minus allocatable memory and huge pages. 0 = no eviction. No series if that may"
                         + " include reserved memory.");
-        all.amount("memory_until_eviction_bytes", node -> node.memory().untilEviction())
+        all.amount(
+                        "kubepods_node_memory_until_eviction_bytes",
+                        node -> node.memory().untilEviction())
                 .help("Memory left until the kubelet evicts pods, 0 = eviction is due. The smaller of memory.available"
                         + " and allocatableMemory.available (memory.max of kubepods minus its working set), each minus"
                         + " its threshold. No series without eviction or if the threshold is unknown.");
-        all.amount("system_memory_usage_bytes", node -> node.memory().usedBySystem())
+        all.amount(
+                        "kubepods_node_system_memory_usage_bytes",
+                        node -> node.memory().usedBySystem())
                 .help("Anonymous memory outside of pods: system services, the kubelet and the container runtime"
                         + " (memory.stat of the root cgroup minus kubepods).");
-        all.amount("system_memory_reserved_bytes", node -> node.memory().reserved())
+        all.amount(
+                        "kubepods_node_system_memory_reserved_bytes",
+                        node -> node.memory().reserved())
                 .help("Memory that the kubelet reserves for everything outside of pods (systemReserved and"
                         + " kubeReserved). If its configuration is unknown: MemTotal minus memory.max of kubepods."
                         + " No series if pods may use all memory.");
-        all.amount("memory_available_kernel_bytes", node -> node.memory().available())
+        all.amount(
+                        "kubepods_node_memory_available_kernel_bytes",
+                        node -> node.memory().available())
                 .help("The kernel's estimate of the memory available to new processes, without swapping (/proc/meminfo"
                         + " MemAvailable).");
-        all.amount("oom_kills_total", node -> node.memory().oomKills())
+        all.amount("kubepods_node_oom_kills_total", node -> node.memory().oomKills())
                 .help("Processes killed by the OOM killer on this machine since boot, inside and outside of pods"
                         + " (/proc/vmstat oom_kill).");
         return all.toList();

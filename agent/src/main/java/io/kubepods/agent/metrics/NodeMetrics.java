@@ -10,12 +10,13 @@ import io.kubepods.ends.oom.OomTotals;
 import io.kubepods.ends.termination.TerminationCount;
 import io.kubepods.ends.termination.TerminationLog;
 import io.kubepods.measure.node.ContainerState;
-import io.kubepods.measure.node.Extra;
 import io.kubepods.measure.node.NodeState;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.measure.node.SliceState;
+import io.kubepods.measure.readers.Extra;
 import io.kubepods.report.OngoingProblem;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.EnumSet;
 import java.util.List;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeMetrics implements MetricSource {
     private final NodeSampler sampler;
+    private final Reports reports;
     private final Table<ContainerState> containers;
     private final AdviceFamilies advice;
     private final Table<PodState> pods;
@@ -65,6 +67,7 @@ public final class NodeMetrics implements MetricSource {
     public NodeMetrics(NodeSampler sampler, MetricSettings settings, boolean namesProcesses) {
         this.namesProcesses = namesProcesses;
         this.sampler = sampler;
+        reports = new Reports(sampler);
         advice = new AdviceFamilies(settings);
         owners = new OwnerFamilies(sampler, settings);
         this.settings = settings;
@@ -105,9 +108,9 @@ public final class NodeMetrics implements MetricSource {
         sampler.sample(extras(scrape), model -> {
             OomExemplars found = new OomExemplars(namesProcesses ? sampler.ooms() : List.of());
             Table.@Nullable Exemplars<OomSeries> exemplars = found.isEmpty() ? null : found::of;
-            OomTotals ooms = sampler.oomTotals();
+            OomTotals ooms = reports.oomTotals();
             containers.collect(model.shownContainers(), scrape);
-            advice.collect(sampler.advisor().recommendations(), scrape);
+            advice.collect(model.recommendations(), scrape);
             containerOoms.collect(ooms.containers(), exemplars, scrape);
             pods.collect(model.shownPods(), scrape);
             owners.collect(model.shownPods(), scrape);
@@ -137,7 +140,7 @@ public final class NodeMetrics implements MetricSource {
 
     /** Without the network's metrics only reports read its counters, so they may be hours old. */
     private List<OngoingProblem> problems() {
-        List<OngoingProblem> all = sampler.problems();
+        List<OngoingProblem> all = reports.problems();
         return readsNetwork()
                 ? all
                 : all.stream()

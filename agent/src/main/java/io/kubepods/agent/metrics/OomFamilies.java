@@ -22,24 +22,36 @@ import java.util.stream.Stream;
  */
 final class OomFamilies {
     static final List<Family<OomSeries>> CONTAINERS = Stream.concat(
-                    of("kubepods_container_oom_", "in the container, across restarts", OomSeries::counts).stream(),
+                    of(
+                            "kubepods_container_oom_kills_total",
+                            "kubepods_container_oom_incidents_total",
+                            "kubepods_container_oom_last_timestamp_seconds",
+                            "in the container, across restarts",
+                            OomSeries::counts)
+                            .stream(),
                     lastLimit().stream())
             .toList();
 
     static final List<Family<OomSeries>> PODS = of(
-            "kubepods_pod_unattributed_oom_",
+            "kubepods_pod_unattributed_oom_kills_total",
+            "kubepods_pod_unattributed_oom_incidents_total",
+            "kubepods_pod_unattributed_oom_last_timestamp_seconds",
             "in the pod that could not be assigned to a container",
             OomSeries::counts);
 
-    static final List<Family<OomTotals.Slice>> SLICES =
-            of("kubepods_slice_oom_", "in all pods of the slice, deleted ones included", OomTotals.Slice::counts);
+    static final List<Family<OomTotals.Slice>> SLICES = of(
+            "kubepods_slice_oom_kills_total",
+            "kubepods_slice_oom_incidents_total",
+            "kubepods_slice_oom_last_timestamp_seconds",
+            "in all pods of the slice, deleted ones included",
+            OomTotals.Slice::counts);
 
     private OomFamilies() {}
 
     /** For alerts. The container may be gone, have another limit by now, or never have been scraped. */
     private static List<Family<OomSeries>> lastLimit() {
-        Families<OomSeries> all = new Families<>("kubepods_container_oom_");
-        all.add("last_limit_bytes", "cause")
+        Families<OomSeries> all = new Families<>();
+        all.add("kubepods_container_oom_last_limit_bytes", "cause")
                 .help(
                         "Memory limit that the last OOM event in the container hit. No series before the first one, or if the limit is not known.");
         for (OomCause cause : OomCause.values()) {
@@ -48,12 +60,13 @@ final class OomFamilies {
         return all.toList();
     }
 
-    private static <T> List<Family<T>> of(String prefix, String where, Function<T, OomTotals.Counts> counts) {
-        Families<T> all = new Families<>(prefix);
-        all.amount("kills_total", subject -> counts.apply(subject).kills())
+    private static <T> List<Family<T>> of(
+            String kills, String incidents, String lastTime, String where, Function<T, OomTotals.Counts> counts) {
+        Families<T> all = new Families<>();
+        all.amount(kills, subject -> counts.apply(subject).kills())
                 .help("Processes killed by the OOM killer " + where
                         + ". The kernel counts the victim of a group kill twice (memory.events oom_kill).");
-        all.add("incidents_total", "cause")
+        all.add(incidents, "cause")
                 .help("OOM events " + where
                         + ", by the limit that was hit. One event may kill several processes. Events before the agent"
                         + " first saw the pod are not included.");
@@ -62,7 +75,7 @@ final class OomFamilies {
                     cause.label(),
                     subject -> MetricUnits.of(counts.apply(subject).incidents(cause)));
         }
-        all.add("last_timestamp_seconds", "cause")
+        all.add(lastTime, "cause")
                 .help("Time of the last OOM event " + where
                         + ", in seconds since 1970. No series before the first one.");
         for (OomCause cause : OomCause.values()) {

@@ -10,6 +10,7 @@ import io.kubepods.ends.termination.Termination;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class OwnerFamilies {
-    static final List<Family<Accepted>> ACCEPTED = new Families<Accepted>("")
+    static final List<Family<Accepted>> ACCEPTED = new Families<Accepted>()
             .add("kubepods_pod_accepted", each -> 1)
             .help("1 for each problem that the pod's annotation " + Pod.ACCEPT
                     + " accepts, whether the pod has it or not.")
@@ -49,8 +50,8 @@ final class OwnerFamilies {
     }
 
     static List<Family<Pod>> terminated(Map<String, String> podLabels) {
-        Families<Pod> all = new Families<>("kubepods_pod_");
-        all.add("terminated_info", pod -> 1)
+        Families<Pod> all = new Families<>();
+        all.add("kubepods_pod_terminated_info", pod -> 1)
                 .help("1 for a pod that ended abnormally and has no cgroup any more. The labels have its workload, and"
                         + " the pod's labels that --kube.pod-labels names.")
                 .text("workload_kind", pod -> pod.workload().kind())
@@ -85,7 +86,7 @@ final class OwnerFamilies {
         Stream.concat(
                         terminations.stream().map(Termination::podUid),
                         sampler.ooms().stream().map(OomIncident::podUid))
-                .flatMap(uid -> Stream.ofNullable(sampler.pod(uid)))
+                .flatMap(uid -> Stream.ofNullable(new Reports(sampler).pod(uid)))
                 .forEach(pod -> byName.putIfAbsent(List.of(pod.namespace(), pod.name()), pod));
         running.forEach(pod -> byName.remove(List.of(pod.namespace(), pod.name())));
         return List.copyOf(byName.values());

@@ -44,20 +44,21 @@ final class PodFamilies {
         all.cpuWeight();
         all.pressure();
         all.memoryUsage();
-        all.amount("unattributed_memory_bytes", pod -> UnattributedMemory.of(cgroup(pod)))
+        all.amount("kubepods_pod_unattributed_memory_bytes", pod -> UnattributedMemory.of(cgroup(pod)))
                 .help("Memory of SUBJECT that belongs to no running container, without page cache: files that a removed"
                         + " container has left in memory volumes (emptyDir with medium Memory).");
         all.memoryLimit(pod -> sample(pod).single(CgroupFile.MEMORY_MAX));
         all.memoryHigh(pod -> sample(pod).single(CgroupFile.MEMORY_HIGH));
         all.memoryEvents((pod, key) -> sample(pod).memoryEventsLocal(key));
-        all.single("threads", CgroupFile.PIDS_CURRENT).help("Threads of all processes in SUBJECT (pids.current).");
-        all.single("threads_limit", CgroupFile.PIDS_MAX)
+        all.single("kubepods_pod_threads", CgroupFile.PIDS_CURRENT)
+                .help("Threads of all processes in SUBJECT (pids.current).");
+        all.single("kubepods_pod_threads_limit", CgroupFile.PIDS_MAX)
                 .help("Maximum number of threads in SUBJECT (pids.max), from the kubelet's podPidsLimit.");
-        all.amount("ephemeral_storage_usage_bytes", PodState::storageBytes)
+        all.amount("kubepods_pod_ephemeral_storage_usage_bytes", PodState::storageBytes)
                 .help(
                         "Disk space of SUBJECT as the kubelet measures it: its containers' files and logs, and its emptyDir"
                                 + " volumes on the disk. Only with --kubelet.stats.");
-        all.amount("ephemeral_storage_limit_bytes", PodState::storageLimit)
+        all.amount("kubepods_pod_ephemeral_storage_limit_bytes", PodState::storageLimit)
                 .help(
                         "The kubelet evicts SUBJECT above this disk space: the sum of its containers' limits.ephemeral-storage."
                                 + " Only with --kubelet.stats. No series for static and critical pods.");
@@ -70,19 +71,19 @@ final class PodFamilies {
 
     /** TCP connections and sockets, from the kernel's counters of the pod's network namespace. */
     private static List<Family<PodState>> network() {
-        Families<PodState> all = new Families<>("kubepods_pod_");
-        all.add("tcp_sent_segments_total", network(NetworkNamespace::sentSegments))
+        Families<PodState> all = new Families<>();
+        all.add("kubepods_pod_tcp_sent_segments_total", network(NetworkNamespace::sentSegments))
                 .help("TCP segments sent by the pod, without retransmitted ones.");
-        all.add("tcp_retransmitted_segments_total", network(NetworkNamespace::retransmittedSegments))
+        all.add("kubepods_pod_tcp_retransmitted_segments_total", network(NetworkNamespace::retransmittedSegments))
                 .help("TCP segments that the pod sent again, because they were lost or not confirmed in time.");
-        all.add("tcp_listen_overflows_total", network(NetworkNamespace::listenOverflows))
+        all.add("kubepods_pod_tcp_listen_overflows_total", network(NetworkNamespace::listenOverflows))
                 .help("Attempts to connect to the pod that the kernel dropped because the program did not accept"
                         + " connections fast enough. Clients repeat them, so that one connection may count several"
                         + " times.");
-        all.add("tcp_listen_drops_total", network(NetworkNamespace::listenDrops))
+        all.add("kubepods_pod_tcp_listen_drops_total", network(NetworkNamespace::listenDrops))
                 .help("Attempts to connect to the pod that the kernel dropped for any reason, including"
                         + " tcp_listen_overflows.");
-        all.add("sockets", "type")
+        all.add("kubepods_pod_sockets", "type")
                 .help("Sockets of the pod: tcp = open TCP sockets, tcp_time_wait = closed connections that wait for"
                         + " late packets and keep their port, udp.")
                 .with("tcp", network(NetworkNamespace::tcpSockets))
@@ -97,7 +98,7 @@ final class PodFamilies {
 
     /** Families whose values come from the API. */
     private static void spec(Families<PodState> all) {
-        all.add("info", PodFamilies::isNamed)
+        all.add("kubepods_pod_info", PodFamilies::isNamed)
                 .help("Always 1. The labels have the pod's uid as in its cgroup's name, its QoS class and"
                         + " priority class, whether it is a static pod, and the workload that it is a"
                         + " replica of, such as a Deployment.")
@@ -107,27 +108,27 @@ final class PodFamilies {
                 .text("static", pod -> Boolean.toString(info(pod).isStatic()))
                 .text("workload_kind", pod -> workload(pod).kind())
                 .text("workload", pod -> workload(pod).name());
-        all.add("eviction_rank", pod -> pod.evictionRank() == 0 ? Double.NaN : pod.evictionRank())
+        all.add("kubepods_pod_eviction_rank", pod -> pod.evictionRank() == 0 ? Double.NaN : pod.evictionRank())
                 .help("Position in the order in which the kubelet would evict pods if memory ran short now, 1 ="
                         + " first. Pods whose working set exceeds their request come first, then lower priority,"
                         + " then how far the working set exceeds the request. No series for static and critical"
                         + " pods.");
         all.add(
-                        "cpu_request_cores",
+                        "kubepods_pod_cpu_request_cores",
                         pod -> MetricUnits.cores(info(pod).resources().requests()))
                 .help("CPU request of SUBJECT as granted by the node. The kubelet's sum: the containers or the"
                         + " largest need of the init containers, or the pod-level request, plus overhead.");
         all.amount(
-                        "memory_request_bytes",
+                        "kubepods_pod_memory_request_bytes",
                         pod -> info(pod).resources().requests().memoryBytes())
                 .help("Memory request of SUBJECT as granted by the node. Summed like cpu_request_cores.");
         all.add(
-                        "cpu_spec_limit_cores",
+                        "kubepods_pod_cpu_spec_limit_cores",
                         pod -> MetricUnits.cores(info(pod).resources().limits()))
                 .help("CPU limit in the spec of SUBJECT, granted or not. Summed like cpu_request_cores. No series"
                         + " if a container has no limit.");
         all.amount(
-                        "memory_spec_limit_bytes",
+                        "kubepods_pod_memory_spec_limit_bytes",
                         pod -> info(pod).resources().limits().memoryBytes())
                 .help("Memory limit in the spec of SUBJECT, granted or not. Summed like cpu_request_cores. No"
                         + " series if a container has no limit.");
@@ -138,8 +139,8 @@ final class PodFamilies {
         if (keys.isEmpty()) {
             return List.of();
         }
-        Families<PodState> all = new Families<>("kubepods_pod_");
-        all.add("labels", PodFamilies::isNamed)
+        Families<PodState> all = new Families<>();
+        all.add("kubepods_pod_labels", PodFamilies::isNamed)
                 .help("Always 1. The labels are the pod's labels that --kube.pod-labels names.");
         keys.forEach((name, key) -> all.text(name, pod -> info(pod).labels().getOrDefault(key, "")));
         return all.toList();

@@ -15,7 +15,7 @@ import java.util.List;
  * </pre>
  */
 final class ProblemFamilies {
-    static final List<Family<OngoingProblem>> ALL = new Families<OngoingProblem>("")
+    static final List<Family<OngoingProblem>> ALL = new Families<OngoingProblem>()
             .add("kubepods_container_problem", problem -> 1)
             .help(
                     "1 for each problem that explain shows, by its id. A problem of the whole pod has no container."
@@ -25,7 +25,7 @@ final class ProblemFamilies {
             .text("suspected", problem -> problem.isSuspected() ? "true" : "")
             .toList();
 
-    static final List<Family<List<OngoingProblem>>> NODE = new Families<List<OngoingProblem>>("")
+    static final List<Family<List<OngoingProblem>>> NODE = new Families<List<OngoingProblem>>()
             .add("kubepods_node_problems", List::size)
             .help("Number of series of kubepods_container_problem. 0 shows that the agent has looked for problems.")
             .toList();

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  */
 final class TerminationFamilies {
     static final List<Family<TerminationCount>> CONTAINERS = of(
-            "kubepods_container_termination",
+            "kubepods_container_terminations_total",
+            "kubepods_container_termination_last_timestamp_seconds",
             "Abnormal ends of the container by cause: "
                     + Stream.of(TerminationCause.values())
                             .map(TerminationCause::label)
@@ -30,7 +31,8 @@ final class TerminationFamilies {
                     .text("throttled", count -> Boolean.toString(count.key().throttled())));
 
     static final List<Family<TerminationCount>> PODS = of(
-            "kubepods_pod_eviction",
+            "kubepods_pod_evictions_total",
+            "kubepods_pod_eviction_last_timestamp_seconds",
             "Evictions of the pod by the kubelet, by the resource that was short: memory, ephemeral-storage, inodes, pids, unknown.",
             all -> all.text("resource", count -> count.key().cause()));
 
@@ -43,12 +45,12 @@ final class TerminationFamilies {
     }
 
     private static List<Family<TerminationCount>> of(
-            String name, String help, Consumer<Families<TerminationCount>> labels) {
-        Families<TerminationCount> all = new Families<>(name);
-        labels.accept(all.amount("s_total", TerminationCount::count)
+            String total, String last, String help, Consumer<Families<TerminationCount>> labels) {
+        Families<TerminationCount> all = new Families<>();
+        labels.accept(all.amount(total, TerminationCount::count)
                 .help(help + " A series lasts from the first one until an hour after the pod."));
-        labels.accept(all.add("_last_timestamp_seconds", count -> count.last().toEpochMilli() / 1e3)
-                .help("Time at which " + name + "s_total last rose, in seconds since 1970."));
+        labels.accept(all.add(last, count -> count.last().toEpochMilli() / 1e3)
+                .help("Time at which " + total + " last rose, in seconds since 1970."));
         return all.toList();
     }
 }

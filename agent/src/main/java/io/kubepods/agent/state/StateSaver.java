@@ -2,6 +2,7 @@ package io.kubepods.agent.state;
 
 import io.kubepods.ends.oom.OomState;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.SavedState;
 import java.util.concurrent.TimeUnit;
 
 /** Decides when the state file is written. Used by the tick thread, and after its end by the thread that stops the agent. */
@@ -17,6 +18,7 @@ public final class StateSaver {
 
     private final StateFile file;
     private final NodeSampler sampler;
+    private final SavedState saved;
     private final FileThread thread;
     private boolean hasSaved;
     private long savedAt;
@@ -25,6 +27,7 @@ public final class StateSaver {
     public StateSaver(StateFile file, NodeSampler sampler, FileThread thread) {
         this.file = file;
         this.sampler = sampler;
+        saved = new SavedState(sampler);
         this.thread = thread;
     }
 
@@ -34,7 +37,7 @@ public final class StateSaver {
             floorsSavedAt = now;
         }
         boolean withFloors = now - floorsSavedAt >= FLOORS_NANOS;
-        if (withFloors || sampler.isStateUnsaved() || now - savedAt >= MAX_AGE_NANOS || thread.isBusy()) {
+        if (withFloors || saved.isUnsaved() || now - savedAt >= MAX_AGE_NANOS || thread.isBusy()) {
             hasSaved = true;
             savedAt = now;
             floorsSavedAt = withFloors ? now : floorsSavedAt;
@@ -56,17 +59,17 @@ public final class StateSaver {
     }
 
     private void save(long now, boolean withFloors) {
-        sampler.markStateUnsaved();
-        OomState state = sampler.takeState(file.bootId());
+        saved.markUnsaved();
+        OomState state = saved.takeOoms(file.bootId());
         if (state != null
                 && !file.write(
                         new StateFile.State(
                                 state, sampler.terminations(all -> all.log().save())),
                         now)) {
-            sampler.markStateUnsaved();
+            saved.markUnsaved();
         }
         if (withFloors) {
-            file.write(sampler.floors(), now);
+            file.write(saved.floors(), now);
         }
     }
 }

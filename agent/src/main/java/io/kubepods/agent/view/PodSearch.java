@@ -6,9 +6,11 @@ import io.kubepods.ends.termination.Terminations;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
+import io.kubepods.measure.readers.Extra;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.reporter.PodReporter;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -43,12 +45,14 @@ public final class PodSearch {
 
     /** Explains a pod or one of its containers. Throws {@link NotFoundException} unless exactly one matches. */
     public static PodReport explain(NodeSampler sampler, String asked) {
-        return sampler.sampleConnectionsToo(model ->
-                sampler.terminations(ends -> sampler.oomHistory(ooms -> explain(model, ooms, ends, sampler, asked))));
+        return sampler.sample(
+                Extra.OF_DIAGNOSIS,
+                model -> sampler.terminations(
+                        ends -> sampler.oomHistory(ooms -> explain(model, ooms, ends, new Reports(sampler), asked))));
     }
 
     private static PodReport explain(
-            NodeModel model, OomHistory ooms, Terminations terminations, NodeSampler sampler, String asked) {
+            NodeModel model, OomHistory ooms, Terminations terminations, Reports reports, String asked) {
         String[] parts = asked.split("/", -1);
         Map<String, PodState> running = new LinkedHashMap<>();
         model.shownPods().forEach(pod -> running.put(pod.toString(), pod));
@@ -90,10 +94,10 @@ public final class PodSearch {
             if (ends.isEmpty()) {
                 throw notFound("container " + only + " of " + pods.get(0), asked, pods, "");
             }
-            return PodReporter.ended(model, ends, only, ooms, terminations, sampler::pod);
+            return PodReporter.ended(model, ends, only, ooms, terminations, reports::pod);
         }
-        PodReport report = PodReporter.report(model, pod, only, ooms, terminations, sampler::pod)
-                .listening(sampler.listeners(pod))
+        PodReport report = PodReporter.report(model, pod, only, ooms, terminations, reports::pod)
+                .listening(reports.listeners(pod))
                 .build();
         if (only != null
                 && report.containers().isEmpty()

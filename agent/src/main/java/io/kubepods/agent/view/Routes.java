@@ -5,9 +5,8 @@ import io.kubepods.agent.server.http.Response;
 import io.kubepods.agent.server.http.Route;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.PodReport;
-import io.kubepods.report.TerminationReport;
-import io.kubepods.report.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
 import io.kubepods.sampler.Status;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,12 +27,14 @@ public final class Routes {
     public static final String DROPPED = "the agent had too many incidents, and dropped some that may belong here";
 
     private final NodeSampler sampler;
+    private final Reports reports;
     private final String nodeName;
     private final String version;
     private final String metricsPath;
 
     public Routes(NodeSampler sampler, String nodeName, String version, String metricsPath) {
         this.sampler = sampler;
+        reports = new Reports(sampler);
         this.nodeName = nodeName;
         this.version = version;
         this.metricsPath = metricsPath;
@@ -42,12 +43,11 @@ public final class Routes {
     public Map<String, Route> byPath() {
         return Map.ofEntries(
                 Map.entry(
-                        "/api/v1/node",
-                        request -> FirstRows.answer(request, sampler.nodeReport(), node -> json(200, node))),
-                Map.entry("/api/v1/oom", request -> json(200, sampler.oomReport())),
-                Map.entry("/api/v1/terminations", request -> json(200, terminations())),
+                        "/api/v1/node", request -> FirstRows.answer(request, reports.node(), node -> json(200, node))),
+                Map.entry("/api/v1/oom", request -> json(200, reports.ooms())),
+                Map.entry("/api/v1/terminations", request -> json(200, reports.terminations())),
                 Map.entry("/api/v1/explain", this::explain),
-                Map.entry("/api/v1/advice", request -> json(200, sampler.adviceReport())),
+                Map.entry("/api/v1/advice", request -> json(200, reports.advice())),
                 Map.entry("/", this::page),
                 Map.entry("/pod", this::pod),
                 Map.entry("/node.css", asset("node.css", "text/css")),
@@ -75,17 +75,13 @@ public final class Routes {
                 : Map.of();
     }
 
-    private TerminationReport terminations() {
-        return sampler.terminations(all -> IncidentReporter.terminations(all.log(), sampler::withValues));
-    }
-
     /** {@code ?view=advice} shows recommended requests and limits. */
     private Response page(Request request) {
         return request.query().getOrDefault("view", List.of()).contains("advice")
-                ? Html.render(200, JteAdviceGenerated::render, sampler.adviceReport())
+                ? Html.render(200, JteAdviceGenerated::render, reports.advice())
                 : new NodePage(
-                                sampler.nodeReport(),
-                                terminations(),
+                                reports.node(),
+                                reports.terminations(),
                                 NodeQuery.of(request),
                                 nodeName,
                                 version,
@@ -113,7 +109,7 @@ public final class Routes {
         if (name.isEmpty()) {
             return Response.text(400, "Add the name of a pod: /pod?name=shop/order-api");
         }
-        NodeReport node = sampler.nodeReport();
+        NodeReport node = reports.node();
         try {
             return new PodPage(node, PodSearch.explain(sampler, name)).render();
         } catch (PodSearch.NotFoundException e) {

@@ -6,12 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.Main;
-import io.kubepods.agent.Node;
+import io.kubepods.agent.Sources;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.PodSearch;
 import io.kubepods.report.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -41,12 +42,13 @@ class OneScreenTest {
 
     private static void assertDemoFits(int seconds) throws IOException {
         Set<String> pods = new TreeSet<>();
-        try (Node demo = new Node(Fixtures.demoConfig(), () -> 0);
+        try (Sources demo = new Sources(Fixtures.demoConfig(), () -> 0);
                 NodeSampler sampler = demo.sampler()) {
             for (int second = 0; second <= seconds; second++) {
                 if (second % 20 == 0) {
-                    sampler.nodeReport().containers().forEach(row -> pods.add(row.podPath()));
-                    sampler.terminations(all -> IncidentReporter.terminations(all.log(), sampler::withValues))
+                    new Reports(sampler).node().containers().forEach(row -> pods.add(row.podPath()));
+                    sampler.terminations(
+                                    all -> IncidentReporter.terminations(all.log(), new Reports(sampler)::withValues))
                             .terminations()
                             .forEach(each -> pods.add(each.podPath()));
                     for (String pod : pods) {

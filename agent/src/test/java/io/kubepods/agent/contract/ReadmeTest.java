@@ -3,7 +3,7 @@ package io.kubepods.agent.contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.GoldenFile;
-import io.kubepods.agent.Node;
+import io.kubepods.agent.Sources;
 import io.kubepods.agent.metrics.AllFamilies;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.exposition.Family;
@@ -30,7 +30,7 @@ class ReadmeTest {
 
     @Test
     void theAnswerInTheReadmeIsThatOfTheDemo() throws IOException {
-        try (Node demo = new Node(Fixtures.demoConfig(), () -> 0)) {
+        try (Sources demo = new Sources(Fixtures.demoConfig(), () -> 0)) {
             String answer = ExplainText.of(PodSearch.explain(demo.sampler(), "shop/checkout"), 120);
             String problems = answer.split("\n\n", -1)[1] + "\n";
             check(Path.of("../README.md"), "answer", "```\n" + problems + "```\n");
@@ -39,7 +39,7 @@ class ReadmeTest {
 
     @Test
     void theSeriesInTheReadmeAreThoseOfTheDemo() throws IOException {
-        try (Node demo = new Node(Fixtures.demoConfig(), () -> 0)) {
+        try (Sources demo = new Sources(Fixtures.demoConfig(), () -> 0)) {
             ByteArrayOutputStream page = new ByteArrayOutputStream();
             Format.TEXT.write(new NodeMetrics(demo.sampler()), page);
             String lines = page.toString(StandardCharsets.UTF_8)

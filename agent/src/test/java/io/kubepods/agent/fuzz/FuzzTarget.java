@@ -31,6 +31,8 @@ import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
+import io.kubepods.sampler.SavedState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -124,7 +126,7 @@ enum FuzzTarget {
         void run(byte[] input) {
             try (NodeSampler sampler = NODE.sampler(PodSource.NONE)) {
                 int[] at = {0};
-                sampler.watch(into -> {
+                sampler.settings().watch(into -> {
                     if (at[0] >= input.length) {
                         return -Errno.EAGAIN;
                     }
@@ -143,7 +145,7 @@ enum FuzzTarget {
                 for (OomIncident incident : sampler.ooms()) {
                     isOneLine(IncidentReporter.line(incident));
                 }
-                ReportJson.indented(sampler.oomReport());
+                ReportJson.indented(new Reports(sampler).ooms());
             }
         }
     },
@@ -246,7 +248,7 @@ enum FuzzTarget {
             StateFile file = stateFile();
             try (NodeSampler sampler = NODE.sampler(pods())) {
                 sampler.tick();
-                OomState state = sampler.takeState("b");
+                OomState state = new SavedState(sampler).takeOoms("b");
                 check(
                         state != null
                                 && file.write(
@@ -275,7 +277,7 @@ enum FuzzTarget {
                 return;
             }
             try (NodeSampler sampler = NODE.sampler(pods())) {
-                sampler.restore(read.get().ooms());
+                new SavedState(sampler).restore(read.get().ooms());
                 sampler.terminations(Terminations::log).restore(read.get().terminations(), 0);
                 sampler.tick();
                 sampler.tick();

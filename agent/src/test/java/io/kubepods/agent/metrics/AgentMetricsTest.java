@@ -37,8 +37,8 @@ class AgentMetricsTest {
     void whatIsCountedIsNotCollected() throws IOException {
         NodeSampler sampler = new SimulatedNode(directory).sampler(PodSource.NONE);
         AtomicLong count = new AtomicLong();
-        List<Family<Status>> more = new Families<Status>("kubepods_agent_")
-                .add("test_errors_total", status -> count.get())
+        List<Family<Status>> more = new Families<Status>()
+                .add("kubepods_agent_test_errors_total", status -> count.get())
                 .help("help")
                 .toList();
         try (AgentMetrics metrics = new AgentMetrics(sampler, "1", more, Profile.FULL)) {

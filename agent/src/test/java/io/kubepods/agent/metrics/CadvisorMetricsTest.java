@@ -12,6 +12,7 @@ import io.kubepods.ends.oom.OomState;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.SavedState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,10 +124,10 @@ class CadvisorMetricsTest {
             sampler.tick();
             assertTrue(value(metrics, "container_start_time_seconds", "name", second) > 0);
             assertEquals(0, value(metrics, "container_oom_events_total", "name", first));
-            state = Objects.requireNonNull(sampler.takeState("boot"));
+            state = Objects.requireNonNull(new SavedState(sampler).takeOoms("boot"));
         }
         try (NodeSampler sampler = node.sampler(pods)) {
-            sampler.restore(state);
+            new SavedState(sampler).restore(state);
             sampler.tick();
             assertEquals(0, value(sampler, "container_oom_events_total", "name", first));
         }

@@ -12,7 +12,7 @@ import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.linux.kernel.Inotify;
 import io.kubepods.linux.kernel.KernelFiles;
-import io.kubepods.measure.node.Extra;
+import io.kubepods.measure.readers.Extra;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +74,7 @@ class LongestAgeTest {
         node.clock.setTime(Instant.parse("2030-01-01T00:00:00Z")); // long after the ends in the fixtures
         Inotify watches = Objects.requireNonNull(Inotify.open().watches());
         try (NodeSampler running = start()) {
-            running.watch(watches);
+            running.settings().watch(watches);
             Map<String, Double> before = scrape(running);
             for (int round = 0; round < ROUNDS; round++) {
                 run(running, 1 + random.nextInt(60));
@@ -102,10 +102,10 @@ class LongestAgeTest {
         }
     }
 
-    /** Scrapes skip a settled pod, and they skip the adjustment while the score is the same. These delays must not add up. */
+    /** Scrapes skip the adjustment while the score is the same. */
     @Test
     @Tag("long") // noValueIsOlder is shorter
-    void aSettledPodShowsANewOomScoreAdjustmentWithinAMinute() throws IOException {
+    void aNewOomScoreAdjustmentShowsWithinAMinute() throws IOException {
         node = new SimulatedNode(Fixtures.node("kubeadm"));
         String series = "kubepods_container_oom_score_adj{container=cart, namespace=shop, pod=cart-7d9c6b84f-qk4tz}";
         try (NodeSampler running = start()) {
@@ -164,7 +164,7 @@ class LongestAgeTest {
             sampler.tick();
             switch (random.nextInt(30)) {
                 case 0 -> sampler.sample(EnumSet.complementOf(EnumSet.of(Extra.CONNECTIONS)), model -> model);
-                case 1 -> sampler.sampleConnectionsToo(model -> model);
+                case 1 -> sampler.sample(Extra.OF_DIAGNOSIS, model -> model);
                 default -> {}
             }
         }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.agent.Node;
+import io.kubepods.agent.Sources;
 import io.kubepods.agent.metrics.exposition.Family;
 import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.support.BenchmarkNode;
@@ -17,6 +17,7 @@ import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -46,12 +48,12 @@ class ProfilesTest {
     private static final Pattern MATCHER = Pattern.compile("(\\w+)(=~?|![=~])\"([^\"]*)\"");
     private static final List<Family<?>> FAMILIES = AllFamilies.ofTheNode().toList();
 
-    private final List<Node> nodes = new ArrayList<>();
+    private final List<Sources> nodes = new ArrayList<>();
     private long now;
 
     @AfterEach
     void close() {
-        for (Node node : nodes) {
+        for (Sources node : nodes) {
             node.close();
             node.sampler().close();
         }
@@ -156,8 +158,8 @@ class ProfilesTest {
                     served.stream()
                             .filter(each -> !full.contains(each) && !each.name().endsWith("_ticks_total"))
                             .toList());
-            assertEquals(readsAll.nodeReport(), sampler.nodeReport());
-            assertEquals(readsAll.adviceReport(), sampler.adviceReport());
+            assertEquals(new Reports(readsAll).node(), new Reports(sampler).node());
+            assertEquals(new Reports(readsAll).advice(), new Reports(sampler).advice());
         }
     }
 
@@ -191,10 +193,10 @@ class ProfilesTest {
         both(alerts, settings("alerts"));
         for (CgroupFile file :
                 List.of(CgroupFile.CPU_PRESSURE, CgroupFile.IO_PRESSURE, CgroupFile.IO_STAT, CgroupFile.MEMORY_PEAK)) {
-            assertTrue(alerts.reads(file) < full.reads(file), file.fileName());
+            assertTrue(reads(alerts, file) < reads(full, file), file.fileName());
         }
-        assertEquals(0, alerts.reads(CgroupFile.MEMORY_SWAP_EVENTS));
-        assertNotEquals(0, full.reads(CgroupFile.MEMORY_SWAP_EVENTS));
+        assertEquals(0, reads(alerts, CgroupFile.MEMORY_SWAP_EVENTS));
+        assertNotEquals(0, reads(full, CgroupFile.MEMORY_SWAP_EVENTS));
     }
 
     @Test
@@ -211,7 +213,7 @@ class ProfilesTest {
         List<Sample> served = cadvisor(sampler, settings);
         assertFalse(Exposition.of(served, "container_threads").isEmpty());
         assertEquals(List.of(), Exposition.of(served, "container_fs_reads_total"));
-        assertEquals(2, sampler.reads(CgroupFile.IO_STAT), "only for recommendations, where there is much page cache");
+        assertEquals(2, reads(sampler, CgroupFile.IO_STAT), "only for recommendations, where there is much page cache");
     }
 
     @Test
@@ -295,9 +297,9 @@ class ProfilesTest {
     }
 
     private NodeSampler open(Path directory) throws IOException {
-        Node node = new Node(Fixtures.config(directory), () -> now);
+        Sources node = new Sources(Fixtures.config(directory), () -> now);
         nodes.add(node);
-        node.sampler().useWallClock(() -> 1_800_000_000_000L + now / 1_000_000);
+        node.sampler().settings().useWallClock(() -> 1_800_000_000_000L + now / 1_000_000);
         node.tick();
         return node.sampler();
     }
@@ -317,5 +319,9 @@ class ProfilesTest {
     private static List<Sample> both(NodeSampler sampler, MetricSettings settings) throws IOException {
         return Stream.concat(metrics(sampler, settings).stream(), cadvisor(sampler, settings).stream())
                 .toList();
+    }
+
+    private static long reads(NodeSampler sampler, CgroupFile file) {
+        return Objects.requireNonNull(sampler.status().files().get(file)).reads();
     }
 }

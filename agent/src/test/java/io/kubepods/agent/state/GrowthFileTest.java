@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.InMemory;
 import io.kubepods.PlainNode;
-import io.kubepods.agent.Node;
+import io.kubepods.agent.Sources;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.support.ConfigBuilder;
 import io.kubepods.measure.growth.Trend;
@@ -98,7 +98,7 @@ class GrowthFileTest {
     }
 
     private @Nullable Trend runAgent(int seconds) throws IOException {
-        Node node = new Node(config, () -> second * 1_000_000_000L);
+        Sources node = new Sources(config, () -> second * 1_000_000_000L);
         try {
             for (long end = second + seconds; second < end; second += 10) {
                 plain.write(PlainNode.containerPath(1, container), "memory.current", ((50 + second / 10) << 20) + "\n");

@@ -13,6 +13,8 @@ import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.report.TerminationReport;
 import io.kubepods.report.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
+import io.kubepods.sampler.SavedState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,7 +126,8 @@ class LaterStateTest {
         restartAndSave();
 
         JsonNode end = JSON.readTree(ReportJson.indented(terminations())).at("/terminations/2");
-        JsonNode oom = JSON.readTree(ReportJson.indented(sampler.oomReport())).at("/incidents/0");
+        JsonNode oom =
+                JSON.readTree(ReportJson.indented(new Reports(sampler).ooms())).at("/incidents/0");
 
         assertEquals("unknown", end.path("cause").asString());
         assertTrue(end.path("sentence").asString().contains("frozen"), end::toString);
@@ -133,18 +136,18 @@ class LaterStateTest {
     }
 
     private TerminationReport terminations() {
-        return sampler.terminations(all -> IncidentReporter.terminations(all.log(), sampler::withValues));
+        return sampler.terminations(all -> IncidentReporter.terminations(all.log(), new Reports(sampler)::withValues));
     }
 
     private JsonNode restartAndSave() throws IOException {
         JSON.writeValue(path, later);
         StateFile.State state = file.read().orElseThrow();
-        sampler.restore(state.ooms());
+        new SavedState(sampler).restore(state.ooms());
         TerminationLog log = sampler.terminations(Terminations::log);
         log.restore(state.terminations(), 0);
         sampler.tick();
-        sampler.markStateUnsaved();
-        OomState ooms = Objects.requireNonNull(sampler.takeState("the-boot"));
+        new SavedState(sampler).markUnsaved();
+        OomState ooms = Objects.requireNonNull(new SavedState(sampler).takeOoms("the-boot"));
         assertTrue(file.write(new StateFile.State(ooms, log.save()), 0));
         return JSON.readTree(path);
     }

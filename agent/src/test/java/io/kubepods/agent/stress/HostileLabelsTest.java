@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.PlainNode;
 import io.kubepods.Seed;
-import io.kubepods.agent.Node;
+import io.kubepods.agent.Sources;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.metrics.CadvisorMetrics;
 import io.kubepods.agent.metrics.NodeMetrics;
@@ -184,7 +184,7 @@ class HostileLabelsTest {
                         .collect(Collectors.joining(
                                 ",", "{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": [", "]}")));
         Config config = Fixtures.config(directory);
-        try (Node node = new Node(config)) {
+        try (Sources node = new Sources(config)) {
             node.tick();
             oom(onDisk);
             for (int i = 0; i < 5; i++) {

@@ -119,7 +119,8 @@ class ReadFaultsTest {
             mayFail = false;
             String after = second();
             Map<String, Long> errors = new HashMap<>();
-            for (ErrorCounts counts : List.of(sampler.readErrors(), sampler.malformedFiles())) {
+            for (ErrorCounts counts :
+                    List.of(sampler.status().readErrors(), sampler.status().malformedFiles())) {
                 counts.forEach((kind, count) -> errors.put(kind.toString(), count));
             }
             sampler.close();

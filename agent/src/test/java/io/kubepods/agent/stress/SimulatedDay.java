@@ -1,7 +1,7 @@
 package io.kubepods.agent.stress;
 
 import io.kubepods.LiveHeap;
-import io.kubepods.agent.Node;
+import io.kubepods.agent.Sources;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.logging.Logging;
 import io.kubepods.agent.metrics.CadvisorMetrics;
@@ -46,7 +46,7 @@ final class SimulatedDay implements AutoCloseable {
     private final ServedCounters counters = new ServedCounters();
     private final Happenings happenings;
 
-    private Node agent;
+    private Sources agent;
     private NodeMetrics metrics;
     private CadvisorMetrics cadvisor;
     private long now = Long.MAX_VALUE - 1_000 * SECOND; // nanoTime can overflow
@@ -75,7 +75,7 @@ final class SimulatedDay implements AutoCloseable {
     }
 
     private void start() throws IOException {
-        agent = new Node(config, () -> now);
+        agent = new Sources(config, () -> now);
         metrics = new NodeMetrics(agent.sampler());
         cadvisor = new CadvisorMetrics(agent.sampler());
         lives++;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.agent.Node;
+import io.kubepods.agent.Sources;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.kubernetes.pods.PodsFile;
 import io.kubepods.agent.logging.Logging;
@@ -170,7 +170,7 @@ class SmallHeapTest {
             System.setOut(System.err); // the log goes there
             Config config = Fixtures.config(Path.of(arguments[0]));
             BufferedReader told = new BufferedReader(new InputStreamReader(System.in, UTF_8));
-            try (Node running = new Node(config)) {
+            try (Sources running = new Sources(config)) {
                 NodeMetrics metrics = new NodeMetrics(running.sampler());
                 CadvisorMetrics cadvisor = new CadvisorMetrics(running.sampler());
                 for (String what = told.readLine(); what != null; what = told.readLine()) {
@@ -196,7 +196,7 @@ class SmallHeapTest {
         public static void main(String[] arguments) throws Exception {
             Logging.configure(Level.WARN, Logging.Format.LOGFMT);
             Config config = Fixtures.config(Path.of(arguments[0]));
-            try (Node running = new Node(config)) {
+            try (Sources running = new Sources(config)) {
                 NodeMetrics metrics = new NodeMetrics(running.sampler());
                 CadvisorMetrics cadvisor = new CadvisorMetrics(running.sampler());
                 for (int scrape = 0; scrape < 3; scrape++) {

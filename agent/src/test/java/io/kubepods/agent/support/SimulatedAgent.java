@@ -1,7 +1,7 @@
 package io.kubepods.agent.support;
 
 import io.kubepods.SimulatedNode;
-import io.kubepods.agent.NodeMonitor;
+import io.kubepods.agent.SamplerLifecycle;
 import io.kubepods.agent.kubernetes.pods.PodEvents.PodEvent;
 import io.kubepods.agent.state.StateFile;
 import io.kubepods.measure.storage.DiskSpace;
@@ -27,7 +27,7 @@ public final class SimulatedAgent implements AutoCloseable {
     private Supplier<DiskSpace> diskSpace = () -> DiskSpace.OFF;
     private @Nullable Run run;
 
-    private record Run(NodeSampler sampler, NodeMonitor monitor) {}
+    private record Run(NodeSampler sampler, SamplerLifecycle monitor) {}
 
     /** @param samplers creates the sampler of each start, as in {@code () -> node.sampler(pods)} */
     public SimulatedAgent(SimulatedNode node, Path stateFile, Supplier<NodeSampler> samplers) {
@@ -51,7 +51,8 @@ public final class SimulatedAgent implements AutoCloseable {
             NodeSampler sampler = samplers.get();
             run = new Run(
                     sampler,
-                    new NodeMonitor(sampler, node.kmsg, state, events::add, () -> diskSpace.get(), node.clock::nanos));
+                    new SamplerLifecycle(
+                            sampler, node.kmsg, state, events::add, () -> diskSpace.get(), node.clock::nanos));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.kubepods.PlainNode;
 import io.kubepods.SimulatedNode;
+import io.kubepods.ends.oom.OomHistory;
 import io.kubepods.ends.oom.OomIncident;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -52,7 +53,7 @@ class EarlierOomKillsTest extends EndsNode {
         Deque<String> records = new ArrayDeque<>();
         lines.forEach(
                 line -> records.add("3," + (90 + records.size()) + "," + atSecond * 1_000_000 + ",-;" + line + "\n"));
-        sampler.watch(SimulatedNode.kernelLog(records));
+        sampler.settings().watch(SimulatedNode.kernelLog(records));
     }
 
     private OomIncident kill() {
@@ -72,7 +73,7 @@ class EarlierOomKillsTest extends EndsNode {
             assertEquals("java", Objects.requireNonNull(kill().victim()).command());
             assertEquals("container_limit", kill().cause().label());
         }
-        assertEquals(List.of(), sampler.takeLastOoms());
+        assertEquals(List.of(), sampler.oomHistory(OomHistory::drainLastIncidents));
     }
 
     @ParameterizedTest

@@ -13,6 +13,7 @@ import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCount;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.report.reporter.IncidentReporter;
+import io.kubepods.sampler.Reports;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
@@ -126,7 +127,7 @@ abstract class EndsNode extends AgentOnNode {
     }
 
     String top() {
-        return TopText.of(sampler.nodeReport(), TopText.UNLIMITED, 100);
+        return TopText.of(new Reports(sampler).node(), TopText.UNLIMITED, 100);
     }
 
     String causes() {

@@ -103,7 +103,7 @@ class ExtremeNumbersTest extends EndsNode {
                         .writeTo(OutputStream.nullOutputStream());
             }
             Exposition.text(new NodeMetrics(sampler));
-            assertEquals(0, sampler.checkFailures().count(), pod::toString);
+            assertEquals(0, sampler.status().checkFailures(), pod::toString);
 
             List<Event> events = Stream.of(
                             "Killing, message: Container main failed liveness probe",

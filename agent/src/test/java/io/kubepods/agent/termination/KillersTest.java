@@ -27,7 +27,7 @@ class KillersTest extends EndsNode {
     private final Deque<String> kernelLog = new ArrayDeque<>();
 
     private void watchLog() {
-        sampler.watch(SimulatedNode.kernelLog(kernelLog));
+        sampler.settings().watch(SimulatedNode.kernelLog(kernelLog));
         ticks(1);
     }
 

@@ -15,6 +15,7 @@ import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.PodSearch;
 import io.kubepods.measure.growth.FloorHistories;
+import io.kubepods.sampler.SavedState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -120,7 +121,7 @@ class LeaksTest extends EndsNode {
     @ParameterizedTest
     @CsvSource({"160, false", "240, true"})
     void aHeapThatFitsIsNoLeak(int heap, boolean isReported) throws IOException {
-        sampler.readCommandLinesOn(Runnable::run);
+        sampler.settings().readCommandLinesOn(Runnable::run);
         node.init(containerPath(1, 1), 70, "java");
         Files.writeString(node.procfs.resolve("70/cmdline"), "java\0-Xmx" + heap + "m\0Main\0");
         mebibytes = 36;
@@ -166,9 +167,9 @@ class LeaksTest extends EndsNode {
     @Test
     void theHistoryOutlivesTheAgent() {
         grow(4, 20);
-        FloorHistories.State saved = sampler.floors();
+        FloorHistories.State saved = new SavedState(sampler).floors();
         installAgent();
-        sampler.restore(saved);
+        new SavedState(sampler).restore(saved);
         grow(4, 1);
         assertHas("reaches its limit of 256Mi in about 23 min", explain());
         assertHas("in the last 21 min", explain());

@@ -9,6 +9,7 @@ import io.kubepods.PlainNode;
 import io.kubepods.agent.kubernetes.pods.ApiPods;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.report.reporter.ProblemTracker;
+import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.util.List;
 import java.util.TreeMap;
@@ -110,9 +111,9 @@ class ProblemSeriesTest extends EndsNode {
         List<String> series = scrapeAfter(1);
         assertEquals(ProblemTracker.MAX_PROBLEMS, series.size());
         assertTrue(series.contains(NEAR_LIMIT));
-        assertEquals(201, sampler.droppedProblems());
+        assertEquals(201, sampler.status().droppedProblems());
         assertEquals(series, scrapeAfter(1));
-        assertEquals(201, sampler.droppedProblems());
+        assertEquals(201, sampler.status().droppedProblems());
     }
 
     private static String eight(String format) {
@@ -124,7 +125,7 @@ class ProblemSeriesTest extends EndsNode {
         run(2);
         use(1_000, containerPath(1, 1), containerPath(2, 2));
         ticks(2);
-        ProblemTracker tracker = new ProblemTracker(sampler::pod, pod -> {
+        ProblemTracker tracker = new ProblemTracker(new Reports(sampler)::pod, pod -> {
             if (pod.name().equals("p1")) {
                 throw new IllegalStateException("a bug");
             }
@@ -134,7 +135,7 @@ class ProblemSeriesTest extends EndsNode {
                 sampler.sample(model -> tracker.update(model, List.of(), List.of(), now(), nanos())).stream()
                         .map(each -> each.pod())
                         .toList());
-        assertEquals(1, sampler.checkFailures().count());
+        assertEquals(1, sampler.status().checkFailures());
     }
 
     /** Returns the label values of each series. */

@@ -11,6 +11,7 @@ import io.kubepods.PlainNode;
 import io.kubepods.agent.kubernetes.pods.ApiPods;
 import io.kubepods.agent.kubernetes.pods.PodEvents.PodEvent;
 import io.kubepods.measure.growth.FloorHistories;
+import io.kubepods.sampler.SavedState;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -49,9 +50,9 @@ class VerdictEventsTest extends EndsNode {
     void aLeakKeepsItsIdentityAfterARestartAndIsRepeatedBeforeItsEventExpires() {
         grow(1, 200);
         int before = agent.events.size();
-        FloorHistories.State saved = sampler.floors();
+        FloorHistories.State saved = new SavedState(sampler).floors();
         installAgent();
-        sampler.restore(saved);
+        new SavedState(sampler).restore(saved);
         grow(1, 2);
         assertEquals(before + 1, agent.events.size());
         assertEquals(

@@ -13,6 +13,7 @@ import io.kubepods.agent.support.PodsFileScenario;
 import io.kubepods.measure.needs.AdviceSettings;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.PodReport;
+import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,7 +104,7 @@ class AdviceApiTest extends PodsFileScenario {
     }
 
     private String advice() {
-        AdviceReport report = sampler.adviceReport();
+        AdviceReport report = new Reports(sampler).advice();
         assertEquals(AdviceText.of(report), AdviceText.of(Rendered.readBack(report, AdviceReport.class)));
         return AdviceText.of(report);
     }
@@ -298,7 +299,7 @@ class AdviceApiTest extends PodsFileScenario {
 
     @Test
     void marginsAndFloorsAreSettings() throws IOException {
-        sampler.advisor().configure(new AdviceSettings(0.2, 1, 700, 1_536 * MIB), true);
+        sampler.settings().adviseWith(new AdviceSettings(0.2, 1, 700, 1_536 * MIB), true);
         run(610);
         assertEquals(184.0 * MIB, gauge("log", "memory_recommended_limit_bytes"));
         assertEquals(1_536.0 * MIB, gauge("api", "memory_recommended_request_bytes"));
@@ -349,7 +350,7 @@ class AdviceApiTest extends PodsFileScenario {
         changePods("\"spec\": {", """
             "spec": {"initContainers": [{"name": "init", "resources": {"requests": {"memory": "2112Mi"}}}],""");
         run(610);
-        assertEquals(0, sampler.adviceReport().surplusBytes());
+        assertEquals(0, new Reports(sampler).advice().surplusBytes());
         assertEquals(2_112.0 * MIB, gauge("", "memory_recommended_request_bytes"));
     }
 
@@ -410,7 +411,7 @@ class AdviceApiTest extends PodsFileScenario {
         run(700);
 
         Set<String> choices = Set.of("setting", "change");
-        new JsonFields(advice, Set.of(), choices).read(Rendered.json(sampler.adviceReport()));
+        new JsonFields(advice, Set.of(), choices).read(Rendered.json(new Reports(sampler).advice()));
         new JsonFields(explain, Set.of(), choices)
                 .read(sampler.sample(model ->
                         Rendered.json(PodSearch.explain(sampler, "order-0")).retain("recommended")));

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.support.PodsFileScenario;
 import io.kubepods.ends.termination.Terminations;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -125,9 +127,10 @@ class AdviceOfRunsTest extends PodsFileScenario {
         ticks(610);
         assertEquals(
                 expected,
-                sampler.adviceReport().containers().get(0).podSettings().stream()
-                        .map(each -> each.setting() + " " + each.recommended())
-                        .collect(Collectors.joining()));
+                new Reports(sampler)
+                        .advice().containers().get(0).podSettings().stream()
+                                .map(each -> each.setting() + " " + each.recommended())
+                                .collect(Collectors.joining()));
         assertEquals(
                 series,
                 RandomAdvice.gauges(sampler).getOrDefault("p1//memory_recommended_limit_bytes", Double.NaN) / MIB);
@@ -139,7 +142,7 @@ class AdviceOfRunsTest extends PodsFileScenario {
         pods(pod(1, kind, 2048, ""));
         run(1, 60, 200);
         assertEquals(232, limit(1));
-        assertEquals(1, sampler.adviceReport().containers().size());
+        assertEquals(1, new Reports(sampler).advice().containers().size());
     }
 
     @ParameterizedTest
@@ -174,7 +177,7 @@ class AdviceOfRunsTest extends PodsFileScenario {
         pods(pod(1, "Job", 2048, "Error") + pod(2, "Job", 2048, ""));
         run(2, 60, 200);
         assertEquals(2048, limit(2));
-        assertEquals(1, sampler.adviceReport().containers().get(0).observedMinutes());
+        assertEquals(1, new Reports(sampler).advice().containers().get(0).observedMinutes());
     }
 
     @Test
@@ -183,7 +186,11 @@ class AdviceOfRunsTest extends PodsFileScenario {
         run(1, 540, 1800);
         pods("");
         assertEquals(2048, limit(1));
-        assertEquals(Duration.ZERO, sampler.advisor().recommendations().get(0).observed());
+        assertEquals(
+                Duration.ZERO,
+                sampler.recentSample(Long.MAX_VALUE, NodeModel::recommendations)
+                        .get(0)
+                        .observed());
         assertFalse(RandomAdvice.gauges(sampler).containsKey("p1/a/requests.cpu"), "is withheld");
     }
 

@@ -11,6 +11,7 @@ import io.kubepods.measure.needs.Basis;
 import io.kubepods.measure.needs.Basis.Kind;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.reporter.AdviceSentences;
+import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
@@ -62,11 +63,12 @@ class AdviceWithProblemsTest extends PodsFileScenario {
     }
 
     private List<AdviceReport.Setting> memory(String pod) {
-        return sampler.adviceReport().containers().stream()
-                .filter(each -> each.pod().equals(pod))
-                .flatMap(AdviceReport.Container::allSettings)
-                .filter(each -> each.setting().endsWith("memory"))
-                .toList();
+        return new Reports(sampler)
+                .advice().containers().stream()
+                        .filter(each -> each.pod().equals(pod))
+                        .flatMap(AdviceReport.Container::allSettings)
+                        .filter(each -> each.setting().endsWith("memory"))
+                        .toList();
     }
 
     private List<String> lines(String pod) {
@@ -103,7 +105,7 @@ class AdviceWithProblemsTest extends PodsFileScenario {
 
         assertWithheld();
         assertEquals(List.of(), memory("healthy"));
-        assertEquals(2, sampler.adviceReport().unobserved());
+        assertEquals(2, new Reports(sampler).advice().unobserved());
     }
 
     /** The plugin of commit 493012cb lowers a withheld value unless its reason begins with these words. */

@@ -11,6 +11,7 @@ import io.kubepods.agent.support.PodsFileScenario;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.report.PodReport;
+import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.stream.Collectors;
@@ -98,7 +99,8 @@ class HeapVerdictsTest extends PodsFileScenario {
         ticks(5);
 
         assertVerdict("grow to 1536Mi.*Raise limits.memory from 1Gi to 2Gi");
-        Problem listed = sampler.oomReport().incidents().get(0).problems().get(0);
+        Problem listed =
+                new Reports(sampler).ooms().incidents().get(0).problems().get(0);
         assertEquals("2Gi", listed.edits().get(0).to());
     }
 

@@ -9,6 +9,7 @@ import io.kubepods.agent.support.Fixtures;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.TerminationReport;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,9 +27,9 @@ class PodDriftTest {
     private static NodeReport node() throws IOException {
         SimulatedNode node = new SimulatedNode(NODE);
         try (NodeSampler sampler = node.sampler(Fixtures.pods(NODE))) {
-            sampler.nodeReport();
+            new Reports(sampler).node();
             node.clock.advanceSeconds(100); // a second read confirms the difference
-            return sampler.nodeReport();
+            return new Reports(sampler).node();
         }
     }
 

@@ -23,6 +23,7 @@ import io.kubepods.model.kubelet.Resources;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,7 +104,7 @@ public final class RandomAdvice {
                 sampler.sample(model -> 0);
             }
             Map<String, Double> gauges = gauges(sampler);
-            AdviceReport report = sampler.adviceReport();
+            AdviceReport report = new Reports(sampler).advice();
             assertEquals(loads.size(), report.containers().size());
             List<Pasted> all = new ArrayList<>();
             for (ObjectNode pod : pods) {

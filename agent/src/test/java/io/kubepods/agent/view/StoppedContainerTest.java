@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kubepods.agent.server.http.Response;
 import io.kubepods.agent.support.PodsFileScenario;
 import io.kubepods.report.PodReport;
+import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ class StoppedContainerTest extends PodsFileScenario {
     }
 
     private List<String> top() {
-        JsonNode json = Rendered.json(sampler.nodeReport());
+        JsonNode json = Rendered.json(new Reports(sampler).node());
         return StreamSupport.stream(json.path("containers").spliterator(), false)
                 .map(row -> row.path("container").asString() + " " + row.path("running") + " " + row.path("ooms") + " "
                         + row.path("reasons"))

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.GoldenFile;
-import io.kubepods.agent.Node;
+import io.kubepods.agent.Sources;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Fixtures;
@@ -20,6 +20,7 @@ import io.kubepods.report.ContainerOrder;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ class VerdictBaselineTest {
 
     @Test
     void demo() throws IOException {
-        try (Node node = new Node(Fixtures.demoConfig(), clock::get);
+        try (Sources node = new Sources(Fixtures.demoConfig(), clock::get);
                 NodeSampler sampler = node.sampler()) {
             run(node, sampler, 70);
             // A container without a CPU limit is read in every fifth tick. The order of the directories decides in
@@ -54,7 +55,7 @@ class VerdictBaselineTest {
 
     private static void assertEachFixHasTheValueOfTheAdvice(NodeSampler sampler) {
         List<Executable> checks = new ArrayList<>();
-        for (AdviceReport.Container advice : sampler.adviceReport().containers()) {
+        for (AdviceReport.Container advice : new Reports(sampler).advice().containers()) {
             for (Problem problem : PodSearch.explain(sampler, advice.podPath() + "/" + advice.container())
                     .problems()) {
                 String setting = (problem.has(Trait.OF_NODE) ? "requests." : "limits.") + problem.resource();
@@ -79,7 +80,7 @@ class VerdictBaselineTest {
         GoldenFile.check(FILES.resolve("fixtures.txt"), all.toString());
     }
 
-    private void run(Node node, NodeSampler sampler, int seconds) throws IOException {
+    private void run(Sources node, NodeSampler sampler, int seconds) throws IOException {
         for (int i = 0; i < seconds; i++) {
             clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
             node.tick();
@@ -88,7 +89,7 @@ class VerdictBaselineTest {
     }
 
     private String verdicts(Config config, int seconds) throws IOException {
-        try (Node node = new Node(config, clock::get);
+        try (Sources node = new Sources(config, clock::get);
                 NodeSampler sampler = node.sampler()) {
             run(node, sampler, seconds);
             return verdicts(sampler);
@@ -99,7 +100,7 @@ class VerdictBaselineTest {
         Set<List<String>> exported = exported(sampler);
         StringBuilder text = new StringBuilder();
         List<ContainerReport> rows =
-                ContainerOrder.NAME.sort(sampler.nodeReport().containers());
+                ContainerOrder.NAME.sort(new Reports(sampler).node().containers());
         for (ContainerReport row : rows) {
             row.reasons().forEach(reason -> text.append("top " + row.path() + ": " + reason + "\n"));
         }

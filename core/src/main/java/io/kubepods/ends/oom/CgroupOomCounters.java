@@ -3,10 +3,8 @@ package io.kubepods.ends.oom;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupName;
-import io.kubepods.linux.cgroup.CgroupReader;
 import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.MemoryEvents;
-import io.kubepods.linux.cgroup.NestedCgroups;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.node.ContainerState;
 import java.util.ArrayList;
@@ -27,16 +25,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class CgroupOomCounters {
-    /**
-     * A runtime usually sets a container's limits shortly after it has created the cgroup, so they are read in the first three ticks.
-     * Later writes are reported by inotify.
-     */
-    private static final int TICKS_WITH_LIMIT_READS = 3;
-
     /** Kills are recorded after this many ticks even if there are new ones in each tick. */
     private static final int MAX_TICKS_TO_WAIT = 10;
 
-    private static final CgroupFile[] LOCAL = {CgroupFile.MEMORY_EVENTS_LOCAL};
     /** The indexes in {@link #counters}. */
     static final int KILLS = 0;
 
@@ -163,44 +154,29 @@ final class CgroupOomCounters {
         return named == null ? pod.unattributed : pod.container(named);
     }
 
-    /**
-     * Takes over what this tick has read. Also reads memory.events.local if it may have changed, and the limits of a new cgroup or
-     * after a kill.
-     */
-    void update(CgroupReader reader, long now) {
+    /** Takes over memory.events as this tick has read it. */
+    void updateEvents() {
         age++;
         updateCounters();
         if (kills.isKnown) {
             exportedCounts().setKnown();
         }
-        if (isRemoved) {
-            localOoms.update(Value.ABSENT, isKilling());
-            return;
-        }
-        Cgroup inner = container == null ? null : container.inner();
-        if (age <= TICKS_WITH_LIMIT_READS || kills.isRising()) {
-            // Writing memory.max can kill before the write returns; inotify reports the change only afterwards.
-            reader.readAnew(cgroup, CgroupFile.oomLimits(), now);
-            if (inner != null) {
-                reader.readAnew(inner, CgroupFile.oomLimits(), now);
-            }
-        }
-        updateLimits();
+    }
+
+    /** Takes over the limits, and memory.events.local after an OOM. Call after {@link #updateEvents}, when these files are up to date. */
+    void updateDetails() {
         long newLocalOoms = Value.ABSENT;
-        if (ooms.isRising()) {
-            reader.read(cgroup, LOCAL, now);
-            if (inner != null) {
-                reader.read(inner, LOCAL, now);
-            }
+        if (!isRemoved) {
+            updateLimits();
+        }
+        if (!isRemoved && ooms.isRising()) {
             newLocalOoms = container == null
                     ? cgroup.sample().memoryEventsLocal(MemoryEvents.OOM)
                     : container.localEvents(MemoryEvents.OOM);
             isLocalKnown = newLocalOoms != Value.ABSENT;
         }
         localOoms.update(newLocalOoms, isKilling());
-        if (pod != null && container == null && Value.isNumber(limit)) {
-            unattributedMemory.update(this, reader, now);
-        }
+        innerLimit.startTick();
     }
 
     private void updateCounters() {
@@ -255,13 +231,9 @@ final class CgroupOomCounters {
         oomGroup = group == Value.ABSENT ? oomGroup : group;
     }
 
-    /** Finds the limit inside the container that was hit in this tick. Call after {@link #update}. */
-    void updateInnerLimit(NestedCgroups nested, long now) {
-        innerLimit.startTick();
-        long newOoms = ooms.now - ooms.before - (localOoms.now - localOoms.before);
-        if (newOoms > 0 && isLocalKnown && container != null && !isRemoved) {
-            innerLimit.search(nested, container, newOoms, ooms.before, now);
-        }
+    /** The OOM events of this tick that were not at the cgroup's own limit, but below it; 0 if that is unknown. */
+    long newOomsBelow() {
+        return isLocalKnown ? ooms.now - ooms.before - (localOoms.now - localOoms.before) : 0;
     }
 
     /** Returns true if the last OOM events were at the limit of a cgroup inside the container, and not at the container's own. */

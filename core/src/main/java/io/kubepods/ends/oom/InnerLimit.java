@@ -3,12 +3,12 @@ package io.kubepods.ends.oom;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.MemoryEvents;
-import io.kubepods.linux.cgroup.NestedCgroups;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.node.ContainerState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the cgroup inside a container whose limit has caused an OOM, for when the kernel log does not name it: its memory.events.local has
@@ -40,12 +40,12 @@ final class InnerLimit {
     /**
      * Call if OOM events were counted inside the container, and not at its own limit.
      *
+     * @param cgroups those inside the container that have OOM events; null if they are unknown
      * @param newOoms the events in this tick
      * @param earlierOoms all events in the container before
      */
-    void search(NestedCgroups nested, ContainerState container, long newOoms, long earlierOoms, long now) {
+    void search(ContainerState container, @Nullable List<Cgroup> cgroups, long newOoms, long earlierOoms) {
         latest = Found.NOTHING;
-        List<Cgroup> cgroups = nested.withOoms(container.processes(), now);
         Map<Long, Long> counts = new HashMap<>();
         for (Cgroup cgroup : cgroups == null ? List.<Cgroup>of() : cgroups) {
             long ooms = cgroup.sample().memoryEventsLocal(MemoryEvents.OOM);

@@ -250,16 +250,17 @@ public final class OomHistory {
         return new ArrayList<>(incidents);
     }
 
-    /**
-     * Returns incidents that were not returned before, the oldest first.
-     *
-     * @param all true to include those that may still get a name
-     */
-    public List<OomIncident> drainNewIncidents(boolean all) {
-        if (newIncidents.isEmpty()) {
-            return List.of();
-        }
-        Predicate<NewIncident> isDue = each -> all || each.incident.hasName() || now - each.until >= 0;
+    /** Returns the incidents that were not returned before, the oldest first. Waits up to 10 s for the name of a container. */
+    public List<OomIncident> drainNewIncidents() {
+        return newIncidents.isEmpty() ? List.of() : drain(each -> each.incident.hasName() || now - each.until >= 0);
+    }
+
+    /** Returns the remaining incidents without waiting for names. Call when the agent stops. */
+    public List<OomIncident> drainLastIncidents() {
+        return drain(each -> true);
+    }
+
+    private List<OomIncident> drain(Predicate<NewIncident> isDue) {
         List<OomIncident> drained =
                 newIncidents.stream().filter(isDue).map(NewIncident::incident).toList();
         newIncidents.removeIf(isDue);

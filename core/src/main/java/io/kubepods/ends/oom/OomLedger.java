@@ -3,8 +3,6 @@ package io.kubepods.ends.oom;
 import io.kubepods.ends.oom.OomHistory.Report;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupName;
-import io.kubepods.linux.cgroup.CgroupReader;
-import io.kubepods.linux.cgroup.NestedCgroups;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.procfs.InitProcess;
 import io.kubepods.measure.node.ContainerState;
@@ -54,7 +52,6 @@ public final class OomLedger {
     private final OomChanges changes = new OomChanges();
     private final OomNames names;
     private final OomHistory history;
-    private final NestedCgroups nested;
     private final OomAttribution attribution;
     private final PodSource source;
 
@@ -69,9 +66,8 @@ public final class OomLedger {
 
     private long now;
 
-    public OomLedger(OomHistory history, NestedCgroups nested, PodSource source) {
+    public OomLedger(OomHistory history, PodSource source) {
         this.history = history;
-        this.nested = nested;
         this.source = source;
         names = new OomNames(source, changes);
         attribution = new OomAttribution(history, this::addNeverRead);
@@ -87,7 +83,7 @@ public final class OomLedger {
     }
 
     /** Call if memory.events of a cgroup has risen, or could not be read. */
-    public void eventsChanged(Cgroup cgroup) {
+    void eventsChanged(Cgroup cgroup) {
         CgroupOomCounters counters = countersOf.get(cgroup.role() == CgroupName.Role.INNER ? cgroup.parent() : cgroup);
         if (counters != null) {
             wake(counters);
@@ -229,22 +225,30 @@ public final class OomLedger {
         return ticks > 0;
     }
 
-    /** Records the kills. Call after each memory.events was read, parents before children. */
-    public void endTick(CgroupReader reader, long nanos) {
+    /** Returns the counters that this tick must update, parents first. */
+    List<CgroupOomCounters> beginTick(long nanos) {
         now = nanos;
-
         if (!hasStarted()) {
             changes.isUnsaved = true;
             if (saved != null) {
                 saved.addRemoved(all, this::addRemoved);
             }
         }
-        if (ticks <= awakeUntil) {
-            findAwake();
-            updateCounters(reader);
-            recordKills();
-            forgetRemoved();
+        awake.clear();
+        for (int i = 0; ticks <= awakeUntil && i < all.size(); i++) {
+            CgroupOomCounters counters = all.get(i);
+            if (counters.pod == null || ticks <= counters.pod.awakeUntil || counters.isRemoved) {
+                awake.add(counters);
+            }
         }
+        return awake;
+    }
+
+    /** Records the kills. Call after the counters were updated. */
+    void endTick() {
+        startNewCounters();
+        recordKills();
+        forgetRemoved();
         history.endTick(now);
         changes.isUnsaved |= history.updateNames(source);
         int pods = totals.podCount();
@@ -254,21 +258,7 @@ public final class OomLedger {
         ticks++;
     }
 
-    private void findAwake() {
-        awake.clear();
-        for (int i = 0; i < all.size(); i++) {
-            CgroupOomCounters counters = all.get(i);
-            if (counters.pod == null || ticks <= counters.pod.awakeUntil || counters.isRemoved) {
-                awake.add(counters);
-            }
-        }
-    }
-
-    private void updateCounters(CgroupReader reader) {
-        for (int i = awake.size() - 1; i >= 0; i--) { // children first
-            awake.get(i).update(reader, now);
-            awake.get(i).updateInnerLimit(nested, now);
-        }
+    private void startNewCounters() {
         for (int i = awake.size() - 1; i >= 0; i--) {
             CgroupOomCounters counters = awake.get(i);
             boolean hadStarted = counters.hasStarted;

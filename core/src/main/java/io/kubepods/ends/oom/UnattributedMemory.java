@@ -1,9 +1,7 @@
 package io.kubepods.ends.oom;
 
 import io.kubepods.linux.cgroup.Cgroup;
-import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupName;
-import io.kubepods.linux.cgroup.CgroupReader;
 import io.kubepods.linux.cgroup.MemoryStat;
 import io.kubepods.linux.cgroup.Value;
 import java.util.List;
@@ -17,8 +15,6 @@ import java.util.List;
 public final class UnattributedMemory {
     /** A smaller part of the pod's limit does not change whose limit is hit. The kernel's own data takes a few MiB. */
     private static final int PARTS_OF_LIMIT = 8;
-
-    private static final CgroupFile[] USAGE = {CgroupFile.MEMORY_STAT};
 
     /** When the pod's newest container was created. */
     private long atStart = Value.ABSENT;
@@ -50,31 +46,30 @@ public final class UnattributedMemory {
         return Value.isNumber(bytes) && Value.isNumber(podLimit) && bytes >= podLimit / PARTS_OF_LIMIT;
     }
 
-    /**
-     * Reads the memory if a container was created or the pod's limit was hit. After a kill, the files of the killed container belong to no
-     * container either, and files may have been deleted since the container was created. The smaller value is therefore the one at the time
-     * of the OOM.
-     */
-    void update(CgroupOomCounters pod, CgroupReader reader, long now) {
-        boolean hasNewContainer = false;
+    /** True if a container was created in the pod, or the pod's limit was hit. */
+    static boolean isNeeded(CgroupOomCounters pod) {
+        return Value.isNumber(pod.limit) && (hasNewContainer(pod) || pod.localOoms.isRising());
+    }
+
+    private static boolean hasNewContainer(CgroupOomCounters pod) {
         for (int i = 0; i < pod.children.size(); i++) {
-            hasNewContainer |= pod.children.get(i).age == 1;
-        }
-        boolean isLimitHit = pod.localOoms.isRising();
-        if (!hasNewContainer && !isLimitHit) {
-            return;
-        }
-        reader.read(pod.cgroup, USAGE, now);
-        for (CgroupOomCounters child : pod.children) {
-            if (!child.isRemoved) {
-                reader.read(child.cgroup, USAGE, now);
+            if (pod.children.get(i).age == 1) {
+                return true;
             }
         }
+        return false;
+    }
+
+    /**
+     * Call after memory.stat of the pod and its containers was read. After a kill, the files of the killed container belong to no container
+     * either, and files may have been deleted since the container was created. The smaller value is therefore the one at the time of the OOM.
+     */
+    void update(CgroupOomCounters pod) {
         long current = of(pod.cgroup);
-        if (isLimitHit) {
+        if (pod.localOoms.isRising()) {
             atOom = Math.min(atStart, current);
         }
-        if (hasNewContainer) {
+        if (hasNewContainer(pod)) {
             atStart = current;
         }
     }

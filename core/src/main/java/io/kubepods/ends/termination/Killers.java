@@ -10,7 +10,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a {@link Killer} has ended a container. */
-record Killers(NodeModel model, Observations observations, WallClock clock) {
+record Killers(NodeModel model, OomHandlers handlers, Observations observations, WallClock clock) {
     /** A node that is short of memory takes long to end a process and to note the time. */
     private static final Duration KILL_TO_EXIT = Duration.ofSeconds(30);
 
@@ -23,7 +23,6 @@ record Killers(NodeModel model, Observations observations, WallClock clock) {
     /** Returns null if nothing points to one. */
     @Nullable
     Killer find(Examiner.Exit exit, TerminationCause cause, Instant time, OomHistory ooms) {
-        OomHandlers handlers = model.oomHandlers();
         String uid = exit.pod().uid();
         Instant startedAt = exit.container().startedAt();
         Instant earliest = time.minus(KILL_TO_EXIT);

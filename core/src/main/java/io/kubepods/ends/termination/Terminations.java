@@ -4,9 +4,10 @@ import io.kubepods.ends.oom.OomHistory;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.measure.history.Timeline;
+import io.kubepods.measure.host.OomHandlers;
 import io.kubepods.measure.node.ContainerState;
-import io.kubepods.measure.node.MemoryReader;
 import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.readers.MemoryReader;
 import io.kubepods.model.kubelet.PodSource;
 import java.time.Instant;
 import java.util.List;
@@ -18,9 +19,10 @@ public final class Terminations {
     private final Observations observations;
     private final TerminationDetector detector;
 
-    public Terminations(NodeModel model, MemoryReader memories, PodSource pods) {
+    public Terminations(NodeModel model, MemoryReader memories, OomHandlers handlers, PodSource pods) {
         observations = new Observations(model, memories, pods, clock);
-        detector = new TerminationDetector(pods, observations, new Killers(model, observations, clock), log, clock);
+        detector = new TerminationDetector(
+                pods, observations, new Killers(model, handlers, observations, clock), log, clock);
         model.findServicesWith(observations::serviceWorkingSets);
     }
 

@@ -7,6 +7,9 @@ import io.kubepods.linux.kernel.KernelFile;
 import io.kubepods.linux.kernel.KernelFiles;
 import io.kubepods.linux.kernel.Recheck;
 import io.kubepods.linux.kernel.ValueReader;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -83,6 +86,22 @@ public final class CgroupReader {
         return there;
     }
 
+    /** Reads files of both levels of a container. Returns false if one was deleted meanwhile. */
+    public boolean read(ContainerCgroups container, CgroupFile[] which, long now) {
+        boolean isThere = read(container.cgroup(), which, now);
+        Cgroup inner = container.inner();
+        return (inner == null || read(inner, which, now)) && isThere;
+    }
+
+    /** Returns false if one of the cgroups was deleted meanwhile. */
+    public boolean read(List<Cgroup> cgroups, CgroupFile[] which, long now) {
+        boolean areThere = true;
+        for (int i = 0; i < cgroups.size(); i++) {
+            areThere &= read(cgroups.get(i), which, now);
+        }
+        return areThere;
+    }
+
     /** True if no process is left in the cgroup and below. False if that is unknown. */
     public boolean isEmpty(KernelDirectory cgroup) {
         int length = files.read(shared.file(cgroup, CgroupFile.CGROUP_EVENTS).in(cgroup), 0, text);
@@ -100,14 +119,21 @@ public final class CgroupReader {
         return hasSwap && cgroup.sample().single(CgroupFile.MEMORY_SWAP_MAX) != 0;
     }
 
+    /** @param unknownKeys the highest number of unknown keys that the file had in any cgroup */
+    public record Totals(long reads, long nanos, int unknownKeys) {}
+
+    /** For each file: how often it was read in all cgroups together, and the time for opening, reading and closing it. */
+    public Map<CgroupFile, Totals> totals() {
+        Map<CgroupFile, Totals> totals = new EnumMap<>(CgroupFile.class);
+        for (int i = 0; i < FILES.length; i++) {
+            totals.put(FILES[i], new Totals(reads[i], nanos[i], unknownKeys[i]));
+        }
+        return totals;
+    }
+
     /** How often a file was read, in all cgroups together. */
     public long reads(CgroupFile file) {
         return reads[file.ordinal()];
-    }
-
-    /** The total time for opening, reading and closing the file, in nanoseconds. */
-    public long nanos(CgroupFile file) {
-        return nanos[file.ordinal()];
     }
 
     /** @param listener gets each cgroup whose memory.events had new events or could not be read */
@@ -140,6 +166,13 @@ public final class CgroupReader {
         }
     }
 
+    public void readAnew(ContainerCgroups container, CgroupFile[] which, long now) {
+        readAnew(container.cgroup(), which, now);
+        if (container.inner() != null) {
+            readAnew(container.processes(), which, now);
+        }
+    }
+
     /**
      * Reads files into another sample, so that the cgroup's own does not change between two ticks or scrapes.
      *
@@ -159,22 +192,6 @@ public final class CgroupReader {
             }
         }
         return complete;
-    }
-
-    /** Returns false after any error, and does not count it. The caller must then read the file as usual. */
-    public boolean readInto(CpuStatLog log, int slot) {
-        FlatKeyed<?> stat = (FlatKeyed<?>) shared.value(CgroupFile.CPU_STAT);
-        int length = readText(log.file, CgroupFile.CPU_STAT);
-        if (length <= 0 || !stat.parse(text, length)) {
-            return false;
-        }
-        log.add(slot, stat);
-        return true;
-    }
-
-    /** The highest number of unknown keys that the file had in any cgroup. */
-    public int unknownKeys(CgroupFile file) {
-        return unknownKeys[file.ordinal()];
     }
 
     /** True if the file is known to be unchanged since it was last read. */

@@ -35,16 +35,8 @@ public abstract class ContainerCgroups {
         return inner == null ? cgroup : inner;
     }
 
-    /** Reads files of both levels, except those known to be unchanged. */
-    public void read(CgroupReader reader, CgroupFile[] files, long now) {
-        reader.read(cgroup, files, now);
-        if (inner != null) {
-            reader.read(inner, files, now);
-        }
-    }
-
     /** True if the file could not be read at one of two levels. Then the container's value is unknown too. */
-    protected boolean isPartlyUnreadable(CgroupFile file) {
+    public boolean isPartlyUnreadable(CgroupFile file) {
         return inner != null
                 && (inner.sample().isUnread(file) || cgroup.sample().isUnread(file));
     }

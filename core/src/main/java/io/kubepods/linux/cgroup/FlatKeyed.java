@@ -31,14 +31,6 @@ public final class FlatKeyed<K extends Enum<K>> extends InterfaceFile {
         return values[key.ordinal()];
     }
 
-    void copyTo(long[] array, int at) {
-        System.arraycopy(values, 0, array, at, values.length);
-    }
-
-    void copyFrom(long[] array, int at) {
-        System.arraycopy(array, at, values, 0, values.length);
-    }
-
     @Override
     long count() {
         long count = 0;

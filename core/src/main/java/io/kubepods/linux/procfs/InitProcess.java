@@ -31,6 +31,7 @@ public final class InitProcess {
 
     private String command;
 
+    final Recheck adjustmentCheck;
     final Recheck limitsCheck;
     final Recheck search;
     /** True if the last two reads of oom_score_adj gave the same value. */
@@ -41,6 +42,7 @@ public final class InitProcess {
     InitProcess(KernelDirectory directory, int pid, String command, long startTime) {
         this.pid = pid;
 
+        adjustmentCheck = new Recheck(pid);
         limitsCheck = new Recheck(pid);
         search = new Recheck(pid);
         this.command = command;
@@ -59,11 +61,6 @@ public final class InitProcess {
     /** True if it is time to search its container again. The process may have moved to another cgroup. */
     public boolean isSearchDue(long now) {
         return search.isDue(Recheck.FIVE_MINUTES, now);
-    }
-
-    /** Makes the next read include oom_score_adj even if the score is the same, as it may be for two neighbouring adjustments. */
-    public void recheckAdjustment() {
-        isSettled = false;
     }
 
     public boolean isSame(InitProcess other) {

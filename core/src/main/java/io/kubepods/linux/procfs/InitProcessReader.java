@@ -86,7 +86,8 @@ public final class InitProcessReader {
         if (process.isReplaced(reader, now) || ValueReader.isGone(reader.read(process.scoreFile, process.score, now))) {
             return false;
         }
-        if (process.isSettled && process.score.get() == before) {
+        // The kernel may compute the same score for two neighbouring adjustments.
+        if (!process.adjustmentCheck.isDue(Recheck.MINUTE, now) && process.isSettled && process.score.get() == before) {
             return true;
         }
         long known = process.oomScoreAdj();

@@ -19,8 +19,6 @@ public final class NetworkNamespace {
      */
     private static final long CONNECTIONS_AGAIN_NANOS = 55_000_000_000L;
 
-    private static final Duration WATCHED_AFTER_OVERFLOW = Duration.ofHours(1);
-
     private static final int IN_SEGS = 0;
     private static final int OUT_SEGS = 1;
     private static final int RETRANS_SEGS = 2;
@@ -130,10 +128,9 @@ public final class NetworkNamespace {
         return isUsed ? value : Value.ABSENT;
     }
 
-    /** True if the counters of connections are this process's and recent enough. A settled pod without overflows skips every second turn. */
-    boolean areConnectionsKnown(InitProcess process, boolean isSettled, long now) {
-        long delay = isSettled && !hasOverflowedWithin(WATCHED_AFTER_OVERFLOW) ? Recheck.MINUTE : 0;
-        return connectionsOf == process && now - connectionsDueAt < delay;
+    /** True if the counters of connections are this process's and recent enough. */
+    boolean areConnectionsKnown(InitProcess process, long now) {
+        return connectionsOf == process && now - connectionsDueAt < 0;
     }
 
     /** Call after they were read without an error. */

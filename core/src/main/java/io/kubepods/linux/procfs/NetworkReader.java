@@ -113,8 +113,8 @@ public final class NetworkReader {
     /**
      * Reads the counters of a pod's connections and sockets, at most about once a minute. See {@link #readInterfaces} for the process.
      */
-    public void readConnections(NetworkNamespace pod, @Nullable InitProcess process, boolean isSettled, long now) {
-        if (process != null && pod.areConnectionsKnown(process, isSettled, now)) {
+    public void readConnections(NetworkNamespace pod, @Nullable InitProcess process, long now) {
+        if (process != null && pod.areConnectionsKnown(process, now)) {
             return;
         }
         if (process == null || !hasOwnNetwork(process, now)) {

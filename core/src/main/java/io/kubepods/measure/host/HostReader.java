@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Connects the parts of this package for the node's reader. */
-public final class HostReader {
+/** Connects the parts of this package for the node's readers. */
+public final class HostReader implements Host.Source {
     /** Slightly less than ten seconds, because ticks are never exactly on time. */
     private static final long INTERVAL_NANOS = 9_500_000_000L;
 
@@ -53,7 +53,7 @@ public final class HostReader {
         }
     }
 
-    /** @param names gives the name of a pod or a service */
+    @Override
     public Host of(Cgroup container, @Nullable Cgroup pod, Function<Cgroup, String> names) {
         return new Host(steal.lastMinute(), disks.of(pod, names), container.isOutsidePod());
     }

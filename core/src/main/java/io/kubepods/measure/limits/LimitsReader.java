@@ -14,7 +14,10 @@ import io.kubepods.linux.procfs.InitProcess;
 import io.kubepods.linux.procfs.OpenFilesReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +47,7 @@ public final class LimitsReader {
     private final OpenFilesReader files;
     private final SharedMemoryReader sharedMemory;
     private final List<LimitsTrack> tracks = new ArrayList<>();
+    private final Map<LimitedContainer, LimitsTrack> byContainer = new IdentityHashMap<>();
 
     public LimitsReader(PosixFiles posix, ValueReader values, KernelDirectories directories, Path procfs) {
         this.posix = posix;
@@ -53,11 +57,12 @@ public final class LimitsReader {
         sharedMemory = new SharedMemoryReader(posix, values, procfs);
     }
 
-    public LimitsTrack add(LimitedContainer container, long now) {
+    public MeasuredLimits add(LimitedContainer container, long now) {
         LimitsTrack track = new LimitsTrack(container, refusals.add(container.cgroup(), container));
         track.earlySearches = container.cgroup().isSeenFromBirth() ? 2 : 0;
         track.searchDueAt = now + FIRST_SEARCH_NANOS;
         tracks.add(track);
+        byContainer.put(container, track);
         return track;
     }
 
@@ -69,7 +74,8 @@ public final class LimitsReader {
     }
 
     /** Call when a container's cgroup was removed, before its measurements are kept. */
-    public void ended(LimitsTrack track, long now) {
+    public void ended(LimitedContainer container, long now) {
+        LimitsTrack track = Objects.requireNonNull(byContainer.remove(container));
         refusals.ended(track.refusals, now);
         tracks.remove(track);
     }
@@ -159,8 +165,9 @@ public final class LimitsReader {
      *
      * @param init null if the agent sees no process of the container
      */
-    public void readSharedMemory(LimitsTrack track, @Nullable InitProcess init, long now) {
-        Cgroup pod = track.container.cgroup().parent();
+    public void readSharedMemory(LimitedContainer container, @Nullable InitProcess init, long now) {
+        LimitsTrack track = Objects.requireNonNull(byContainer.get(container));
+        Cgroup pod = container.cgroup().parent();
         long shmem = pod == null ? Value.ABSENT : pod.sample().memoryStat(MemoryStat.SHMEM);
         if (shmem < MIN_SHMEM_BYTES) {
             track.sharedMemory = null;

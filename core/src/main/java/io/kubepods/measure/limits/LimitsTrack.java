@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** What the {@link LimitsReader} keeps of one container. */
-public final class LimitsTrack {
+final class LimitsTrack implements MeasuredLimits {
     /** A program may take so long to end after its files have run out. */
     private static final long FILES_BEFORE_END_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -63,7 +63,7 @@ public final class LimitsTrack {
         this.refusals = refusals;
     }
 
-    /** Call when memory.stat was read. */
+    @Override
     public void addMemory(CgroupSample sample, long now) {
         long dirty = sample.memoryStat(MemoryStat.FILE_DIRTY);
         if (dirty >= 0) {
@@ -73,7 +73,7 @@ public final class LimitsTrack {
         }
     }
 
-    /** Call after {@link LimitsReader#readForReport}. */
+    @Override
     public Limits current(@Nullable Long threads, @Nullable Long threadLimit) {
         return new Limits(
                 isFullestRunning ? files() : null,
@@ -86,6 +86,7 @@ public final class LimitsTrack {
                 zombies);
     }
 
+    @Override
     public Limits beforeEnd(long now) {
         return new Limits(
                 now - countedAt <= FILES_BEFORE_END_NANOS ? files() : null,
@@ -98,7 +99,7 @@ public final class LimitsTrack {
                 zombies);
     }
 
-    /** Null unless the pod has enough shmem to fill it. */
+    @Override
     public @Nullable SharedMemory sharedMemory() {
         return sharedMemory;
     }

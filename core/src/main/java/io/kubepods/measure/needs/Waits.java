@@ -29,9 +29,19 @@ public final class Waits {
     private final long[] last = new long[Counter.values().length];
     private final Window minute = new Window(60, 0);
     private final Window fiveMinutes = new Window(300, 55);
+    private final LastShortage lastShortage = new LastShortage();
     private final boolean isSeenFromBirth;
     private boolean hasBegun;
     private long lastTime;
+
+    /** The container's memory in the last interval in which it was short of it. */
+    public static final class LastShortage {
+        public long usageBytes = Value.ABSENT;
+        public long cacheBytes = Value.ABSENT;
+        public long limitBytes = Value.ABSENT;
+        public long podLimitBytes = Value.ABSENT;
+        public long highBytes = Value.ABSENT;
+    }
 
     /** The rises in a ring of six slots. */
     public final class Window {
@@ -115,6 +125,15 @@ public final class Waits {
         hasBegun = isSeenFromBirth;
         lastTime = now;
         Arrays.fill(last, isSeenFromBirth ? 0 : Value.ABSENT);
+    }
+
+    /** False before the end of the first interval. */
+    public boolean hasHistory() {
+        return minute.seconds() > 0;
+    }
+
+    public LastShortage lastShortage() {
+        return lastShortage;
     }
 
     public Window minute() {

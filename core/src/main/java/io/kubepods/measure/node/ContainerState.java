@@ -5,25 +5,22 @@ import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupName;
 import io.kubepods.linux.cgroup.ContainerCgroups;
 import io.kubepods.linux.cgroup.CpuStat;
-import io.kubepods.linux.cgroup.CpuStatLog;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.procfs.InitProcess;
 import io.kubepods.measure.Known;
 import io.kubepods.measure.audit.Audit;
 import io.kubepods.measure.audit.AuditedContainer;
 import io.kubepods.measure.audit.Auditor;
-import io.kubepods.measure.audit.Finding;
 import io.kubepods.measure.growth.FloorHistory;
 import io.kubepods.measure.growth.Forecast;
 import io.kubepods.measure.growth.Trend;
 import io.kubepods.measure.history.CpuHistory;
-import io.kubepods.measure.history.HourlyIncrease;
 import io.kubepods.measure.limits.LimitedContainer;
-import io.kubepods.measure.limits.LimitsTrack;
+import io.kubepods.measure.limits.MeasuredLimits;
 import io.kubepods.measure.limits.SharedMemory;
 import io.kubepods.measure.needs.UsageObserver;
-import io.kubepods.measure.throttling.Contention;
-import io.kubepods.measure.throttling.Delay;
+import io.kubepods.measure.needs.Waits;
+import io.kubepods.measure.throttling.ContainerCpu;
 import io.kubepods.measure.throttling.QuotaCounters;
 import io.kubepods.measure.throttling.StalledTime;
 import io.kubepods.measure.throttling.ThrottleWindow;
@@ -40,67 +37,33 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
 
     private final PodState pod;
     private final String id;
-
-    @Nullable
-    InitProcess init;
-
-    private final ThrottleWindow throttle = new ThrottleWindow();
-    private final ContainerDelays delays = new ContainerDelays(this);
-    private final CpuHistory history = new CpuHistory();
-    final Contention contention = new Contention();
-    final HourlyIncrease bursts = new HourlyIncrease();
-    final StalledTime stalled = new StalledTime();
+    private final ContainerCpu cpu;
     private final QuotaCounters quota = new QuotaCounters();
+    private final StalledTime stalled = new StalledTime();
+    private final RuntimeState runtime = new RuntimeState();
+    private final Audit audit = new Audit(Auditor.CONFIRMED_AFTER_NANOS);
+    final SandboxDetector sandbox = new SandboxDetector(this);
 
-    WaitsReader.@Nullable Track waits;
+    private Pod.@Nullable Container container;
+    private boolean isShown;
 
-    @Nullable
-    LimitsTrack limits;
+    private @Nullable InitProcess init;
+    private long processCount = Value.ABSENT;
+    private long badness = Value.ABSENT;
+    private int oomRank;
 
-    @Nullable
-    FloorHistory floor;
-
+    private Waits waits = new Waits(false, 0);
+    private @Nullable MeasuredLimits limits;
+    private @Nullable FloorHistory floor;
     private @Nullable Forecast forecast;
 
     /** A sandbox has none. */
     private @Nullable UsageObserver observer;
 
-    private final RuntimeState runtime = new RuntimeState();
-
-    private final Audit audit = new Audit(Auditor.CONFIRMED_AFTER_NANOS);
-
-    /** True if only the files that identify a sandbox were read. */
-    boolean isReadAsSandbox;
-
-    int ticksSeen;
-    private long startsUntil;
-
-    boolean isShown;
-
-    /** The last tick in which {@link ThrottlingReader} has read it on its own. */
-    long polledInTick;
-
-    long contentionReadInTick;
-
-    /** Null unless a {@link DeferredPod} reads it. */
-    @Nullable
-    CpuStatLog statLog;
-
-    /** The highest OOM badness of its processes. */
-    long badness = Value.ABSENT;
-
-    boolean hasUnreadProcesses;
-
-    long processCount = Value.ABSENT;
-
-    int oomRank;
-
-    private Pod.@Nullable Container container;
-    final SandboxDetector sandbox = new SandboxDetector(this);
-
     ContainerState(PodState pod, Cgroup cgroup) {
         super(cgroup);
         this.pod = pod;
+        cpu = new ContainerCpu(pod.cpu());
         id = Objects.requireNonNull(cgroup.name().containerId());
     }
 
@@ -157,8 +120,17 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         return init;
     }
 
+    public void setInit(@Nullable InitProcess found) {
+        init = found;
+    }
+
+    /** True if the files read since its last naming show that it is a sandbox after all, or none. */
+    public boolean hasOtherRole() {
+        return !sandbox.isUpToDate();
+    }
+
     /** True for a sandbox with nothing but a pause process, which sleeps for ever. */
-    boolean isOnlyPause() {
+    public boolean isOnlyPause() {
         return isSandbox()
                 && init != null
                 && init.command().equals("pause")
@@ -170,9 +142,23 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         return processCount;
     }
 
+    /** The highest OOM badness of its processes. */
+    long badness() {
+        return badness;
+    }
+
+    public void setProcesses(long count, long highestBadness) {
+        processCount = count;
+        badness = highestBadness;
+    }
+
     /** True if it is one of {@link NodeModel#shownContainers}. */
     public boolean isShown() {
         return isShown;
+    }
+
+    void setShown(boolean value) {
+        isShown = value;
     }
 
     /** Looks up the name again. Returns true if anything has changed. */
@@ -209,26 +195,22 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         return audit;
     }
 
-    public long sharesOf(long weight) {
-        return audit.sharesOf(weight);
-    }
-
     /** The order in which the kernel would kill processes if the node ran out of memory now: 1 is first, 0 is unknown. */
     public int oomRank() {
         return oomRank;
     }
 
-    public boolean has(Finding finding) {
-        return audit.has(finding);
+    void setOomRank(int rank) {
+        oomRank = rank;
     }
 
     /** Throttling by its own quota in the last minute, and the wait that its own and its pod's quota caused. */
     public ThrottleWindow throttle() {
-        return throttle;
+        return cpu.window();
     }
 
-    public ContainerDelays delays() {
-        return delays;
+    public ContainerCpu cpu() {
+        return cpu;
     }
 
     /**
@@ -248,7 +230,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         if (!pod.isCpuLimitShared()) {
             return Double.NaN;
         }
-        return throttle.hasWaited() ? share : 0 * share;
+        return throttle().hasWaited() ? share : 0 * share;
     }
 
     /** The share of the last minute in which it waited for CPUs that others used; NaN if unknown. */
@@ -256,25 +238,46 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         Cgroup ofPod = cgroup.parent();
         Cgroup above = ofPod == null ? null : ofPod.parent();
         // Ticks do not read the throttling by a quota above the pod.
-        return above == null || Double.isNaN(above.leastCpuLimit()) ? contention.ratio() : Double.NaN;
+        return above == null || Double.isNaN(above.leastCpuLimit())
+                ? cpu.contention().ratio()
+                : Double.NaN;
+    }
+
+    public Waits waits() {
+        return waits;
+    }
+
+    public void setWaits(Waits value) {
+        waits = value;
+    }
+
+    public @Nullable MeasuredLimits limits() {
+        return limits;
+    }
+
+    public void setLimits(MeasuredLimits value) {
+        limits = value;
     }
 
     public @Nullable SharedMemory sharedMemory() {
         return limits == null ? null : limits.sharedMemory();
     }
 
-    /** The CPU time that was read last. Between samples, {@link #history} and {@link #throttle} may be four ticks older. */
     public long usageMicros() {
-        return Math.max(cgroup.sample().cpuStat(CpuStat.USAGE_USEC), statLog == null ? Value.ABSENT : statLog.usage());
+        return cgroup.sample().cpuStat(CpuStat.USAGE_USEC);
     }
 
     public CpuHistory history() {
-        return history;
+        return cpu.history();
     }
 
     /** Null before its memory was read, and for a sandbox. */
     public @Nullable FloorHistory floor() {
         return floor;
+    }
+
+    public void setFloor(@Nullable FloorHistory history) {
+        floor = history;
     }
 
     public @Nullable Trend trend() {
@@ -311,83 +314,33 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
     }
 
     private boolean isThrottled() {
-        return throttle.ratio() > UsageObserver.MAX_THROTTLED || delays.burstCores() > 0;
+        return throttle().ratio() > UsageObserver.MAX_THROTTLED || cpu.burstCores() > 0;
     }
 
     /** True if the pod's CPU limit throttles the container. The kubelet gives a container without a limit the pod's quota. */
     public boolean isHeldByPod() {
         boolean hasOwnLimit = pod.spec().container(name()).resources().limits().hasCpu();
         return podThrottleRatio() > UsageObserver.MAX_THROTTLED
-                || delays.burstCoresOfPod() > 0
+                || cpu.burstCoresOfPod() > 0
                 || (!hasOwnLimit && isThrottled());
     }
 
-    /** True if its own quota had a period in the last minute. */
-    boolean hasPeriods() {
-        return throttle.isActive(throttling(CpuStat.NR_PERIODS));
-    }
-
-    /**
-     * Adds the values of a tick. For a container created since the previous tick, the counters start at zero.
-     *
-     * @param hasOneQuota true if only its own quota can throttle it, so that cpu.stat.local need not be read
-     */
-    void tick(long now, long tickBefore, boolean hasOneQuota, double waitingByStealTime) {
-        if (ticksSeen == 0 && cgroup.isSeenFromBirth()) {
-            throttle.tick(tickBefore, 0, 0, 0, 0, 0);
-            if (!isSandbox()) {
-                observer().cpu().started(tickBefore);
-            }
-        }
-        if (ticksSeen++ == 0) {
-            startsUntil = cgroup.isSeenFromBirth() ? now + Delay.START.toNanos() : now;
-        }
-        if (hasOneQuota) {
-            quota.read(cgroup);
-            stalled.readOwn(cgroup);
-        } else {
-            readThrottling();
-        }
-        long usage = cgroup.sample().cpuStat(CpuStat.USAGE_USEC);
-        long periods = throttling(CpuStat.NR_PERIODS);
-        long throttled = throttling(CpuStat.NR_THROTTLED);
-        long wait = stalled.byOwnAndPodMicros();
-        if (throttle.useQuota(cpuMax())) {
-            bursts.clear();
-            delays.forgetOwn();
-            pod.cpuLimitChanged(now);
-        }
-        throttle.tick(
-                now,
-                periods,
-                throttled,
-                wait,
-                cpuMax().periodMicros(),
-                hasOneQuota ? 0 : pod.throttle().newStops());
-        if (now - startsUntil >= 0) {
-            bursts.add(now, throttle.histogram().mostlyThrottled());
-        }
-        Cgroup shared = !hasOneQuota && pod.isCpuLimitShared() ? pod.cgroup() : null;
-        delays.tick(now, usage, hasOneQuota, shared != null, now - startsUntil < 0);
-        long podPeriods = shared == null ? Value.ABSENT : shared.sample().cpuStat(CpuStat.NR_PERIODS);
-        long podThrottled = shared == null ? Value.ABSENT : shared.sample().cpuStat(CpuStat.NR_THROTTLED);
-        history.tick(now, usage, periods, throttled, podPeriods, podThrottled, wait);
-        if (!isSandbox()) {
-            observer().poll(now, usage, stalled.micros());
-            if (observer().cpu().isContentionDue()) {
-                // A higher request does not help against steal time.
-                double waiting = contention();
-                observer().cpu().contention(waiting <= waitingByStealTime ? 0 : waiting);
-            }
-        }
-    }
-
     /** Updates the throttling counters and the stalled time from the files read last. */
-    void readThrottling() {
+    public void updateThrottling() {
         if (!isPartlyUnreadable(CgroupFile.CPU_MAX)) { // otherwise the level with the quota is unknown
             quota.read(cpuLevel());
         }
         stalled.read(cgroup, inner(), pod.cgroup(), pod.throttledMicros());
+    }
+
+    /** Does the same without cpu.stat.local. Call it only if no other quota than that of its one cgroup can throttle it. */
+    public void updateOwnThrottling() {
+        quota.read(cgroup);
+        stalled.readOwn(cgroup);
+    }
+
+    public StalledTime stalled() {
+        return stalled;
     }
 
     @Override

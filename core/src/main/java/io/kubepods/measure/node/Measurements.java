@@ -107,87 +107,8 @@ public record Measurements(
             @Nullable Trend trend,
             @Nullable Forecast forecast,
             @Nullable Long historySeconds) {
-        public static final Memory UNKNOWN = builder().build();
-
-        static Builder builder() {
-            return new Builder();
-        }
-
-        static final class Builder {
-            private @Nullable Long workingSetBytes;
-            private @Nullable Long limitBytes;
-            private @Nullable Long activeFileBytes;
-            private @Nullable Long reclaimableSlabBytes;
-            private @Nullable Long usageBytes;
-            private @Nullable Long anonBytes;
-            private @Nullable Long shmemBytes;
-            private @Nullable Long cacheBytes;
-            private @Nullable Long kernelBytes;
-            private @Nullable Double waiting;
-            private @Nullable Reclaim reclaim;
-            private Reclaim.@Nullable Lately lately;
-            private @Nullable Trend trend;
-            private @Nullable Forecast forecast;
-            private @Nullable Long historySeconds;
-
-            private Builder() {}
-
-            Builder limitBytes(@Nullable Long value) {
-                limitBytes = value;
-                return this;
-            }
-
-            Builder amounts(CgroupSample sample) {
-                long file = sample.memoryStat(MemoryStat.FILE);
-                long shmem = sample.memoryStat(MemoryStat.SHMEM);
-                workingSetBytes = Known.amount(sample.workingSet());
-                activeFileBytes = Known.amount(sample.memoryStat(MemoryStat.ACTIVE_FILE));
-                reclaimableSlabBytes = Known.amount(sample.memoryStat(MemoryStat.SLAB_RECLAIMABLE));
-                usageBytes = Known.amount(sample.single(CgroupFile.MEMORY_CURRENT));
-                anonBytes = Known.amount(sample.memoryStat(MemoryStat.ANON));
-                shmemBytes = Known.amount(shmem);
-                cacheBytes = file < 0 ? null : Math.max(0, file - Math.max(0, shmem));
-                kernelBytes = Known.amount(sample.memoryStat(MemoryStat.KERNEL));
-                return this;
-            }
-
-            Builder waiting(@Nullable Double value) {
-                waiting = value;
-                return this;
-            }
-
-            Builder reclaim(@Nullable Reclaim reclaim, Reclaim.@Nullable Lately lately) {
-                this.reclaim = reclaim;
-                this.lately = lately;
-                return this;
-            }
-
-            Builder growth(@Nullable Trend trend, @Nullable Forecast forecast, @Nullable Long historySeconds) {
-                this.trend = trend;
-                this.forecast = forecast;
-                this.historySeconds = historySeconds;
-                return this;
-            }
-
-            Memory build() {
-                return new Memory(
-                        workingSetBytes,
-                        limitBytes,
-                        activeFileBytes,
-                        reclaimableSlabBytes,
-                        usageBytes,
-                        anonBytes,
-                        shmemBytes,
-                        cacheBytes,
-                        kernelBytes,
-                        waiting,
-                        reclaim,
-                        lately,
-                        trend,
-                        forecast,
-                        historySeconds);
-            }
-        }
+        public static final Memory UNKNOWN =
+                new Memory(null, null, null, null, null, null, null, null, null, null, null, null, null, null, null);
     }
 
     public static Measurements unknown(String container) {
@@ -223,14 +144,9 @@ public record Measurements(
     /** Call after a sample. */
     public static Measurements of(ContainerState container) {
         CgroupSample sample = container.cgroup().sample();
-        Memory memory = limitAndWaiting(container)
-                .amounts(sample)
-                .reclaim(Reclaim.of(container), Reclaim.lately(container))
-                .growth(
-                        container.trend(),
-                        container.forecast(),
-                        container.floor == null ? null : container.floor.seconds())
-                .build();
+        Long watched = container.floor() == null ? null : container.floor().seconds();
+        Memory memory =
+                memory(container, sample, Reclaim.lately(container), container.trend(), container.forecast(), watched);
         Cpu cpu = cpu(container, container.throttle().ratio(), container.podThrottleRatio(), true);
         Long threads = Known.amount(sample.single(CgroupFile.PIDS_CURRENT));
         Long threadLimit = Known.amount(container.limit(CgroupFile.PIDS_MAX));
@@ -240,7 +156,7 @@ public record Measurements(
                 memory,
                 waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE),
                 null,
-                container.limits == null ? null : container.limits.current(threads, threadLimit),
+                container.limits() == null ? null : container.limits().current(threads, threadLimit),
                 container.runtimeFacts());
     }
 
@@ -249,29 +165,47 @@ public record Measurements(
         long since = now - BEFORE_END_NANOS;
         double byPod =
                 container.podThrottleRatio() > 0 ? container.pod().throttle().ratioSince(since) : Double.NaN;
-        Trend trend = container.floor == null ? null : container.floor.trendBeforeEnd();
+        Trend trend = container.floor() == null ? null : container.floor().trendBeforeEnd();
         return new Measurements(
                 container.name(),
                 cpu(container, container.throttle().ratioSince(since), byPod, false),
-                limitAndWaiting(container)
-                        .reclaim(Reclaim.of(container), null)
-                        .growth(trend, null, null)
-                        .build(),
+                memory(container, new CgroupSample(), null, trend, null, null),
                 waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE),
                 null,
-                container.limits == null ? null : container.limits.beforeEnd(now),
+                container.limits() == null ? null : container.limits().beforeEnd(now),
                 container.runtimeFacts());
     }
 
-    private static Memory.Builder limitAndWaiting(ContainerState container) {
-        return Memory.builder()
-                .limitBytes(Known.amount(container.limit(CgroupFile.MEMORY_MAX)))
-                .waiting(waiting(container, Waits.Counter.MEMORY_WAIT, CgroupFile.MEMORY_PRESSURE));
+    private static Memory memory(
+            ContainerState container,
+            CgroupSample sample,
+            Reclaim.@Nullable Lately lately,
+            @Nullable Trend trend,
+            @Nullable Forecast forecast,
+            @Nullable Long historySeconds) {
+        long file = sample.memoryStat(MemoryStat.FILE);
+        long shmem = sample.memoryStat(MemoryStat.SHMEM);
+        return new Memory(
+                Known.amount(sample.workingSet()),
+                Known.amount(container.limit(CgroupFile.MEMORY_MAX)),
+                Known.amount(sample.memoryStat(MemoryStat.ACTIVE_FILE)),
+                Known.amount(sample.memoryStat(MemoryStat.SLAB_RECLAIMABLE)),
+                Known.amount(sample.single(CgroupFile.MEMORY_CURRENT)),
+                Known.amount(sample.memoryStat(MemoryStat.ANON)),
+                Known.amount(shmem),
+                file < 0 ? null : Math.max(0, file - Math.max(0, shmem)),
+                Known.amount(sample.memoryStat(MemoryStat.KERNEL)),
+                waiting(container, Waits.Counter.MEMORY_WAIT, CgroupFile.MEMORY_PRESSURE),
+                Reclaim.of(container),
+                lately,
+                trend,
+                forecast,
+                historySeconds);
     }
 
     private static Cpu cpu(ContainerState container, double byOwnQuota, double byPodsQuota, boolean isRunning) {
-        Delay ownDelay = isRunning ? container.delays().own() : null;
-        Delay podsDelay = isRunning ? container.delays().byPod() : null;
+        Delay ownDelay = isRunning ? container.cpu().ownDelay() : null;
+        Delay podsDelay = isRunning ? container.cpu().delayByPod() : null;
         Throttling own =
                 throttling(container.cpuMax(), byOwnQuota, container.throttle().worst(), ownDelay);
         Cgroup podCgroup = container.pod().cgroup();
@@ -291,7 +225,7 @@ public record Measurements(
                 own,
                 pods,
                 container.throttle().throttledMicros() / 1e6,
-                container.bursts.get(),
+                container.cpu().burstsOfHour(),
                 Known.number(container.contention()));
     }
 
@@ -301,9 +235,8 @@ public record Measurements(
 
     /** Without a history, as in a command that runs once, this is the kernel's own average. */
     private static @Nullable Double waiting(ContainerState container, Waits.Counter counter, CgroupFile file) {
-        WaitsReader.Track track = container.waits;
-        if (track != null && track.hasHistory()) {
-            return Known.number(track.waits.minute().share(counter));
+        if (container.waits().hasHistory()) {
+            return Known.number(container.waits().minute().share(counter));
         }
         Pressure pressure = container.cgroup().sample().pressure(file);
         return pressure.fullMicros() == Value.ABSENT ? null : pressure.fullLastMinute();

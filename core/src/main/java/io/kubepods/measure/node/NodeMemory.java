@@ -2,23 +2,17 @@ package io.kubepods.measure.node;
 
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
-import io.kubepods.linux.cgroup.CgroupReader;
 import io.kubepods.linux.cgroup.MemoryStat;
 import io.kubepods.linux.cgroup.Value;
-import io.kubepods.linux.kernel.PosixFiles;
-import io.kubepods.linux.kernel.ValueReader;
 import io.kubepods.linux.procfs.MemInfo;
 import io.kubepods.model.kubelet.Memory;
 import io.kubepods.model.kubelet.NodeStatus;
-import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The memory of the whole machine.
  */
 public final class NodeMemory {
-    private static final CgroupFile[] ROOT_FILES = {CgroupFile.MEMORY_STAT, CgroupFile.MEMORY_CURRENT};
-
     private final MemInfo memInfo;
     private final Cgroup root;
     private NodeStatus node = NodeStatus.UNKNOWN;
@@ -27,14 +21,9 @@ public final class NodeMemory {
 
     private long usedBySystem = Value.ABSENT;
 
-    NodeMemory(Path procfs, Cgroup root) {
-        memInfo = new MemInfo(procfs);
+    public NodeMemory(MemInfo memInfo, Cgroup root) {
+        this.memInfo = memInfo;
         this.root = root;
-    }
-
-    void read(ValueReader values, CgroupReader reader, long now) {
-        memInfo.read(values, now);
-        reader.read(root, ROOT_FILES, now);
     }
 
     /** Processes killed by the OOM killer since boot, in any cgroup; {@link Value#ABSENT} if unknown. */
@@ -93,7 +82,7 @@ public final class NodeMemory {
     }
 
     /** False for the root of a cgroup namespace, which has the files of an ordinary cgroup. */
-    boolean isMachineRoot() {
+    public boolean isMachineRoot() {
         return root.sample().single(CgroupFile.MEMORY_CURRENT) == Value.ABSENT;
     }
 
@@ -103,8 +92,8 @@ public final class NodeMemory {
     }
 
     /** Memory and swap in pages, as the OOM killer counts them; 0 if unknown. */
-    long totalPages() {
-        return (Math.max(0, total()) + Math.max(0, swap())) / PosixFiles.pageSize();
+    public long totalPages(int pageSize) {
+        return (Math.max(0, total()) + Math.max(0, swap())) / pageSize;
     }
 
     /** MemAvailable in bytes: the kernel's estimate of the memory that new processes could use. */
@@ -135,9 +124,5 @@ public final class NodeMemory {
         long workingSet = root.sample().workingSet(usage());
         boolean isKnown = total() >= 0 && workingSet >= 0 && (isMachineRoot() || kubepods != null);
         return isKnown ? Math.max(0, Memory.evictionCapacity(node, total()) - workingSet) : Value.ABSENT;
-    }
-
-    void close(PosixFiles files) {
-        memInfo.close(files);
     }
 }

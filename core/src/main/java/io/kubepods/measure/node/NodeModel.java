@@ -2,15 +2,12 @@ package io.kubepods.measure.node;
 
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupName;
-import io.kubepods.linux.procfs.BlockDevices;
 import io.kubepods.measure.CheckFailures;
 import io.kubepods.measure.audit.Audit.Verdict;
 import io.kubepods.measure.audit.Auditor;
 import io.kubepods.measure.audit.EnforcedFile;
 import io.kubepods.measure.audit.NodeFacts;
 import io.kubepods.measure.host.Host;
-import io.kubepods.measure.host.HostReader;
-import io.kubepods.measure.host.OomHandlers;
 import io.kubepods.measure.needs.PodRecommendation;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.measure.throttling.Delay;
@@ -46,13 +43,13 @@ public final class NodeModel {
     private final ShownPods shown = new ShownPods(podList, containers);
 
     private List<InterfaceState> shownInterfaces = List.of();
-    private final BlockDevices disks;
+    private Map<Integer, String> diskNames = Map.of();
     private final Auditor auditor;
-    private final HostReader host;
+    private final Host.Source host;
     private List<NodeState> node;
     private long generation = -1;
-    /** Pods with {@link PodState#needsRename}, also deleted ones. */
-    private final List<PodState> outdated = new ArrayList<>();
+    /** Pods in which a cgroup was created or deleted, or a sandbox was recognised, since {@link #rename}. */
+    private final Set<PodState> outdated = new LinkedHashSet<>();
 
     private boolean haveSlicesChanged = true;
     private boolean isNodeOutdated;
@@ -65,9 +62,8 @@ public final class NodeModel {
     public final CheckFailures checkFailures = new CheckFailures();
     public Duration delayThreshold = Delay.DEFAULT_THRESHOLD;
 
-    NodeModel(String kernel, int pageSize, NodeMemory memory, BlockDevices disks, Auditor auditor, HostReader host) {
+    public NodeModel(String kernel, int pageSize, NodeMemory memory, Auditor auditor, Host.Source host) {
         this.host = host;
-        this.disks = disks;
         this.auditor = auditor;
         node = List.of(new NodeState(
                 "", kernel, pageSize, auditor.cpuWeightConversion(), NodeStatus.UNKNOWN, memory, PodResources.NONE));
@@ -117,7 +113,7 @@ public final class NodeModel {
     }
 
     public List<ContainerState> shownContainersOf(PodState pod) {
-        return pod.containers.stream().filter(ContainerState::isShown).toList();
+        return pod.containers().stream().filter(ContainerState::isShown).toList();
     }
 
     /** The newest sandbox of each exported pod. */
@@ -134,7 +130,7 @@ public final class NodeModel {
         return shownInterfaces;
     }
 
-    void setInterfaces(List<InterfaceState> interfaces) {
+    public void setInterfaces(List<InterfaceState> interfaces) {
         shownInterfaces = interfaces;
     }
 
@@ -146,6 +142,11 @@ public final class NodeModel {
     /** The last known working set of each system service, by the path of its cgroup. */
     public Map<String, Long> serviceWorkingSets() {
         return services.get();
+    }
+
+    /** The same list as long as no value changes. */
+    public List<PodRecommendation> recommendations() {
+        return recommendations;
     }
 
     /** Also finds that of a pod without a cgroup. */
@@ -166,14 +167,14 @@ public final class NodeModel {
 
     public void setDiskSpace(DiskSpace latest) {
         diskSpace = latest;
-        shownPods().forEach(pod -> pod.diskSpace = latest);
+        shownPods().forEach(pod -> pod.setDiskSpace(latest));
     }
 
     public void findServicesWith(Supplier<Map<String, Long>> workingSets) {
         services = workingSets;
     }
 
-    void setSystemCgroups(List<Cgroup> cgroups) {
+    public void setSystemCgroups(List<Cgroup> cgroups) {
         shownSystemCgroups = cgroups;
     }
 
@@ -243,13 +244,13 @@ public final class NodeModel {
         });
     }
 
-    public OomHandlers oomHandlers() {
-        return host.oomHandlers();
-    }
-
     /** The names of the machine's disks by device number: {@code sda}. */
     public Map<Integer, String> diskNames() {
-        return disks.names();
+        return diskNames;
+    }
+
+    public void setDiskNames(Map<Integer, String> names) {
+        diskNames = names;
     }
 
     /** Why pods may have no names, in a sentence; "" if there is no known reason. */
@@ -284,15 +285,14 @@ public final class NodeModel {
     }
 
     /** Adds a cgroup. Returns the container if the cgroup is one. */
-    @Nullable
-    ContainerState add(Cgroup cgroup) {
+    public @Nullable ContainerState add(Cgroup cgroup) {
         ContainerState container = null;
         switch (cgroup.role()) {
             case KUBEPODS, QOS -> haveSlicesChanged = slices.all().add(cgroup);
-            case POD -> pod(cgroup).cgroups.add(cgroup);
+            case POD -> pod(cgroup).cgroups().add(cgroup);
             case CONTAINER -> {
                 container = new ContainerState(pod(cgroup), cgroup);
-                container.pod().containers.add(container);
+                container.pod().containers().add(container);
                 containers.add(container);
             }
             case INNER -> setInner(cgroup, cgroup);
@@ -302,19 +302,19 @@ public final class NodeModel {
         return container;
     }
 
-    void remove(Cgroup cgroup) {
+    public void remove(Cgroup cgroup) {
         invalidateNames(podOf(cgroup));
         switch (cgroup.role()) {
             case KUBEPODS, QOS -> haveSlicesChanged |= slices.all().remove(cgroup);
             case POD -> {
                 PodState pod = pod(cgroup);
-                pod.cgroups.remove(cgroup);
+                pod.cgroups().remove(cgroup);
                 forgetIfEmpty(pod);
             }
             case CONTAINER -> {
                 PodState pod = pod(cgroup);
                 ContainerState container = containerOf(cgroup);
-                pod.containers.remove(container);
+                pod.containers().remove(container);
                 containers.remove(container);
                 forgetIfEmpty(pod);
             }
@@ -349,9 +349,8 @@ public final class NodeModel {
     }
 
     /** Call if a container was recognised as a sandbox, or as none. Names and exported containers are then updated. */
-    void invalidateNames(@Nullable PodState pod) {
-        if (pod != null && !pod.needsRename) {
-            pod.needsRename = true;
+    public void invalidateNames(@Nullable PodState pod) {
+        if (pod != null) {
             outdated.add(pod);
         }
     }
@@ -371,7 +370,6 @@ public final class NodeModel {
         Set<String> uids = source.changedSince(generation);
         generation = latest;
         Set<PodState> candidates = new LinkedHashSet<>(outdated);
-        outdated.clear();
         for (String uid : uids == null ? pods.keySet() : uids) {
             if (pods.containsKey(uid)) {
                 candidates.add(pods.get(uid));
@@ -379,10 +377,11 @@ public final class NodeModel {
         }
         List<PodState> changed = new ArrayList<>();
         for (PodState pod : candidates) {
-            if (pod.rename(source)) {
+            if (pod.rename(source) || outdated.contains(pod)) {
                 shown.update(pod, changed);
             }
         }
+        outdated.clear();
         if (haveSlicesChanged || !changed.isEmpty()) {
             haveSlicesChanged = false;
             slices.update(this::isNamed);

@@ -2,9 +2,6 @@ package io.kubepods.measure.node;
 
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupEvents;
-import io.kubepods.linux.cgroup.CgroupFile;
-import io.kubepods.linux.cgroup.CgroupReader;
-import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.CpuMax;
 import io.kubepods.linux.cgroup.CpuStat;
 import io.kubepods.linux.cgroup.Value;
@@ -17,7 +14,7 @@ import io.kubepods.measure.needs.PodRecommendation;
 import io.kubepods.measure.needs.Recommendation;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.measure.storage.PodDisk;
-import io.kubepods.measure.throttling.DelayEstimator;
+import io.kubepods.measure.throttling.PodCpu;
 import io.kubepods.measure.throttling.ThrottleWindow;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
@@ -34,54 +31,25 @@ import org.jspecify.annotations.Nullable;
  * containers are elsewhere in the tree, and the pod may have no cgroup of its own.
  */
 public final class PodState implements AuditedPod {
-    final List<Cgroup> cgroups = new ArrayList<>(1);
-    final List<ContainerState> containers = new ArrayList<>();
-    private final String uid;
-    private final ThrottleWindow throttle = new ThrottleWindow();
-    private final NetworkNamespace network = new NetworkNamespace();
-    private @Nullable DelayEstimator delay;
-    private @Nullable Cgroup throttledCgroup;
-    private @Nullable Pod pod;
-
-    int ticksSeen;
-
-    @Nullable
-    DeferredPod deferred;
-
-    final Settling settling;
-
-    /** True if the last scrape has left out its processes and threads. */
-    boolean isSettled;
-
-    private boolean hasNewCpuLimit;
-    private long newCpuLimitAt;
-
-    private final Audit audit = new Audit(Auditor.CONFIRMED_AFTER_NANOS);
-
     /** systemd rounds a container's quota up to the next 10m, but not always the pod's. 1e-6 covers rounding errors of the sum. */
     private static final double ROUNDED_UP_CORES = 0.01 + 1e-6;
 
-    int evictionRank;
-    DiskSpace diskSpace = DiskSpace.OFF;
+    private final String uid;
+    private final List<Cgroup> cgroups = new ArrayList<>(1);
+    private final List<ContainerState> containers = new ArrayList<>();
+    private final PodCpu cpu = new PodCpu();
+    private final NetworkNamespace network = new NetworkNamespace();
+    private final Audit audit = new Audit(Auditor.CONFIRMED_AFTER_NANOS);
 
-    /** The next three belong to {@link ShownPods}. */
-    @Nullable
-    String shownAs;
-
-    boolean isShown;
-    int revision;
-
-    /** True if a cgroup was created or deleted, or a sandbox was recognised, since {@link #rename}. */
-    boolean needsRename;
-
-    /** See {@link EventsReader}. */
-    boolean hasUnsettledEvents;
-
+    private @Nullable Pod pod;
+    private boolean isShown;
+    private int revision;
+    private int evictionRank;
+    private DiskSpace diskSpace = DiskSpace.OFF;
     private @Nullable PodRecommendation recommendation;
 
     PodState(String uid) {
         this.uid = uid;
-        settling = new Settling(uid);
     }
 
     /** The uid in the cgroup's name, with dashes. For a static pod this is a hash. */
@@ -92,6 +60,15 @@ public final class PodState implements AuditedPod {
     /** A number that changes whenever the pod's description, its cgroups or its exported containers may have changed. */
     public int revision() {
         return revision;
+    }
+
+    boolean isShown() {
+        return isShown;
+    }
+
+    void setShown(boolean value) {
+        isShown = value;
+        revision++;
     }
 
     /** The namespace; "" if the API has not named the pod yet. */
@@ -154,7 +131,12 @@ public final class PodState implements AuditedPod {
         return best;
     }
 
-    /** Prefers a cgroup with processes, then the newest. A change of the cgroup driver leaves empty ones behind. */
+    /** Usually one. A change of the cgroup driver leaves another behind. */
+    public List<Cgroup> cgroups() {
+        return cgroups;
+    }
+
+    /** Prefers a cgroup with processes, then the newest. */
     private static boolean isBetter(Cgroup a, Cgroup b) {
         boolean aLives = a.sample().cgroupEvents(CgroupEvents.POPULATED) == 1;
         boolean bLives = b.sample().cgroupEvents(CgroupEvents.POPULATED) == 1;
@@ -167,8 +149,7 @@ public final class PodState implements AuditedPod {
     }
 
     /** The empty cgroups of ended containers look like sandboxes too. So one with processes comes first, then one that never had any (CRI-O). */
-    @Nullable
-    ContainerState sandbox() {
+    public @Nullable ContainerState sandbox() {
         ContainerState found = newest(each -> each.isSandbox() && !each.cgroup().isEmpty());
         if (found == null) {
             found = newest(each -> each.isSandbox() && each.cgroup().sample().cpuStat(CpuStat.USAGE_USEC) == 0);
@@ -188,8 +169,7 @@ public final class PodState implements AuditedPod {
      *
      * @return null if no process can be seen
      */
-    @Nullable
-    InitProcess networkProcess() {
+    public @Nullable InitProcess networkProcess() {
         ContainerState sandbox = sandbox();
         ContainerState other = newest(each -> !each.isSandbox() && each.init() != null && each.isNamed());
         if (sandbox != null && sandbox.init() != null) {
@@ -263,6 +243,14 @@ public final class PodState implements AuditedPod {
         return evictionRank;
     }
 
+    void setEvictionRank(int rank) {
+        evictionRank = rank;
+    }
+
+    void setDiskSpace(DiskSpace latest) {
+        diskSpace = latest;
+    }
+
     /** Its ephemeral storage as the kubelet measures it; {@link Value#ABSENT} if unknown. */
     public long storageBytes() {
         PodDisk disk = diskSpace.pods().get(uid);
@@ -297,63 +285,18 @@ public final class PodState implements AuditedPod {
     }
 
     public ThrottleWindow throttle() {
-        return throttle;
+        return cpu.window();
     }
 
-    /** Begins with the first call, because only a shared limit needs it. */
-    DelayEstimator delay() {
-        if (delay == null) {
-            delay = new DelayEstimator();
-        }
-        return delay;
-    }
-
-    /** True if its own quota had a period in the last minute. */
-    boolean hasPeriods() {
-        Cgroup cgroup = cgroup();
-        return cgroup != null && throttle.isActive(cgroup.sample().cpuStat(CpuStat.NR_PERIODS));
-    }
-
-    /** Adds the values of a tick. They are not compared with those of another cgroup. In a new one, the counters started at zero. */
-    void tick(Cgroup cgroup, long now, long tickBefore) {
-        if (cgroup != throttledCgroup) {
-            long start = throttledCgroup == null && cgroup.isSeenFromBirth() ? 0 : Value.ABSENT;
-            throttle.tick(tickBefore, start, start, start, 0, 0);
-            throttledCgroup = cgroup;
-        }
-        ticksSeen++;
-        CgroupSample sample = cgroup.sample();
-        if (throttle.useQuota(sample.cpuMax())) {
-            cpuLimitChanged(now);
-            containers.forEach(each -> each.delays().forgetPods());
-        }
-        throttle.tick(
-                now,
-                sample.cpuStat(CpuStat.NR_PERIODS),
-                sample.cpuStat(CpuStat.NR_THROTTLED),
-                sample.cpuStat(CpuStat.THROTTLED_USEC),
-                sample.cpuMax().periodMicros(),
-                0);
-        if (delay != null) {
-            delay.tick(throttle, sample.cpuMax(), sample.cpuStat(CpuStat.USAGE_USEC), 0);
-        }
-    }
-
-    /** Reads files of its cgroups, and then of its containers'. Skips those that are known to be unchanged. */
-    void read(CgroupReader reader, CgroupFile[] files, long now) {
-        for (int i = 0; i < cgroups.size(); i++) {
-            reader.read(cgroups.get(i), files, now);
-        }
-        for (int i = 0; i < containers.size(); i++) {
-            containers.get(i).read(reader, files, now);
-        }
+    public PodCpu cpu() {
+        return cpu;
     }
 
     boolean nothingRuns() {
         return pod != null && pod.info().nothingRuns();
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return cgroups.isEmpty() && containers.isEmpty();
     }
 
@@ -362,8 +305,7 @@ public final class PodState implements AuditedPod {
         Pod found = source.find(uid);
         // A pod deleted from the API keeps its name as long as its cgroup exists.
         Pod named = found != null || pod == null ? found : pod.ending();
-        boolean changed = needsRename || !Objects.equals(named, pod);
-        needsRename = false;
+        boolean changed = !Objects.equals(named, pod);
         pod = named;
         for (ContainerState container : containers) {
             changed |= container.rename();
@@ -377,20 +319,5 @@ public final class PodState implements AuditedPod {
     @Override
     public String toString() {
         return namespace() + "/" + name();
-    }
-
-    void cpuLimitChanged(long now) {
-        hasNewCpuLimit = true;
-        newCpuLimitAt = now;
-    }
-
-    /** True if its own limit or that of a container has changed after this {@link System#nanoTime()}. */
-    public boolean hasNewCpuLimitSince(long time) {
-        return hasNewCpuLimit && newCpuLimitAt - time > 0;
-    }
-
-    /** True if scrapes may update its connections and recommendations less often. */
-    public boolean isLongSettled(long now) {
-        return settling.isLongSettled(now);
     }
 }

@@ -14,9 +14,8 @@ import java.util.Map;
 /**
  * The order in which the kubelet would evict this node's pods now, and in which the kernel would kill its containers.
  */
-final class Rankings {
-    private static final Comparator<ContainerState> WORST_FIRST = Comparator.<ContainerState>comparingLong(
-                    container -> container.badness)
+public final class Rankings {
+    private static final Comparator<ContainerState> WORST_FIRST = Comparator.comparingLong(ContainerState::badness)
             .thenComparingLong(container -> container.cgroup().id())
             .reversed();
 
@@ -26,7 +25,7 @@ final class Rankings {
     static void rankForEviction(Map<String, PodState> pods) {
         List<Candidate> candidates = new ArrayList<>();
         for (PodState pod : pods.values()) {
-            pod.evictionRank = 0;
+            pod.setEvictionRank(0);
             Pod named = pod.pod();
             Cgroup cgroup = pod.cgroup();
             if (named != null
@@ -44,7 +43,7 @@ final class Rankings {
         for (Candidate victim : EvictionOrder.of(candidates)) {
             PodState pod = pods.get(victim.uid());
             if (pod != null) {
-                pod.evictionRank = rank++;
+                pod.setEvictionRank(rank++);
             }
         }
     }
@@ -64,18 +63,18 @@ final class Rankings {
      * Ranks the containers by the badness of their worst process. Sandboxes and containers without a process have no rank. If a pid
      * namespace hides the node's processes nothing is ranked, because the agent sees only its own.
      */
-    static void rankForOom(List<ContainerState> containers, boolean processesAreHidden) {
+    public static void rankForOom(List<ContainerState> containers, boolean processesAreHidden) {
         List<ContainerState> ranked = new ArrayList<>(containers.size());
         for (int i = 0; i < containers.size(); i++) {
             ContainerState container = containers.get(i);
-            container.oomRank = 0;
-            if (!processesAreHidden && container.badness != Value.ABSENT && !container.isSandbox()) {
+            container.setOomRank(0);
+            if (!processesAreHidden && container.badness() != Value.ABSENT && !container.isSandbox()) {
                 ranked.add(container);
             }
         }
         ranked.sort(WORST_FIRST);
         for (int i = 0; i < ranked.size(); i++) {
-            ranked.get(i).oomRank = i + 1;
+            ranked.get(i).setOomRank(i + 1);
         }
     }
 }

@@ -54,25 +54,19 @@ public record Reclaim(Amounts amounts, Hits hits, @Nullable Rates rates) {
 
     /** Returns null if the container was not short of memory. */
     static @Nullable Reclaim of(ContainerState container) {
-        WaitsReader.Track track = container.waits;
-        if (track == null || !track.hasHistory()) {
-            return ofLastSample(container);
-        }
-        return of(track, track.waits.minute());
+        Waits waits = container.waits();
+        return waits.hasHistory() ? of(waits.lastShortage(), waits.minute()) : ofLastSample(container);
     }
 
     /** Returns null if the container has not waited for memory. */
     static @Nullable Lately lately(ContainerState container) {
-        WaitsReader.Track track = container.waits;
-        if (track == null) {
-            return null;
-        }
-        double waiting = track.waits.fiveMinutes().share(Counter.MEMORY_WAIT);
-        Reclaim reclaim = waiting > 0 ? of(track, track.waits.fiveMinutes()) : null;
+        Waits waits = container.waits();
+        double waiting = waits.fiveMinutes().share(Counter.MEMORY_WAIT);
+        Reclaim reclaim = waiting > 0 ? of(waits.lastShortage(), waits.fiveMinutes()) : null;
         return reclaim == null ? null : new Lately(waiting, reclaim);
     }
 
-    private static @Nullable Reclaim of(WaitsReader.Track track, Waits.Window waits) {
+    private static @Nullable Reclaim of(Waits.LastShortage last, Waits.Window waits) {
         Hits hits = new Hits(
                 waits.sum(Counter.OWN_LIMIT),
                 waits.sum(Counter.POD_LIMIT),
@@ -83,7 +77,7 @@ public record Reclaim(Amounts amounts, Hits hits, @Nullable Rates rates) {
             return null;
         }
         return new Reclaim(
-                amounts(track.usageBytes, track.cacheBytes, track.limitBytes, track.podLimitBytes, track.highBytes),
+                amounts(last.usageBytes, last.cacheBytes, last.limitBytes, last.podLimitBytes, last.highBytes),
                 hits,
                 new Rates(
                         waits.seconds(),
@@ -98,10 +92,10 @@ public record Reclaim(Amounts amounts, Hits hits, @Nullable Rates rates) {
         long own = Math.max(0, container.localEvents(MemoryEvents.MAX));
         Hits hits = new Hits(
                 own,
-                WaitsReader.localEvents(pod, MemoryEvents.MAX),
+                localEvents(pod, MemoryEvents.MAX),
                 0,
                 Math.max(own, sample.memoryEvents(MemoryEvents.MAX)) - own,
-                Math.max(0, sample.memoryEvents(MemoryEvents.HIGH)) + WaitsReader.localEvents(pod, MemoryEvents.HIGH));
+                Math.max(0, sample.memoryEvents(MemoryEvents.HIGH)) + localEvents(pod, MemoryEvents.HIGH));
         double waiting = sample.pressure(CgroupFile.MEMORY_PRESSURE).fullLastMinute();
         if (hits.own + hits.pod + hits.inner + hits.high == 0 && waiting == 0) {
             return null;
@@ -124,18 +118,23 @@ public record Reclaim(Amounts amounts, Hits hits, @Nullable Rates rates) {
                 Known.amount(high));
     }
 
-    static long cache(CgroupSample sample) {
+    public static long cache(CgroupSample sample) {
         long active = sample.memoryStat(MemoryStat.ACTIVE_FILE);
         long inactive = sample.memoryStat(MemoryStat.INACTIVE_FILE);
         return active < 0 || inactive < 0 ? Value.ABSENT : active + inactive;
     }
 
-    static long high(ContainerState container) {
+    /** Returns 0 if there is no cgroup or no value. */
+    public static long localEvents(@Nullable Cgroup cgroup, MemoryEvents key) {
+        return cgroup == null ? 0 : Math.max(0, cgroup.sample().memoryEventsLocal(key));
+    }
+
+    public static long high(ContainerState container) {
         long own = container.limit(CgroupFile.MEMORY_HIGH);
         return Value.isNumber(own) ? own : podLimit(container, CgroupFile.MEMORY_HIGH);
     }
 
-    static long podLimit(ContainerState container, CgroupFile file) {
+    public static long podLimit(ContainerState container, CgroupFile file) {
         Cgroup pod = container.pod().cgroup();
         return pod == null ? Value.ABSENT : pod.sample().single(file);
     }

@@ -100,7 +100,7 @@ final class SandboxDetector {
     }
 
     private boolean hasOlder(Predicate<ContainerState> which) {
-        for (ContainerState other : container.pod().containers) {
+        for (ContainerState other : container.pod().containers()) {
             if (other.cgroup().id() < container.cgroup().id() && which.test(other)) {
                 return true;
             }

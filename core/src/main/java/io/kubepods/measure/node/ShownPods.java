@@ -4,6 +4,7 @@ import io.kubepods.linux.cgroup.Cgroup;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,6 +30,9 @@ final class ShownPods {
     /** By {@code namespace/name}. */
     private final Map<String, List<PodState>> byName = new HashMap<>();
 
+    /** The key under which each pod is in {@link #byName}. */
+    private final Map<PodState, String> names = new IdentityHashMap<>();
+
     private @Nullable List<PodState> pods;
     private @Nullable List<ContainerState> containers;
     private @Nullable List<ContainerState> sandboxes;
@@ -41,7 +45,7 @@ final class ShownPods {
 
     List<PodState> pods() {
         if (pods == null) {
-            pods = allPods.stream().filter(pod -> pod.isShown).toList();
+            pods = allPods.stream().filter(PodState::isShown).toList();
         }
         return pods;
     }
@@ -68,10 +72,9 @@ final class ShownPods {
      * @param changed gets this pod and the others of its name
      */
     void update(PodState pod, List<PodState> changed) {
-        String before = pod.shownAs;
         String name = pod.isEmpty() ? null : pod.toString();
+        String before = name == null ? names.remove(pod) : names.put(pod, name);
         if (!Objects.equals(before, name)) {
-            pod.shownAs = name;
             if (before != null) {
                 List<PodState> others = withName(before);
                 others.remove(pod);
@@ -103,18 +106,17 @@ final class ShownPods {
             if (pod.cgroup() != null && (newest == null || id(pod) > id(newest))) {
                 newest = pod;
             }
-            for (ContainerState container : pod.containers) {
-                container.isShown = false;
+            for (ContainerState container : pod.containers()) {
+                container.setShown(false);
                 if (!container.isSandbox() && !container.isStarting()) {
                     containers.merge(container.name(), container, BinaryOperator.maxBy(BY_USE));
                 }
             }
         }
         for (PodState pod : sameName) {
-            pod.isShown = pod == newest;
-            pod.revision++;
+            pod.setShown(pod == newest);
         }
-        containers.values().forEach(container -> container.isShown = true);
+        containers.values().forEach(container -> container.setShown(true));
         changed.addAll(sameName);
     }
 

@@ -1,6 +1,6 @@
 /**
- * The current state of this node: its pods and containers, their values, ranks and findings. All of it is used by the thread that holds
- * the sampler's lock.
+ * The current state of this node: its pods and containers, their values, ranks and findings. It knows no reader and no schedule. All of it is
+ * used by the thread that holds the sampler's lock.
  */
 @NullMarked
 package io.kubepods.measure.node;

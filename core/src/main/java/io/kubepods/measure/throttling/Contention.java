@@ -13,9 +13,6 @@ import io.kubepods.linux.cgroup.Value;
  * can be too low, but throttling does not raise it. If it is clearly negative, only the intervals without throttling count.
  */
 public final class Contention {
-    /** Slightly less than ten seconds, because ticks are never exactly on time. */
-    private static final long INTERVAL_NANOS = 9_500_000_000L;
-
     private static final long MAX_INTERVAL_NANOS = 30_000_000_000L;
     private static final int INTERVALS = 6;
     /** The kernel adds throttled time at the end of a period, so the two counters differ by up to this share of an interval. */
@@ -32,12 +29,8 @@ public final class Contention {
     private long lastThrottled;
     private long lastUsage;
 
-    public boolean isDue(long now) {
-        return intervals == 0 || now - lastTime >= INTERVAL_NANOS;
-    }
-
     /**
-     * Adds counters that were read at the same time, in microseconds, each {@link Value#ABSENT} if it is unknown.
+     * Call every ten seconds. Adds counters that were read at the same time, in microseconds, each {@link Value#ABSENT} if it is unknown.
      *
      * @param throttledMicros by any quota, summed over CPUs
      */

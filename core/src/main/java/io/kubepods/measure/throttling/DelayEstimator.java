@@ -11,25 +11,57 @@ import io.kubepods.linux.cgroup.Value;
  * plus the others as far as the cgroup has quota to spare at other times.
  *
  * <p>A streak gets its estimate when it ends. Until then, nothing shows how much work is waiting.
+ *
+ * <h2>An example</h2>
+ *
+ * A container may run for 20 ms in each period of 100 ms. It uses about 10 ms a second, until one single request needs 90 ms of CPU time:
+ *
+ * <pre>
+ * period    1          2          3          4          5
+ *           ##........ ##........ ##........ ##........ #          # runs for 10 ms    . is stopped for 10 ms
+ * </pre>
+ *
+ * The request takes 410 ms instead of 90, so it is delayed by 320 ms. In that second, cpu.stat counts 100 ms of usage, 4 throttled periods and
+ * 320 ms of throttled time. The estimate takes four steps:
+ *
+ * <ol>
+ *   <li>The CPUs. The container was stopped for 320 / 4 = 80 ms in each throttled period, and ran for 20 ms. Together that is one period, so it
+ *       had work on one CPU. Throttled time is a sum over CPUs: with four threads it would be 380 ms a period, for (380 + 20) / 100 = 4 CPUs.
+ *   <li>One pause is the stopped time of one CPU: 80 / 1 = 80 ms.
+ *   <li>The spare quota. The other periods of about the last 30 s used a tenth of their quota, so 90 % were spare.
+ *   <li>The delay is the first pause, and 90 % of the other three: (1 + 0.9 * 3) * 80 = 296 ms. Without spare quota it would be 80 ms.
+ * </ol>
+ *
+ * <p>The constants were tuned with the runs of {@code LatencyBenchmark}. Their comments give the effect of other values on 64 recorded delays
+ * of at least 100 ms, on 2 and 16 CPUs. With these values, 57 of the estimates are within a factor of two.
  */
 public final class DelayEstimator {
-    /** The result for a cgroup that has not caught up for this long. Its delay is unknown. All estimates are lower. */
+    /** The result for a cgroup that has not caught up for this long. Its delay is unknown. Not fitted: it is half of the gauge's minute. */
     public static final double AT_LIMIT_SECONDS = 30;
 
-    /** Shorter ticks are added up to steps of about a second. */
+    /** Shorter ticks are added up to steps of about a second, which is the tick that the constants were tuned for. */
     private static final double MIN_STEP_MICROS = 950_000;
 
-    /** With this share of throttled periods, a step lies within one streak. */
+    /** With this share of throttled periods, a step lies within one streak. 0.8 to 1 fit the runs equally well. */
     private static final double WHOLE_STEP = 0.95;
 
-    /** A busy node interrupts a streak, because the cgroup cannot use its quota in every period. */
+    /**
+     * With this share of throttled time, a cgroup is at its limit. It is below 1, because a busy node interrupts a streak. It matters for steady
+     * load near the limit: 0.8 loses two estimates, and 0.7 four.
+     */
     private static final double NEARLY_ALWAYS = 0.9;
 
+    /** After such a streak, the gauge has no series. Not fitted: it bounds how long an outdated estimate is shown. */
     private static final double LONG_STREAK_MICROS = 10e6;
+
+    /** The memory of the spare quota. 10 s loses two estimates, and 120 s gains none. */
     private static final double FADING_MICROS = 30e6;
 
-    /** The throttled periods of two steps may be one streak. This share of the lower number counts. */
-    private static final double OF_NEIGHBOUR = 0.25;
+    /**
+     * The throttled periods of two steps may be one streak. This share of the lower number counts. Values from 0 to 1 differ by
+     * one estimate.
+     */
+    private static final double SHARE_OF_ADJACENT_STEP = 0.25;
 
     private double quota;
     private double period;
@@ -126,7 +158,8 @@ public final class DelayEstimator {
     /** A long step has several streaks. Each is followed by a calm period, and then by one in which the kernel's timer stops. */
     private double longestInStep() {
         double streaks = Math.min(Math.sqrt(stepMicros / 1e6), (stepPeriods - stepThrottled) / 2);
-        double periods = Math.max(streakPeriods, stepThrottled) + OF_NEIGHBOUR * Math.min(streakPeriods, stepThrottled);
+        double periods = Math.max(streakPeriods, stepThrottled)
+                + SHARE_OF_ADJACENT_STEP * Math.min(streakPeriods, stepThrottled);
         return periods / Math.max(1, streaks);
     }
 
@@ -170,7 +203,7 @@ public final class DelayEstimator {
         return (hasWholeStep && streakPeriods * period >= LONG_STREAK_MICROS) || isNearlyAlwaysThrottled();
     }
 
-    /** The share of about the last minute in which the quota stopped the cgroup. */
+    /** The share of recent time in which the quota stopped the cgroup. */
     double pausedShare() {
         return watched == 0 ? 0 : paused / Math.max(watched, throttled);
     }

@@ -10,7 +10,7 @@ public final class DelayHistory {
 
     private static final double LONG_SECONDS = 5;
 
-    private final DelayEstimator estimator;
+    final DelayEstimator estimator;
     private final RecentMaxima lastMinute = new RecentMaxima(13, Duration.ofSeconds(5));
     private final RecentMaxima minutes = new RecentMaxima(Delay.MINUTES, Duration.ofMinutes(1));
     private final RecentMaxima burstCores = new RecentMaxima(Delay.MINUTES, Duration.ofMinutes(1));
@@ -47,7 +47,7 @@ public final class DelayHistory {
         }
     }
 
-    /** Then the current streak will probably end too. */
+    /** True if a long streak has ended in the last minute. The current one will then probably end too. */
     private boolean hasEndedLongStreak() {
         double longest = lastMinute.highest(now);
         return longest >= LONG_SECONDS && longest < DelayEstimator.AT_LIMIT_SECONDS;

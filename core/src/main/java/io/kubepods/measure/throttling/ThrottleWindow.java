@@ -83,8 +83,6 @@ public final class ThrottleWindow {
     /** True for the tick that had both quotas. */
     private boolean isQuotaNew;
 
-    private boolean isLastTickEstimated;
-
     private final TickHistogram histogram = new TickHistogram();
 
     /** Call if there was no quota until this time: nothing was counted. */
@@ -111,13 +109,6 @@ public final class ThrottleWindow {
         return hasChanged;
     }
 
-    /** Adds a tick in which the counters were not read, because the cgroup can hardly have been throttled. */
-    public void estimate(long now, long periods, long periodMicros) {
-        isLastTickEstimated = false;
-        tick(now, lastPeriods + periods, lastThrottled, lastMicros, periodMicros, 0);
-        isLastTickEstimated = true;
-    }
-
     /**
      * Adds the values of a tick, each {@link Value#ABSENT} if it could not be read.
      *
@@ -135,10 +126,6 @@ public final class ThrottleWindow {
         long morePeriods = difference(lastPeriods, nrPeriods);
         long moreThrottled = difference(lastThrottled, nrThrottled);
         long moreMicros = difference(lastMicros, throttledMicros);
-        if (isLastTickEstimated) { // the error of estimates must not count in this tick
-            morePeriods = Math.max(moreThrottled, Math.min(morePeriods, possiblePeriods));
-            isLastTickEstimated = false;
-        }
         boolean isDifference = lastPeriods != Value.ABSENT
                 && !isQuotaNew
                 && now - lastTime <= MAX_TICK_NANOS

@@ -222,7 +222,7 @@ public final class NodeReporter {
                         drift(container.audit()),
                         drift(pod.audit()),
                         Stream.of(Finding.values())
-                                .filter(container::has)
+                                .filter(container.audit()::has)
                                 .map(Code::of)
                                 .toList())
                 .ranks(Known.positive(container.oomRank()), Known.positive(pod.evictionRank()))

@@ -226,7 +226,7 @@ public final class PodReporter {
                 Known.positive(container.oomRank()),
                 ranks(container.oomRank(), model.shownContainers().stream().map(ContainerState::oomRank)),
                 Stream.of(Finding.values())
-                        .filter(container::has)
+                        .filter(container.audit()::has)
                         .map(finding -> new PodReport.Found(Code.of(finding), new AuditFinding(finding).sentence()))
                         .toList());
     }

@@ -201,7 +201,8 @@ public final class ProblemTracker {
         Map<Key, Found> held = subject.tracked.held;
         PodState state = subject.state;
         held.values()
-                .removeIf(each -> now - each.at >= HELD_NANOS || (state != null && state.hasNewCpuLimitSince(each.at)));
+                .removeIf(each -> now - each.at >= HELD_NANOS
+                        || (state != null && state.cpu().hasNewLimitSince(each.at)));
         if (found.isEmpty() && held.isEmpty()) {
             return List.of();
         }

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.kubepods.SimulatedNode;
 import io.kubepods.ends.oom.log.OomKill;
 import io.kubepods.sampler.NodeScenario;
+import io.kubepods.sampler.SavedState;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -50,7 +51,7 @@ class OomLogTest extends NodeScenario {
     }
 
     private void watchLog() {
-        node.sampler.watch(SimulatedNode.kernelLog(log));
+        node.sampler.settings().watch(SimulatedNode.kernelLog(log));
     }
 
     private void record(int priority, String text) {
@@ -236,11 +237,11 @@ class OomLogTest extends NodeScenario {
 
     @Test
     void countsLostRecords() {
-        assertEquals(0, node.sampler.lostLogRecords());
+        assertEquals(0, node.sampler.status().lostLogRecords());
         sequence += 7;
         record(6, "something");
         oom.tick();
-        assertEquals(7, node.sampler.lostLogRecords());
+        assertEquals(7, node.sampler.status().lostLogRecords());
     }
 
     private void killAndReport(int pod, int container) {
@@ -263,7 +264,7 @@ class OomLogTest extends NodeScenario {
     @Test
     void killsDuringTheDowntimeHaveTheTimesOfTheLog() {
         record(6, "a record that shows the offset of the log's clock");
-        node.sampler.markStateUnsaved();
+        new SavedState(node.sampler).markUnsaved();
         oom.tick();
         pass(Duration.ofDays(1));
         killAndReport(1, 2);
@@ -315,7 +316,7 @@ class OomLogTest extends NodeScenario {
     void aReportThatWaitedAtTheStopIsReadAgain() {
         killAndReport(1, 1);
         List<String> records = List.copyOf(log);
-        node.sampler.markStateUnsaved();
+        new SavedState(node.sampler).markUnsaved();
         oom.tick();
         log.addAll(records);
         restart();

@@ -5,7 +5,9 @@ import static io.kubepods.PlainNode.podPath;
 
 import io.kubepods.PlainNode;
 import io.kubepods.PlainNode.Event;
+import io.kubepods.sampler.Reports;
 import io.kubepods.sampler.SampledNode;
+import io.kubepods.sampler.SavedState;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -126,7 +128,7 @@ public final class OomNode {
 
     public void tick() {
         node.tick();
-        OomState state = node.sampler.takeState("boot");
+        OomState state = new SavedState(node.sampler).takeOoms("boot");
         kept = state == null ? kept : state;
     }
 
@@ -142,7 +144,7 @@ public final class OomNode {
 
     public void restart(long room) {
         node.restart(room);
-        node.sampler.restore(Objects.requireNonNull(kept));
+        new SavedState(node.sampler).restore(Objects.requireNonNull(kept));
     }
 
     /** A tick that cannot read the cgroup's memory.events. */
@@ -167,13 +169,13 @@ public final class OomNode {
     public Map<String, String> shown() {
         return node.sampler.sample(model -> {
             Map<String, String> shown = new HashMap<>();
-            for (OomSeries ooms : node.sampler.oomTotals().containers()) {
+            for (OomSeries ooms : new Reports(node.sampler).oomTotals().containers()) {
                 shown.put(ooms.pod() + "/" + ooms.container(), text(ooms.counts()));
             }
-            for (OomSeries ooms : node.sampler.oomTotals().pods()) {
+            for (OomSeries ooms : new Reports(node.sampler).oomTotals().pods()) {
                 shown.put(ooms.pod(), text(ooms.counts()));
             }
-            for (OomTotals.Slice slice : node.sampler.oomTotals().slices()) {
+            for (OomTotals.Slice slice : new Reports(node.sampler).oomTotals().slices()) {
                 shown.put(slice.label(), text(slice.counts()));
             }
             return shown;
@@ -187,7 +189,7 @@ public final class OomNode {
     /** Returns the time of the last OOM at its own limit for each container that has one. */
     Map<String, Instant> lastOoms() {
         Map<String, Instant> times = new HashMap<>();
-        for (OomSeries ooms : node.sampler.oomTotals().containers()) {
+        for (OomSeries ooms : new Reports(node.sampler).oomTotals().containers()) {
             times.computeIfAbsent(ooms.container(), name -> ooms.counts().last(OomCause.CONTAINER_LIMIT));
         }
         return times;

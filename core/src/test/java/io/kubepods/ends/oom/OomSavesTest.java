@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.kubepods.model.kubelet.PodText;
 import io.kubepods.sampler.NodeScenario;
+import io.kubepods.sampler.SavedState;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,7 +79,7 @@ class OomSavesTest extends NodeScenario {
 
     private void save() {
         oom.ticks(12);
-        node.sampler.markStateUnsaved();
+        new SavedState(node.sampler).markUnsaved();
         oom.tick();
     }
 

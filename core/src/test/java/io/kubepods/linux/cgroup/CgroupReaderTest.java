@@ -17,6 +17,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -280,8 +281,13 @@ class CgroupReaderTest {
         assertTrue(reader.read(cgroup, ALL, 0));
         texts.put("cpu.stat", "usage_usec 1\nnew_a 2\n");
         assertTrue(reader.read(cgroup, ALL, 0));
-        assertEquals(2, reader.unknownKeys(CgroupFile.CPU_STAT));
-        assertEquals(0, reader.unknownKeys(CgroupFile.MEMORY_STAT));
+        assertEquals(
+                2,
+                Objects.requireNonNull(reader.totals().get(CgroupFile.CPU_STAT)).unknownKeys());
+        assertEquals(
+                0,
+                Objects.requireNonNull(reader.totals().get(CgroupFile.MEMORY_STAT))
+                        .unknownKeys());
         nothingIsCounted();
     }
 

@@ -18,6 +18,7 @@ import io.kubepods.linux.kernel.KernelDirectory;
 import io.kubepods.linux.kernel.KernelFile;
 import io.kubepods.linux.kernel.KernelFiles;
 import io.kubepods.linux.kernel.PosixFiles;
+import io.kubepods.linux.kernel.Recheck;
 import io.kubepods.linux.kernel.ValueReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -384,13 +385,12 @@ class InitProcessReaderTest {
 
     /** The kernel computes the same score for -997 and -998. */
     @Test
-    void anAdjustmentNeedsARecheckIfItsScoreIsUnchanged() throws IOException {
+    void anAdjustmentIsSeenWithinAMinuteIfItsScoreIsUnchanged() throws IOException {
         InitProcess init = readTwice();
         Files.writeString(node.procfs.resolve("200/oom_score_adj"), "-998\n");
         assertTrue(processes.read(init, 0));
         assertEquals(-997, init.oomScoreAdj());
-        init.recheckAdjustment();
-        assertTrue(processes.read(init, 0));
+        assertTrue(processes.read(init, Recheck.MINUTE));
         assertEquals(-998, init.oomScoreAdj());
         init.close(posix);
     }

@@ -11,6 +11,7 @@ import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.model.runtime.ThreadUse;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,7 +101,7 @@ class ThreadsTest {
     })
     void theCollectorIsKnownByItsThreads(String name, int percent, String problem) throws IOException {
         run("java", 20, name, percent);
-        List<Problem> problems = sampler.nodeReport().containers().get(0).problems();
+        List<Problem> problems = new Reports(sampler).node().containers().get(0).problems();
         assertEquals(problem, problems.stream().map(Problem::id).collect(Collectors.joining()));
     }
 

@@ -1,6 +1,6 @@
 package io.kubepods.lab.alerts;
 
-import io.kubepods.agent.Node;
+import io.kubepods.agent.Sources;
 import io.kubepods.agent.demo.DemoNode;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.support.Fixtures;
@@ -22,8 +22,10 @@ class PrometheusSeverityLiveTest {
         SimulatedRuler ruler = new SimulatedRuler();
         Path files = directory.resolve("demo");
         try (DemoNode demo = DemoNode.create(files, START);
-                Node node = new Node(Fixtures.config(files), () -> second * 1_000_000_000L)) {
-            node.sampler().useWallClock(() -> START.plusSeconds(second).toEpochMilli());
+                Sources node = new Sources(Fixtures.config(files), () -> second * 1_000_000_000L)) {
+            node.sampler()
+                    .settings()
+                    .useWallClock(() -> START.plusSeconds(second).toEpochMilli());
             NodeMetrics metrics = new NodeMetrics(node.sampler());
             for (; second <= 55 * 60; second += STEP) {
                 node.tick();

@@ -7,8 +7,10 @@ import io.kubepods.SimulatedNode;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.linux.kernel.KernelFile;
+import io.kubepods.measure.node.NodeModel;
 import io.kubepods.report.OngoingProblem.Level;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,10 +58,9 @@ record Judgement(Run run, double estimate, boolean hasWarned, List<Problem> prob
             boolean hasWarned = watch(node, sampler, tick);
             return new Judgement(
                     run,
-                    sampler.sample(
-                            model -> model.shownContainers().get(0).delays().seconds()),
+                    sampler.sample(model -> model.shownContainers().get(0).cpu().delaySeconds()),
                     hasWarned,
-                    sampler.nodeReport().containers().get(0).problems(),
+                    new Reports(sampler).node().containers().get(0).problems(),
                     advised(sampler, run));
         }
     }
@@ -76,7 +77,7 @@ record Judgement(Run run, double estimate, boolean hasWarned, List<Problem> prob
                 sampleAt = node.clock.nanos() + sampler.samplePeriods();
             }
             if (step % STEPS_PER_SCRAPE == 0) {
-                hasWarned |= sampler.sample(model -> sampler.problems()).stream()
+                hasWarned |= sampler.sample(model -> new Reports(sampler).problems()).stream()
                         .anyMatch(each -> each.level() != Level.INFO);
             }
         }
@@ -84,7 +85,7 @@ record Judgement(Run run, double estimate, boolean hasWarned, List<Problem> prob
     }
 
     private static long advised(NodeSampler sampler, Run run) {
-        return sampler.advisor().recommendations().get(0).containers().stream()
+        return sampler.recentSample(Long.MAX_VALUE, NodeModel::recommendations).get(0).containers().stream()
                 .flatMap(each -> Stream.concat(each.settings().stream(), each.podSettings().stream()))
                 .filter(each -> each.name().equals("limits.cpu") && each.now() > 0)
                 .mapToLong(each -> each.recommended())

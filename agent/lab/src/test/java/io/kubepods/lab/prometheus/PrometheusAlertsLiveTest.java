@@ -11,6 +11,7 @@ import io.kubepods.diagnosis.Problem;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ class PrometheusAlertsLiveTest {
 
     private static void ask(NodeSampler agent, int second) {
         Set<String> pods = new TreeSet<>();
-        for (ContainerReport row : agent.nodeReport().containers()) {
+        for (ContainerReport row : new Reports(agent).node().containers()) {
             pods.add(row.podPath());
             add(top, new Moment(row.podPath(), second), row.problems());
         }

@@ -3,7 +3,7 @@ package io.kubepods.lab.prometheus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.kubepods.agent.Node;
+import io.kubepods.agent.Sources;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.exposition.Format;
@@ -49,7 +49,7 @@ class PrometheusOomLiveTest {
     private final StringBuilder expected = new StringBuilder();
     private DayNode node;
     private Config config;
-    private Node agent;
+    private Sources agent;
     private long now;
     private int scrapes;
     private int podsFiles;
@@ -62,7 +62,7 @@ class PrometheusOomLiveTest {
                 .podsFile()
                 .stateFile(directory.resolve("state.json"))
                 .build();
-        agent = new Node(config, () -> now);
+        agent = new Sources(config, () -> now);
     }
 
     @AfterEach
@@ -78,7 +78,7 @@ class PrometheusOomLiveTest {
     private void restartAgent() throws IOException {
         stop();
         node.forgetLog();
-        agent = new Node(config, () -> now);
+        agent = new Sources(config, () -> now);
     }
 
     /** Kills all processes of a container, which the kubelet then replaces. */
@@ -228,7 +228,7 @@ class PrometheusOomLiveTest {
         Files.delete(directory.resolve("state.json"));
         node.remove(pod);
         pod = node.add("shop-0", false);
-        agent = new Node(config, () -> now);
+        agent = new Sources(config, () -> now);
         expect("");
         kill(pod, 1);
         expect("api");

@@ -1,6 +1,6 @@
 package io.kubepods.lab.prometheus;
 
-import io.kubepods.agent.Node;
+import io.kubepods.agent.Sources;
 import io.kubepods.agent.cli.Version;
 import io.kubepods.agent.demo.DemoNode;
 import io.kubepods.agent.metrics.AgentMetrics;
@@ -14,6 +14,7 @@ import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.report.AdviceReport;
+import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,9 +69,9 @@ final class RecordedDemo {
         AtomicLong now = new AtomicLong(BEGIN);
         List<Sample> samples = List.of();
         try (DemoNode demo = DemoNode.create(directory, Instant.ofEpochSecond(BEGIN));
-                Node node = new Node(Fixtures.config(directory), () -> (now.get() - BEGIN) * 1_000_000_000L);
+                Sources node = new Sources(Fixtures.config(directory), () -> (now.get() - BEGIN) * 1_000_000_000L);
                 AgentMetrics own = new AgentMetrics(node.sampler(), Version.NUMBER, List.of(), settings.profile())) {
-            node.sampler().useWallClock(() -> now.get() * 1_000);
+            node.sampler().settings().useWallClock(() -> now.get() * 1_000);
             MetricSource ofNode = new NodeMetrics(node.sampler(), settings);
             MetricSource all = scrape -> {
                 ofNode.collect(scrape);
@@ -84,7 +85,7 @@ final class RecordedDemo {
                 }
                 demo.step(Duration.ofSeconds(1));
             }
-            AdviceReport advice = node.sampler().adviceReport();
+            AdviceReport advice = new Reports(node.sampler()).advice();
             node.sampler().close();
             return new Last(samples, advice);
         }

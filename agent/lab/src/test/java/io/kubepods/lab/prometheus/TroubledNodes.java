@@ -6,7 +6,7 @@ import static io.kubepods.PlainNode.podPath;
 
 import io.kubepods.PlainNode;
 import io.kubepods.PlainNode.Event;
-import io.kubepods.agent.Node;
+import io.kubepods.agent.Sources;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.demo.DemoNode;
 import io.kubepods.agent.metrics.MetricSettings;
@@ -21,6 +21,7 @@ import io.kubepods.measure.storage.Use;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodPriority;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.Writer;
@@ -71,7 +72,7 @@ final class TroubledNodes {
     private final class Agent {
         final String instance;
         final Config config;
-        Node node;
+        Sources node;
 
         Agent(String instance, String profile) throws IOException {
             this.instance = instance;
@@ -153,16 +154,16 @@ final class TroubledNodes {
         plain.write(cgroup, "memory.stat", "anon " + used + "\nfile 0\nshmem 0\ninactive_file 0\nactive_file 0\n");
     }
 
-    private Node open(Config config) throws IOException {
-        Node node = new Node(config, () -> second * 1_000_000_000L);
-        node.sampler().useWallClock(() -> start.plusSeconds(second).toEpochMilli());
-        node.sampler().useDiskSpace(() -> fullDisk(node.sampler()));
+    private Sources open(Config config) throws IOException {
+        Sources node = new Sources(config, () -> second * 1_000_000_000L);
+        node.sampler().settings().useWallClock(() -> start.plusSeconds(second).toEpochMilli());
+        node.sampler().settings().useDiskSpace(() -> fullDisk(node.sampler()));
         return node;
     }
 
     /** Only the pod "full" is measured. */
     private DiskSpace fullDisk(NodeSampler sampler) {
-        Pod pod = sampler.pod(PlainNode.uid(PODS.indexOf("full")));
+        Pod pod = new Reports(sampler).pod(PlainNode.uid(PODS.indexOf("full")));
         if (pod == null) {
             return DiskSpace.OFF;
         }

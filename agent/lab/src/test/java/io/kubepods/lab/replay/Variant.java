@@ -20,6 +20,7 @@ import io.kubepods.plugin.fetch.AgentFinder;
 import io.kubepods.plugin.fetch.Agents;
 import io.kubepods.plugin.fetch.Collector;
 import io.kubepods.report.OngoingProblem;
+import io.kubepods.sampler.Reports;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -139,7 +140,7 @@ final class Variant implements AutoCloseable {
     /** Returns the series of the problem metric. */
     List<OngoingProblem> problems() {
         if (problems == null) {
-            problems = agent.sampler().sample(model -> agent.sampler().problems());
+            problems = agent.sampler().sample(model -> new Reports(agent.sampler()).problems());
         }
         return problems;
     }

@@ -31,6 +31,7 @@ import io.kubepods.model.kubelet.Pod;
 import io.kubepods.report.reporter.IncidentReporter;
 import io.kubepods.report.reporter.PodReporter;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -83,7 +84,10 @@ public final class VerdictEvents {
         }
         if (now - searchedAt >= LEAK_SEARCH_NANOS) {
             searchedAt = now;
-            sampler.recentSample(LEAK_SEARCH_NANOS, this::reportLeaks);
+            sampler.recentSample(LEAK_SEARCH_NANOS, model -> {
+                reportLeaks(model);
+                return model;
+            });
         }
     }
 
@@ -109,7 +113,7 @@ public final class VerdictEvents {
                 end.podUid(),
                 container + "/" + (oom != null ? oom.cause().label() : reason),
                 reason,
-                EventText.ofEnd(subject, sampler.withValues(problem, end), end),
+                EventText.ofEnd(subject, new Reports(sampler).withValues(problem, end), end),
                 null));
     }
 

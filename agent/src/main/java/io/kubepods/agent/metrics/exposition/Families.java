@@ -10,20 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Declares the metric families of one kind of subject. {@link #help}, {@link #with} and {@link #text} complete the family added last.
+ * Write each name in full, so that a search finds its declaration.
  *
  * <pre>
- * all.add("cpu_weight", pod -> …).help("CPU weight of the pod.");
- * all.add("sockets", "type").help("Sockets of the pod.").with("tcp", pod -> …).with("udp", pod -> …);
+ * all.add("kubepods_pod_cpu_weight", pod -> …).help("CPU weight of the pod.");
+ * all.add("kubepods_pod_sockets", "type").help("Sockets of the pod.").with("tcp", pod -> …).with("udp", pod -> …);
  * </pre>
  */
 public class Families<T> {
-    private final String prefix;
     private final List<Family<T>> families = new ArrayList<>();
-
-    /** @param prefix of the metric names: {@code kubepods_pod_} */
-    public Families(String prefix) {
-        this.prefix = prefix;
-    }
 
     /** Adds a family without labels of its own. */
     public Families<T> add(String name, ToDoubleFunction<T> value) {
@@ -37,24 +32,22 @@ public class Families<T> {
 
     /** Adds a family with labels of its own. */
     public Families<T> add(String name, String... labels) {
-        families.add(
-                new Family<>(prefix + name, "", List.of(labels), new ArrayList<>(), new ArrayList<>(), null, null));
+        families.add(new Family<>(name, "", List.of(labels), new ArrayList<>(), new ArrayList<>(), null, null));
         return this;
     }
 
     /** Adds a histogram. Subjects for which the function returns null have no series. */
     public Families<T> histogram(String name, Function<T, @Nullable TickHistogram> histogram) {
-        families.add(new Family<>(prefix + name, "", List.of(), List.of(), List.of(), histogram, null));
+        families.add(new Family<>(name, "", List.of(), List.of(), List.of(), histogram, null));
         return this;
     }
 
     /** Adds a family in which each subject has a few of many label values. It takes memory only for the series that exist. */
     public Families<T> sparse(String name, List<String> labels, Family.Sparse<T> series) {
-        families.add(new Family<>(prefix + name, "", labels, List.of(), List.of(), null, series));
+        families.add(new Family<>(name, "", labels, List.of(), List.of(), null, series));
         return this;
     }
 
-    /** Adds families with their full names. */
     public void addAll(List<Family<T>> others) {
         families.addAll(others);
     }

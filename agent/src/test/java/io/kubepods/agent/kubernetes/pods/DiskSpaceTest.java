@@ -17,6 +17,7 @@ import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +75,7 @@ class DiskSpaceTest {
         }
         node.clock.advanceTo(Instant.parse("2026-12-26T08:00:00Z"));
         sampler = node.sampler(pods.source());
-        sampler.useDiskSpace(() -> space);
+        sampler.settings().useDiskSpace(() -> space);
     }
 
     @AfterEach
@@ -99,10 +100,11 @@ class DiskSpaceTest {
         }
         assertVerdict(expected, pod);
         assertEquals(List.of(), notChecked(pod));
-        List<Problem> ofTop = sampler.nodeReport().containers().stream()
-                .filter(row -> row.podPath().equals("shop/" + pod))
-                .flatMap(row -> row.problems().stream())
-                .toList();
+        List<Problem> ofTop = new Reports(sampler)
+                .node().containers().stream()
+                        .filter(row -> row.podPath().equals("shop/" + pod))
+                        .flatMap(row -> row.problems().stream())
+                        .toList();
         assertEquals(explain(pod).problems(), ofTop);
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.support.PodsFileScenario;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,10 +45,12 @@ class ReadinessTest extends PodsFileScenario {
                 .replace("SOON", "'2101-01-01T00:00:00Z'");
         list(YAMLMapper.shared().readTree(pod).toString());
         sampler.tick();
-        String rows = sampler.nodeReport().containers().stream()
-                .flatMap(row -> Stream.concat(
-                        Stream.of(row.container()), row.problems().stream().map(Problem::id)))
-                .collect(Collectors.joining(" "));
+        String rows = new Reports(sampler)
+                .node().containers().stream()
+                        .flatMap(row -> Stream.concat(
+                                Stream.of(row.container()),
+                                row.problems().stream().map(Problem::id)))
+                        .collect(Collectors.joining(" "));
         assertEquals(expected, rows);
     }
 }

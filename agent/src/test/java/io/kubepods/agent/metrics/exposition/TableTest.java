@@ -154,9 +154,9 @@ class TableTest {
 
     @Test
     void labelsOnlyNewSubjectsAndKeepsTheOrder() throws IOException {
-        Families<Integer> all = new Families<>("a_");
-        all.add("value", number -> number).help("A value.");
-        all.add("info", number -> 1).help("Always 1.").text("text", number -> "t" + number);
+        Families<Integer> all = new Families<>();
+        all.add("a_value", number -> number).help("A value.");
+        all.add("a_info", number -> 1).help("Always 1.").text("text", number -> "t" + number);
         Function<Integer, Labels> labels = number -> Labels.of("pod", "p" + number);
         Set<Integer> labelled = new HashSet<>();
         Table<Integer> table = new Table<>(
@@ -201,7 +201,7 @@ class TableTest {
     }
 
     private static List<Family<Labels>> families() {
-        return new Families<Labels>("")
+        return new Families<Labels>()
                 .add("m_bytes", labels -> 1.5)
                 .help("Has a unit.")
                 .add("k_total", labels -> 2)
@@ -271,7 +271,7 @@ class TableTest {
         for (int ticks : new int[] {0, 1, 2, 3, 5, 8, 13, 21, 34, 100, 100_000}) {
             TickHistogram histogram =
                     histogram(random.doubles(ticks).map(x -> x * x * x).toArray());
-            List<Family<Labels>> families = new Families<Labels>("")
+            List<Family<Labels>> families = new Families<Labels>()
                     .histogram("a", labels -> histogram)
                     .help("A.")
                     .toList();
@@ -308,11 +308,11 @@ class TableTest {
         List<Labels> subjects = Stream.of("xz", "", "y")
                 .map(disks -> Labels.of("a", disks, "z", "1"))
                 .toList();
-        Families<Labels> dense = new Families<Labels>("").add("a_total", "disk");
+        Families<Labels> dense = new Families<Labels>().add("a_total", "disk");
         for (String disk : List.of("x", "y", "z")) {
             dense.with(disk, labels -> labels.getValue(0).contains(disk) ? disk.charAt(0) : Double.NaN);
         }
-        Families<Labels> sparse = new Families<Labels>("").sparse("a_total", List.of("disk"), (labels, each) -> {
+        Families<Labels> sparse = new Families<Labels>().sparse("a_total", List.of("disk"), (labels, each) -> {
             for (char disk : labels.getValue(0).toCharArray()) {
                 each.accept(EncodedLabels.of(Labels.of("disk", "" + disk)), disk);
             }
@@ -330,7 +330,7 @@ class TableTest {
                 .toList();
         Table.Exemplars<Labels> exemplars = (subject, label) -> now[0] % 8 < 4 ? null : exemplar("at " + now[0]);
         Table<Labels> table = new Table<>(
-                new Families<Labels>("")
+                new Families<Labels>()
                         .add("a_often", labels -> now[0])
                         .add("b_rarely", labels -> Math.floor(now[0] / 4))
                         .add("c_info", labels -> 1) // has names only
@@ -368,7 +368,7 @@ class TableTest {
     void twoScrapesAtOnceShareNothing() throws IOException {
         double[] now = {1};
         Table<Labels> table =
-                new Table<>(new Families<Labels>("").add("a", labels -> now[0]).toList(), labels -> labels);
+                new Table<>(new Families<Labels>().add("a", labels -> now[0]).toList(), labels -> labels);
         List<Labels> subjects = List.of(POD);
         written(scrape(Format.TEXT, table, subjects, EXEMPLARS)); // frees its place for a new one
         now[0] = 2;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class NodeMonitorTest {
+class SamplerLifecycleTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aKillOutlivesACrashButOnlyAStopSavesOnceMore(boolean crashes, @TempDir Path directory) throws Exception {

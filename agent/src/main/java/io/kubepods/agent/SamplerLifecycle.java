@@ -4,6 +4,7 @@ import io.kubepods.agent.kubernetes.events.VerdictEvents;
 import io.kubepods.agent.state.FileThread;
 import io.kubepods.agent.state.StateFile;
 import io.kubepods.agent.state.StateSaver;
+import io.kubepods.ends.oom.OomHistory;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
@@ -14,6 +15,7 @@ import io.kubepods.linux.kernel.KernelLogDevice;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.report.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.SavedState;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,8 +33,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Used by the tick thread, and after its end by the thread that stops the agent.
  */
-public final class NodeMonitor implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(NodeMonitor.class);
+public final class SamplerLifecycle implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(SamplerLifecycle.class);
 
     private final NodeSampler sampler;
     private final LongSupplier clock;
@@ -47,7 +49,7 @@ public final class NodeMonitor implements AutoCloseable {
      * @param sampler has not ticked yet
      * @param diskSpace the kubelet's latest summary; must not block
      */
-    public NodeMonitor(
+    public SamplerLifecycle(
             NodeSampler sampler,
             Path kmsg,
             @Nullable StateFile state,
@@ -57,7 +59,7 @@ public final class NodeMonitor implements AutoCloseable {
         this(sampler, kmsg, state, events, diskSpace, clock, FileThread::withoutTimeout);
     }
 
-    NodeMonitor(
+    SamplerLifecycle(
             NodeSampler sampler,
             Path kmsg,
             @Nullable StateFile state,
@@ -67,14 +69,14 @@ public final class NodeMonitor implements AutoCloseable {
             Function<String, FileThread> threads) {
         this.sampler = sampler;
         this.clock = clock;
-        sampler.useDiskSpace(diskSpace);
+        sampler.settings().useDiskSpace(diskSpace);
         verdicts = events == null ? null : new VerdictEvents(sampler, diskSpace, events);
         saver = state == null ? null : new StateSaver(state, sampler, threads.apply("state file"));
         watches = Inotify.open();
         watch();
         if (state != null) {
             state.read().ifPresent(this::restore);
-            state.readFloors().ifPresent(sampler::restore);
+            state.readFloors().ifPresent(new SavedState(sampler)::restore);
         }
         kernelLog = new KernelLogDevice(kmsg);
         openKernelLog(kmsg);
@@ -87,12 +89,12 @@ public final class NodeMonitor implements AutoCloseable {
                             + " second, which takes more CPU. Restart the agent to try again.",
                     Errno.name(watches.errno()));
         } else {
-            sampler.watch(watches.watches());
+            sampler.settings().watch(watches.watches());
         }
     }
 
     private void restore(StateFile.State saved) {
-        sampler.restore(saved.ooms());
+        new SavedState(sampler).restore(saved.ooms());
         sampler.terminations(Terminations::log)
                 .restore(saved.terminations(), clock.getAsLong()); // no other thread runs yet
     }
@@ -106,7 +108,7 @@ public final class NodeMonitor implements AutoCloseable {
             problem = result == 0 ? problem : Optional.of(KernelLogDevice.reason(kmsg, -result));
         }
         if (problem.isEmpty()) {
-            sampler.watch(kernelLog);
+            sampler.settings().watch(kernelLog);
         } else {
             log.info("Kernel log not available, so OOM incidents will not name the killed process: {}", problem.get());
         }
@@ -122,9 +124,9 @@ public final class NodeMonitor implements AutoCloseable {
         if (saver != null) {
             saver.saveChanges(clock.getAsLong());
         }
-        sampler.takeNewOoms().forEach(NodeMonitor::log);
+        sampler.oomHistory(OomHistory::drainNewIncidents).forEach(SamplerLifecycle::log);
         List<Termination> ends = sampler.terminations(Terminations::drainNews);
-        ends.forEach(NodeMonitor::log);
+        ends.forEach(SamplerLifecycle::log);
         if (verdicts != null) {
             verdicts.tick(ends, clock.getAsLong());
         }
@@ -145,7 +147,7 @@ public final class NodeMonitor implements AutoCloseable {
     /** Saves the state, and reports the terminations and OOMs that still wait for more facts. */
     @Override
     public void close() {
-        List<Termination> ends = sampler.takeLastTerminations();
+        List<Termination> ends = sampler.oomHistory(ooms -> sampler.terminations(all -> all.finish(ooms)));
         if (saver != null) {
             saver.saveLast(clock.getAsLong());
         }
@@ -155,7 +157,7 @@ public final class NodeMonitor implements AutoCloseable {
                 verdicts.report(end);
             }
         }
-        for (OomIncident unnamed : sampler.takeLastOoms()) {
+        for (OomIncident unnamed : sampler.oomHistory(OomHistory::drainLastIncidents)) {
             log(unnamed);
             if (verdicts != null) {
                 verdicts.report(Termination.of(unnamed));

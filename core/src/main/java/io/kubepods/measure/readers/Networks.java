@@ -1,8 +1,12 @@
-package io.kubepods.measure.node;
+package io.kubepods.measure.readers;
 
 import io.kubepods.linux.procfs.InitProcess;
 import io.kubepods.linux.procfs.InitProcessReader;
 import io.kubepods.linux.procfs.NetworkReader;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.InterfaceState;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.PodState;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -38,12 +42,12 @@ final class Networks {
     }
 
     /** Reads the counters of TCP connections and sockets of all pods. */
-    void readConnections(boolean withSettledPods, long now) {
+    void readConnections(long now) {
         reader.findNode(isNodeVisible());
         List<PodState> pods = model.shownPods();
         for (int i = 0; i < pods.size(); i++) {
             PodState pod = pods.get(i);
-            reader.readConnections(pod.network(), process(pod, now), !withSettledPods && pod.isLongSettled(now), now);
+            reader.readConnections(pod.network(), process(pod, now), now);
         }
     }
 
@@ -62,7 +66,7 @@ final class Networks {
     }
 
     private @Nullable InitProcess findConnected(PodState pod, boolean onlyInSandbox, long now) {
-        for (ContainerState container : pod.containers) {
+        for (ContainerState container : pod.containers()) {
             if (onlyInSandbox ? container == pod.sandbox() : container.isNamed()) {
                 InitProcess found =
                         processes.findAny(container.processes(), each -> reader.isConnected(each, now), now);

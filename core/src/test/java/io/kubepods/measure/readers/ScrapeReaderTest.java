@@ -1,4 +1,4 @@
-package io.kubepods.measure.node;
+package io.kubepods.measure.readers;
 
 import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.id;
@@ -10,20 +10,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.measure.needs.Resource;
+import io.kubepods.measure.node.NodeModel;
 import io.kubepods.sampler.NodeScenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class SettlingTest extends NodeScenario {
+class ScrapeReaderTest extends NodeScenario {
     private static final String API = containerPath(1, 1);
 
     @BeforeEach
-    void settle() {
+    void startPod() {
         node.cgroup(API);
         node.init(API, 100, "server");
         node.write(podPath(1), "pids.current", "9\n");
@@ -36,7 +36,7 @@ class SettlingTest extends NodeScenario {
     private long scrapeThreads(long threads) {
         node.write(API, "pids.current", threads + "\n");
         node.ticks(15);
-        return node.sampler.sample(Set.of(Extra.PROCESSES), SettlingTest::threads);
+        return node.sampler.sample(Set.of(Extra.PROCESSES), ScrapeReaderTest::threads);
     }
 
     private static long threads(NodeModel model) {
@@ -44,35 +44,9 @@ class SettlingTest extends NodeScenario {
     }
 
     @Test
-    void scrapesReadThreadsOnceAMinute() {
-        assertEquals(
-                3,
-                LongStream.range(2, 14)
-                        .filter(threads -> scrapeThreads(threads) == threads)
-                        .count());
-    }
-
-    @Test
-    void aChangeOfThePodsThreadsShowsAtOnce() {
+    void aChangeOfThreadsShowsAtOnce() {
         for (int threads = 2; threads < 6; threads++) {
-            node.write(podPath(1), "pids.current", (threads + 8) + "\n");
             assertEquals(threads, scrapeThreads(threads));
-        }
-    }
-
-    @Test
-    void aPodWhoseMemoryGrowsFastIsReadInFull() {
-        for (int threads = 2; threads < 6; threads++) {
-            node.write(podPath(1), "memory.current", (threads << 20) + "\n");
-            assertEquals(threads, scrapeThreads(threads));
-        }
-    }
-
-    @Test
-    void aReportJustAfterAScrapeHasFreshValues() {
-        for (long threads = 2; threads < 6; threads++) {
-            scrapeThreads(threads);
-            assertEquals(threads, (long) node.sampler.sample(SettlingTest::threads));
         }
     }
 
@@ -90,8 +64,7 @@ class SettlingTest extends NodeScenario {
 
     private long recommendedMemoryMib() {
         return node.sampler
-                        .advisor()
-                        .recommendations()
+                        .recentSample(Long.MAX_VALUE, NodeModel::recommendations)
                         .get(0)
                         .containers()
                         .get(0)
@@ -101,17 +74,16 @@ class SettlingTest extends NodeScenario {
     }
 
     @Test
-    void aNewPeakReachesTheAdviceOfScrapesInThreeMinutesAndThatOfReportsInOne() {
+    void aNewPeakReachesTheAdviceInAMinute() {
         useMemory(100);
         scrapeForMinutes(12);
         useMemory(200);
-        scrapeForMinutes(3);
+        scrapeForMinutes(1);
         assertTrue(recommendedMemoryMib() >= 200);
         for (long mib = 400; mib <= 1_600; mib *= 2) {
             assertTrue(recommendedMemoryMib() < mib);
             useMemory(mib);
             scrapeForMinutes(1);
-            node.sampler.sample(model -> model);
             assertTrue(recommendedMemoryMib() >= mib);
         }
     }
@@ -122,8 +94,8 @@ class SettlingTest extends NodeScenario {
                 node.procfs.resolve("100/mountinfo"),
                 "731 722 0:61 / /dev/shm rw - tmpfs shm rw,size=" + (sizeMib << 10) + "k\n");
         node.tick();
-        return node.sampler.sampleConnectionsToo(
-                model -> model.shownContainers().get(0).sharedMemory() != null);
+        return node.sampler.sample(
+                Extra.OF_DIAGNOSIS, model -> model.shownContainers().get(0).sharedMemory() != null);
     }
 
     @Test

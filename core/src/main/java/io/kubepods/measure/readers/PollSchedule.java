@@ -1,4 +1,4 @@
-package io.kubepods.measure.node;
+package io.kubepods.measure.readers;
 
 import java.util.ArrayList;
 import java.util.IdentityHashMap;

@@ -1,4 +1,4 @@
-package io.kubepods.measure.node;
+package io.kubepods.measure.readers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,10 +1,15 @@
-package io.kubepods.measure.node;
+package io.kubepods.measure.readers;
 
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.PodState;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Reads memory.events in each tick, parents before children, so that a child's counters are never behind its parent's. If the slices'
@@ -19,6 +24,9 @@ final class EventsReader {
     /** A pod stays here until a tick finds all its files unchanged. */
     private final List<PodState> unsettled = new ArrayList<>();
 
+    /** The same pods, for lookups. */
+    private final Set<PodState> isUnsettled = Collections.newSetFromMap(new IdentityHashMap<>());
+
     private boolean mustCheckAll;
 
     EventsReader(NodeModel model, CgroupReader reader) {
@@ -27,8 +35,7 @@ final class EventsReader {
     }
 
     void check(PodState pod) {
-        if (!pod.hasUnsettledEvents) {
-            pod.hasUnsettledEvents = true;
+        if (isUnsettled.add(pod)) {
             unsettled.add(pod);
         }
     }
@@ -52,10 +59,11 @@ final class EventsReader {
         for (int i = 0; i < unsettled.size(); i++) {
             PodState pod = unsettled.get(i);
             long before = reader.reads(CgroupFile.MEMORY_EVENTS);
-            pod.read(reader, EVENTS, now);
-            pod.hasUnsettledEvents = reader.reads(CgroupFile.MEMORY_EVENTS) != before;
-            if (pod.hasUnsettledEvents) {
+            PodFiles.read(reader, pod, EVENTS, now);
+            if (reader.reads(CgroupFile.MEMORY_EVENTS) != before) {
                 unsettled.set(kept++, pod);
+            } else {
+                isUnsettled.remove(pod);
             }
         }
         while (unsettled.size() > kept) {

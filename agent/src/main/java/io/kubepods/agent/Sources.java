@@ -30,11 +30,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects a {@link NodeMonitor} to what the agent reads: this machine or the demo, and the pods of the API server or a
- * file.
+ * Opens what the agent reads, and makes a sampler for it. The files are those of this machine or of the demo. The pods come from the API server or
+ * from a file.
  */
-public final class Node implements LocalNode {
-    private static final Logger log = LoggerFactory.getLogger(Node.class);
+public final class Sources implements LocalNode {
+    private static final Logger log = LoggerFactory.getLogger(Sources.class);
     /** Spreads the first list requests of a rollout over this time, but at most a tenth of --kube.sync-timeout. */
     private static final Duration MAX_LIST_JITTER = Duration.ofSeconds(2);
 
@@ -45,7 +45,7 @@ public final class Node implements LocalNode {
     final @Nullable PodEvents events;
     private final @Nullable KubeletStats stats;
     final @Nullable StateFile state;
-    final NodeMonitor monitor;
+    final SamplerLifecycle lifecycle;
     private final Executor podsThread;
     private final @Nullable Simulation demo;
 
@@ -54,16 +54,16 @@ public final class Node implements LocalNode {
     private final long syncUntil;
     private boolean warnedWithoutNames;
 
-    public Node(Config config) throws IOException {
+    public Sources(Config config) throws IOException {
         this(config, System::nanoTime, FileThread::new);
     }
 
     /** For simulated time, in which a tick waits for its files however long they take. */
-    public Node(Config config, LongSupplier clock) throws IOException {
+    public Sources(Config config, LongSupplier clock) throws IOException {
         this(config, clock, FileThread::withoutTimeout);
     }
 
-    private Node(Config config, LongSupplier clock, Function<String, FileThread> threads) throws IOException {
+    private Sources(Config config, LongSupplier clock, Function<String, FileThread> threads) throws IOException {
         this.clock = clock;
         sampleInterval = config.sampleInterval();
         demo = config.demo() ? new Simulation(clock) : null;
@@ -93,11 +93,11 @@ public final class Node implements LocalNode {
         PodSource names = pods != null ? pods : watcher != null ? watcher : PodSource.NONE;
         PosixFiles files = new PosixFiles();
         sampler = new NodeSampler(files, files, cgroupfs, procfs, names, demo == null ? clock : demo::nanos);
-        sampler.advisor().configure(config.metrics().advice(), !hasMultiGenLru(cgroupfs));
-        sampler.warnOfDelaysFrom(config.metrics().delayThreshold());
+        sampler.settings().adviseWith(config.metrics().advice(), !hasMultiGenLru(cgroupfs));
+        sampler.settings().warnOfDelaysFrom(config.metrics().delayThreshold());
         Supplier<DiskSpace> diskSpace = stats == null ? () -> DiskSpace.OFF : stats::diskSpace;
         VerdictEvents.Sink sink = events == null ? null : events::offer;
-        monitor = new NodeMonitor(sampler, kmsg, state, sink, diskSpace, clock, threads);
+        lifecycle = new SamplerLifecycle(sampler, kmsg, state, sink, diskSpace, clock, threads);
         podsThread = demo == null ? threads.apply("pods file") : Runnable::run; // the demo writes it in each tick
         if (demo != null && pods != null) {
             demo.replayHistory(sampler, pods);
@@ -174,12 +174,12 @@ public final class Node implements LocalNode {
         if (stats != null) {
             stats.enforceDeadline();
         }
-        monitor.tick();
+        lifecycle.tick();
     }
 
     @Override
     public void close() {
-        monitor.close();
+        lifecycle.close();
         if (watcher != null) {
             watcher.close();
         }

@@ -1,4 +1,4 @@
-package io.kubepods.measure.node;
+package io.kubepods.measure.readers;
 
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
@@ -13,6 +13,9 @@ import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.linux.kernel.Recheck;
 import io.kubepods.measure.needs.Waits;
 import io.kubepods.measure.needs.Waits.Counter;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.Reclaim;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +50,7 @@ final class WaitsReader {
     private final long pageSize = PosixFiles.pageSize();
     private final CgroupSample own = new CgroupSample();
     private final List<Slice> slices = new ArrayList<>();
+    private final List<Track> tracks = new ArrayList<>();
     private boolean hasBegun;
     private long now;
 
@@ -72,26 +76,8 @@ final class WaitsReader {
         boolean hadRisen;
     }
 
-    /** What is kept of one container. The amounts are from the last interval in which it was short of memory. */
-    static final class Track {
-        final Waits waits;
-        long usageBytes = Value.ABSENT;
-        long cacheBytes = Value.ABSENT;
-        long limitBytes = Value.ABSENT;
-        long podLimitBytes = Value.ABSENT;
-        long highBytes = Value.ABSENT;
-
-        private final LastRead memory = new LastRead();
-        private final LastRead io = new LastRead();
-
-        private Track(boolean isSeenFromBirth, long now) {
-            waits = new Waits(isSeenFromBirth, now);
-        }
-
-        boolean hasHistory() {
-            return waits.minute().seconds() > 0;
-        }
-    }
+    /** This reader's notes about one container. */
+    private record Track(ContainerState container, LastRead memory, LastRead io) {}
 
     WaitsReader(NodeModel model, CgroupReader reader, MemoryReader memories) {
         this.model = model;
@@ -103,17 +89,22 @@ final class WaitsReader {
     void add(ContainerState container, long lastTick) {
         Cgroup pod = container.pod().cgroup();
         boolean isNew = hasBegun && container.cgroup().isSeenFromBirth();
-        Track track = new Track(isNew, lastTick);
+        Waits waits = new Waits(isNew, lastTick);
         if (isNew) { // what its pod and its slice have counted so far is not its own
             Slice slice = sliceOf(container);
             if (pod != null && pod.sample().limitHits() > 0) {
                 reader.read(pod, LOCAL_EVENTS, lastTick);
             }
-            track.waits.start(Counter.POD_LIMIT, localEvents(pod, MemoryEvents.MAX));
-            track.waits.start(Counter.HIGH, localEvents(pod, MemoryEvents.HIGH));
-            track.waits.start(Counter.SLICE_LIMIT, slice == null ? Value.ABSENT : readHits(slice.cgroup, lastTick));
+            waits.start(Counter.POD_LIMIT, Reclaim.localEvents(pod, MemoryEvents.MAX));
+            waits.start(Counter.HIGH, Reclaim.localEvents(pod, MemoryEvents.HIGH));
+            waits.start(Counter.SLICE_LIMIT, slice == null ? Value.ABSENT : readHits(slice.cgroup, lastTick));
         }
-        container.waits = track;
+        container.setWaits(waits);
+        tracks.add(new Track(container, new LastRead(), new LastRead()));
+    }
+
+    void remove(ContainerState container) {
+        tracks.removeIf(track -> track.container == container);
     }
 
     /** Call after memory.events was read. */
@@ -124,21 +115,18 @@ final class WaitsReader {
         hasBegun = true;
         now = time;
         readSlices();
-        List<ContainerState> containers = model.containers();
-        for (int i = 0; i < containers.size(); i++) {
-            ContainerState container = containers.get(i);
-            if (container.waits != null && !container.isSandbox()) {
-                read(container, container.waits);
+        for (int i = 0; i < tracks.size(); i++) {
+            Track track = tracks.get(i);
+            if (!track.container.isSandbox()) {
+                read(track);
             }
         }
     }
 
     /** True if a container has waited for I/O in more than half of the time that makes it a problem. */
     boolean doesAnyWaitForIo() {
-        List<ContainerState> containers = model.containers();
-        for (int i = 0; i < containers.size(); i++) {
-            Track track = containers.get(i).waits;
-            if (track != null && track.waits.minute().share(Counter.IO_WAIT) >= SOME_IO_WAIT) {
+        for (int i = 0; i < tracks.size(); i++) {
+            if (tracks.get(i).container.waits().minute().share(Counter.IO_WAIT) >= SOME_IO_WAIT) {
                 return true;
             }
         }
@@ -167,7 +155,7 @@ final class WaitsReader {
     private long readHits(Cgroup slice, long time) {
         reader.read(slice, LOCAL_EVENTS, time);
         Cgroup above = slice.role() == CgroupName.Role.QOS ? slice.parent() : null;
-        return localEvents(slice, MemoryEvents.MAX) + (above == null ? 0 : readHits(above, time));
+        return Reclaim.localEvents(slice, MemoryEvents.MAX) + (above == null ? 0 : readHits(above, time));
     }
 
     private long readSome(Cgroup cgroup, CgroupFile[] pressure) {
@@ -186,8 +174,9 @@ final class WaitsReader {
         return null;
     }
 
-    private void read(ContainerState container, Track track) {
-        Waits waits = track.waits;
+    private void read(Track track) {
+        ContainerState container = track.container;
+        Waits waits = container.waits();
         Cgroup cgroup = container.cgroup();
         Slice slice = sliceOf(container);
         waits.next(now);
@@ -202,7 +191,7 @@ final class WaitsReader {
         }
         waits.set(Counter.SLICE_LIMIT, slice == null ? Value.ABSENT : slice.hits);
         if (recordHits(container, waits) > 0 || waited >= MIN_MEMORY_WAIT_MICROS) {
-            readMemory(container, track);
+            readMemory(container, waits);
         } else {
             waits.set(Counter.RECLAIMED, Value.ABSENT);
             waits.set(Counter.REFAULTED, Value.ABSENT);
@@ -255,31 +244,27 @@ final class WaitsReader {
             }
         }
         long ofItsOwn = Math.max(0, container.localEvents(MemoryEvents.MAX));
-        long high = Math.max(0, sample.memoryEvents(MemoryEvents.HIGH)) + localEvents(pod, MemoryEvents.HIGH);
+        long high = Math.max(0, sample.memoryEvents(MemoryEvents.HIGH)) + Reclaim.localEvents(pod, MemoryEvents.HIGH);
         return waits.set(Counter.OWN_LIMIT, ofItsOwn)
                 + waits.set(Counter.INNER_LIMIT, Math.max(0, all - ofItsOwn))
-                + waits.set(Counter.POD_LIMIT, localEvents(pod, MemoryEvents.MAX))
+                + waits.set(Counter.POD_LIMIT, Reclaim.localEvents(pod, MemoryEvents.MAX))
                 + waits.set(Counter.HIGH, high);
     }
 
-    static long localEvents(@Nullable Cgroup cgroup, MemoryEvents key) {
-        return cgroup == null ? 0 : Math.max(0, cgroup.sample().memoryEventsLocal(key));
-    }
-
-    private void readMemory(ContainerState container, Track track) {
+    private void readMemory(ContainerState container, Waits waits) {
         if (!memories.readInto(own, container, now)) {
             return;
         }
-        track.waits.set(Counter.RECLAIMED, bytes(MemoryStat.PGSTEAL));
-        track.waits.set(
-                Counter.REFAULTED, bytes(MemoryStat.WORKINGSET_REFAULT_FILE) + bytes(MemoryStat.WORKINGSET_REFAULT));
-        track.waits.set(Counter.SWAPPED_IN, bytes(MemoryStat.WORKINGSET_REFAULT_ANON));
-        track.usageBytes = own.single(CgroupFile.MEMORY_CURRENT);
-        track.cacheBytes = Reclaim.cache(own);
-        container.pod().read(reader, LIMITS, now);
-        track.limitBytes = container.limit(CgroupFile.MEMORY_MAX);
-        track.podLimitBytes = Reclaim.podLimit(container, CgroupFile.MEMORY_MAX);
-        track.highBytes = Reclaim.high(container);
+        waits.set(Counter.RECLAIMED, bytes(MemoryStat.PGSTEAL));
+        waits.set(Counter.REFAULTED, bytes(MemoryStat.WORKINGSET_REFAULT_FILE) + bytes(MemoryStat.WORKINGSET_REFAULT));
+        waits.set(Counter.SWAPPED_IN, bytes(MemoryStat.WORKINGSET_REFAULT_ANON));
+        Waits.LastShortage shortage = waits.lastShortage();
+        shortage.usageBytes = own.single(CgroupFile.MEMORY_CURRENT);
+        shortage.cacheBytes = Reclaim.cache(own);
+        PodFiles.read(reader, container.pod(), LIMITS, now);
+        shortage.limitBytes = container.limit(CgroupFile.MEMORY_MAX);
+        shortage.podLimitBytes = Reclaim.podLimit(container, CgroupFile.MEMORY_MAX);
+        shortage.highBytes = Reclaim.high(container);
     }
 
     private long bytes(MemoryStat pages) {

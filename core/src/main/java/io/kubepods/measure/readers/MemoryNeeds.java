@@ -1,4 +1,4 @@
-package io.kubepods.measure.node;
+package io.kubepods.measure.readers;
 
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
@@ -10,6 +10,7 @@ import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.measure.needs.MemoryObserver;
 import io.kubepods.measure.needs.MemoryUse;
+import io.kubepods.measure.node.ContainerState;
 
 /** Turns a container's memory files into the samples that recommendations are made of. {@link MemoryReader} decides when they are read. */
 final class MemoryNeeds {

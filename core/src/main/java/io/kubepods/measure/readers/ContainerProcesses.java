@@ -1,4 +1,4 @@
-package io.kubepods.measure.node;
+package io.kubepods.measure.readers;
 
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupTree;
@@ -6,7 +6,13 @@ import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.linux.procfs.InitProcess;
 import io.kubepods.linux.procfs.InitProcessReader;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeMemory;
+import io.kubepods.measure.node.Rankings;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the first process of each container up to date, and the values that come from all its processes. */
@@ -14,75 +20,72 @@ final class ContainerProcesses {
     private final PosixFiles posix;
     private final CgroupTree tree;
     private final InitProcessReader processes;
+    private final NodeMemory memory;
 
-    ContainerProcesses(PosixFiles posix, CgroupTree tree, InitProcessReader processes) {
+    /** Containers of which only the first process was read. */
+    private final Set<ContainerState> unread = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    ContainerProcesses(PosixFiles posix, CgroupTree tree, InitProcessReader processes, NodeMemory memory) {
+        this.memory = memory;
         this.posix = posix;
         this.tree = tree;
         this.processes = processes;
     }
 
+    void beginSample() {
+        processes.beginSample();
+    }
+
     /**
      * Call after the container's cgroup was read.
      *
-     * @param totalPages the node's memory and swap
      * @return false if nothing was read, because the container has only a pause process
      */
-    boolean read(ContainerState container, long totalPages, long now) {
+    boolean read(ContainerState container, long now) {
         long threads = container.cgroup().sample().single(CgroupFile.PIDS_CURRENT);
-        InitProcess known = container.init;
+        InitProcess known = container.init();
         boolean mustSearch = known == null || known.isSearchDue(now);
-        if (!mustSearch && container.isReadAsSandbox && threads == 1) {
+        if (!mustSearch && container.isSandbox() && threads == 1) {
             return false;
         }
-        if (known != null && container.pod().settling.isFullReadDue()) {
-            known.recheckAdjustment();
-        }
+        unread.add(container); // before the search, which may find the container deleted and remove it
         if (known != null && !processes.read(known, now)) {
             close(container);
             known = null;
         }
         InitProcess init = mustSearch || known == null ? search(container, known, now) : known;
-        container.init = init;
-        container.hasUnreadProcesses = true;
+        container.setInit(init);
         if (!container.isNamed()) {
-            readAll(container, totalPages, now); // the name of its first process may show that it is a sandbox
+            readAll(container, now); // the name of its first process may show that it is a sandbox
         }
         return true;
     }
 
-    /** False if each sample must count the container as hidden or capped, or it may be a sandbox that runs the whole pod. */
-    static boolean maySkip(ContainerState container) {
-        if (container.isReadAsSandbox) {
-            return container.isOnlyPause();
-        }
-        boolean isCapped = container.processCount < 0 || container.processCount > InitProcessReader.MAX_COMPARED;
-        return container.init != null && container.isNamed() && (container.hasUnreadProcesses || !isCapped);
-    }
-
     /** Reads the processes that {@link #read} has left, and computes the order of OOM kills. */
-    void rank(List<ContainerState> containers, long totalPages, long now) {
+    void rank(List<ContainerState> containers, long now) {
         for (ContainerState container : containers) {
-            if (container.hasUnreadProcesses) {
-                readAll(container, totalPages, now);
+            if (unread.contains(container)) {
+                readAll(container, now);
             }
         }
         Rankings.rankForOom(containers, processes.areHidden());
     }
 
-    private void readAll(ContainerState container, long totalPages, long now) {
-        InitProcess init = container.init;
+    private void readAll(ContainerState container, long now) {
+        InitProcess init = container.init();
         long threads = container.cgroup().sample().single(CgroupFile.PIDS_CURRENT);
-        container.badness =
+        long totalPages = memory.totalPages(PosixFiles.pageSize());
+        long badness =
                 init == null ? Value.ABSENT : processes.worst(init, container.processes(), threads, totalPages, now);
-        container.processCount = init == null ? Value.ABSENT : processes.found();
-        container.hasUnreadProcesses = false;
+        container.setProcesses(init == null ? Value.ABSENT : processes.found(), badness);
+        unread.remove(container);
     }
 
     private @Nullable InitProcess search(ContainerState container, @Nullable InitProcess known, long now) {
         if (known != null && processes.isAlone(known, container.processes(), now)) {
             return known;
         }
-        if (container.inner() == null || container.init != null) {
+        if (container.inner() == null || container.init() != null) {
             tree.refreshContainer(container.cgroup(), now);
         }
         InitProcess found = processes.find(container.processes(), now);
@@ -97,9 +100,14 @@ final class ContainerProcesses {
         return found;
     }
 
+    void remove(ContainerState container) {
+        close(container);
+        unread.remove(container);
+    }
+
     void close(ContainerState container) {
-        if (container.init != null) {
-            container.init.close(posix);
+        if (container.init() != null) {
+            container.init().close(posix);
         }
     }
 }

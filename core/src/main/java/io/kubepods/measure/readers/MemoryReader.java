@@ -1,4 +1,4 @@
-package io.kubepods.measure.node;
+package io.kubepods.measure.readers;
 
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
@@ -8,16 +8,18 @@ import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.measure.growth.FloorHistories;
 import io.kubepods.measure.growth.FloorHistory;
 import io.kubepods.measure.history.MemoryHistory;
+import io.kubepods.measure.node.ContainerState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when the memory of containers, pods and system services is read between scrapes. Each read, also that of a scrape, serves the
- * {@linkplain WorkingSet history} and postpones the next one. It usually reads only memory.current, because memory.stat costs twenty times as
+ * {@linkplain MemoryHistoryRecorder history} and postpones the next one. It usually reads only memory.current, because memory.stat costs twenty times as
  * much.
  *
  * <p>Recommendations need more files. Usually scrapes read them. This class reads them if a container is new, because many need the most
@@ -46,8 +48,8 @@ public final class MemoryReader {
     private final MemoryNeeds needs;
     private final FloorHistories floors = new FloorHistories();
     private final CgroupSample own = new CgroupSample();
-    private final IdentityHashMap<Cgroup, WorkingSet> byCgroup = new IdentityHashMap<>();
-    private final List<WorkingSet> all = new ArrayList<>();
+    private final IdentityHashMap<Cgroup, MemoryHistoryRecorder> byCgroup = new IdentityHashMap<>();
+    private final List<MemoryHistoryRecorder> all = new ArrayList<>();
     private final List<Cgroup> services = new ArrayList<>();
     private int statsLeft;
     private int needsLeft;
@@ -69,7 +71,7 @@ public final class MemoryReader {
             services.add(cgroup);
         }
         if (isService || container != null || cgroup.role() == CgroupName.Role.POD) {
-            WorkingSet added = new WorkingSet(cgroup, container, floors, time);
+            MemoryHistoryRecorder added = new MemoryHistoryRecorder(cgroup, container, floors, time);
             byCgroup.put(cgroup, added);
             all.add(added);
         }
@@ -93,7 +95,7 @@ public final class MemoryReader {
     }
 
     public @Nullable MemoryHistory of(@Nullable Cgroup cgroup) {
-        WorkingSet found = byCgroup.get(cgroup);
+        MemoryHistoryRecorder found = byCgroup.get(cgroup);
         return found == null ? null : found.history;
     }
 
@@ -103,9 +105,9 @@ public final class MemoryReader {
 
     public FloorHistories.State saveFloors() {
         Map<String, FloorHistory> byId = new HashMap<>();
-        for (WorkingSet each : all) {
-            if (each.container != null && each.container.floor != null) {
-                byId.put(each.container.id(), each.container.floor);
+        for (MemoryHistoryRecorder each : all) {
+            if (each.container != null && each.container.floor() != null) {
+                byId.put(each.container.id(), each.container.floor());
             }
         }
         return floors.save(byId);
@@ -117,7 +119,7 @@ public final class MemoryReader {
 
     void tick(long time) {
         boolean isSlow = hasTicked && time - now > SLOW_TICK_NANOS;
-        if (!hasTicked || time - secondBegin >= WorkingSet.ALERT_INTERVAL_NANOS) {
+        if (!hasTicked || time - secondBegin >= MemoryHistoryRecorder.ALERT_INTERVAL_NANOS) {
             secondBegin = time;
             statsLeft = isSlow ? 10 * STATS_PER_SECOND : STATS_PER_SECOND;
         }
@@ -125,7 +127,7 @@ public final class MemoryReader {
         hasTicked = true;
         now = time;
         for (int i = 0; i < all.size(); i++) {
-            WorkingSet each = all.get(i);
+            MemoryHistoryRecorder each = all.get(i);
             boolean isDue = isSlow || each.isDue(time);
             boolean wasRead = (isDue || each.mayNeedSample) && readNeeds(each);
             if (isDue && !wasRead) {
@@ -135,29 +137,29 @@ public final class MemoryReader {
     }
 
     /** Reads the files for recommendations if they are due. Returns true then. */
-    private boolean readNeeds(WorkingSet workingSet) {
-        ContainerState container = workingSet.container;
+    private boolean readNeeds(MemoryHistoryRecorder recorder) {
+        ContainerState container = recorder.container;
         if (container == null || container.isSandbox()) {
-            workingSet.mayNeedSample = false;
+            recorder.mayNeedSample = false;
             return false;
         }
         boolean isDue = needsLeft > 0 && MemoryNeeds.isDue(container, now);
         if (isDue) {
             needsLeft--;
-            reader.readInto(own, workingSet.cgroup, MemoryNeeds.FILES, now);
+            reader.readInto(own, recorder.cgroup, MemoryNeeds.FILES, now);
             needs.add(container, own, now);
-            workingSet.add(own, now);
+            recorder.add(own, now);
         }
-        workingSet.mayNeedSample = MemoryNeeds.isDue(container, now + WorkingSet.CALM_INTERVAL_NANOS);
+        recorder.mayNeedSample = MemoryNeeds.isDue(container, now + MemoryHistoryRecorder.CALM_INTERVAL_NANOS);
         return isDue;
     }
 
     /** Call after a scrape has read the files of all pods and containers. */
-    void addScrape(long time) {
+    void addScrape(Set<ContainerState> readAsSandbox, long time) {
         for (int i = 0; i < all.size(); i++) {
-            WorkingSet each = all.get(i);
+            MemoryHistoryRecorder each = all.get(i);
             ContainerState container = each.container;
-            if (container != null && !container.isReadAsSandbox) {
+            if (container != null && !readAsSandbox.contains(container)) {
                 needs.add(container, each.cgroup.sample(), time);
                 each.add(each.cgroup.sample(), time);
             } else if (each.cgroup.role() == CgroupName.Role.POD) {
@@ -169,9 +171,9 @@ public final class MemoryReader {
     /** Reads memory.current and memory.stat out of turn. Returns false if one of them has no value. */
     boolean readInto(CgroupSample sample, ContainerState container, long time) {
         boolean isComplete = reader.readInto(sample, container.cgroup(), USAGE_AND_STAT, time);
-        WorkingSet workingSet = byCgroup.get(container.cgroup());
-        if (workingSet != null) {
-            workingSet.add(sample, time);
+        MemoryHistoryRecorder recorder = byCgroup.get(container.cgroup());
+        if (recorder != null) {
+            recorder.add(sample, time);
         }
         return isComplete;
     }
@@ -182,23 +184,23 @@ public final class MemoryReader {
         all.stream().filter(each -> each.container == null).forEach(this::readUsage);
     }
 
-    private void readUsage(WorkingSet workingSet) {
-        Cgroup cgroup = workingSet.cgroup;
-        boolean isNeeded = workingSet.container != null
-                ? !workingSet.container.isSandbox()
+    private void readUsage(MemoryHistoryRecorder recorder) {
+        Cgroup cgroup = recorder.cgroup;
+        boolean isNeeded = recorder.container != null
+                ? !recorder.container.isSandbox()
                 : cgroup.role() == CgroupName.Role.POD || isService(cgroup);
         if (!isNeeded || !reader.readInto(own, cgroup, USAGE, now)) {
-            workingSet.skip(now);
+            recorder.skip(now);
             return;
         }
         long usage = own.single(CgroupFile.MEMORY_CURRENT);
-        if (!workingSet.needsStat(usage, now)) {
-            workingSet.addUsage(usage, now);
-        } else if (workingSet.mayWaitForStat(now) && statsLeft-- <= 0) {
-            workingSet.skip(now);
+        if (!recorder.needsStat(usage, now)) {
+            recorder.addUsage(usage, now);
+        } else if (recorder.mayWaitForStat(now) && statsLeft-- <= 0) {
+            recorder.skip(now);
         } else {
             reader.readInto(own, cgroup, STAT, now);
-            workingSet.add(own, now);
+            recorder.add(own, now);
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.kubepods.measure.node;
+package io.kubepods.measure.readers;
 
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
@@ -10,13 +10,14 @@ import io.kubepods.measure.LimitUse;
 import io.kubepods.measure.growth.FloorHistories;
 import io.kubepods.measure.growth.FloorHistory;
 import io.kubepods.measure.history.MemoryHistory;
+import io.kubepods.measure.node.ContainerState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the working set of one container, pod or system service. It needs a value every second if it is new, growing or near its limit, and
- * otherwise every ten seconds. {@link MemoryReader} reads the files.
+ * Records the memory history of one container, pod or system service. It needs a value every second if the cgroup is new, growing or near its
+ * limit, and otherwise every ten seconds. {@link MemoryReader} reads the files. The exported working set does not come from here.
  */
-final class WorkingSet {
+final class MemoryHistoryRecorder {
     private static final long SECOND = 1_000_000_000L;
 
     /** Both are slightly shorter than a second and ten seconds, because ticks are never exactly on time. */
@@ -53,7 +54,7 @@ final class WorkingSet {
     private long otherCache;
     private long inactiveFile = Value.ABSENT;
 
-    WorkingSet(Cgroup cgroup, @Nullable ContainerState container, FloorHistories floors, long now) {
+    MemoryHistoryRecorder(Cgroup cgroup, @Nullable ContainerState container, FloorHistories floors, long now) {
         this.floors = floors;
         this.cgroup = cgroup;
         this.container = container;
@@ -91,8 +92,8 @@ final class WorkingSet {
         statUsage = sample.single(CgroupFile.MEMORY_CURRENT);
         otherCache = Math.max(0, sample.memoryStat(MemoryStat.ACTIVE_FILE))
                 + Math.max(0, sample.memoryStat(MemoryStat.SLAB_RECLAIMABLE));
-        if (container != null && container.limits != null) {
-            container.limits.addMemory(sample, now);
+        if (container != null && container.limits() != null) {
+            container.limits().addMemory(sample, now);
         }
         inactiveFile = statUsage == Value.ABSENT ? Value.ABSENT : sample.memoryStat(MemoryStat.INACTIVE_FILE);
         if (inactiveFile == Value.ABSENT) {
@@ -121,11 +122,11 @@ final class WorkingSet {
 
     private void addFloor(ContainerState of, long unreclaimable, long now) {
         if (of.isSandbox()) {
-            of.floor = null;
+            of.setFloor(null);
             return;
         }
-        FloorHistory floor = of.floor == null ? floors.open(of.id(), now) : of.floor;
-        of.floor = floor;
+        FloorHistory floor = of.floor() == null ? floors.open(of.id(), now) : of.floor();
+        of.setFloor(floor);
         long killsNow = cgroup.sample().memoryEvents(MemoryEvents.OOM_KILL);
         if (kills != Value.ABSENT && killsNow > kills) {
             floor.startAgain();

@@ -1,4 +1,4 @@
-package io.kubepods.measure.node;
+package io.kubepods.measure.readers;
 
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
@@ -7,6 +7,7 @@ import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.CpuStat;
 import io.kubepods.measure.needs.PeriodSamples;
 import io.kubepods.measure.needs.UsageObserver;
+import io.kubepods.measure.node.ContainerState;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,9 @@
-package io.kubepods.measure.node;
+package io.kubepods.measure.readers;
 
 import java.util.Set;
 
 /** Files that are read only for the scrapes and reports that show them. No count or history may depend on them. */
 public enum Extra {
-    /** Treats {@linkplain Settling settled} pods like the others. Otherwise their processes, connections and recommendations are older. */
-    SETTLED_PODS,
     /** The memory of the containers' processes, for the order of OOM kills. */
     PROCESSES,
     /** cpu.pressure and io.pressure of containers. Contention has its own reads. */
@@ -27,5 +25,8 @@ public enum Extra {
     LIMITS;
 
     /** What the node's page and the commands show. */
-    public static final Set<Extra> OF_REPORTS = Set.of(SETTLED_PODS, PROCESSES, PRESSURE, SANDBOX_MEMORY);
+    public static final Set<Extra> OF_REPORTS = Set.of(PROCESSES, PRESSURE, SANDBOX_MEMORY);
+
+    /** What all checks need. */
+    public static final Set<Extra> OF_DIAGNOSIS = Set.of(PROCESSES, PRESSURE, SANDBOX_MEMORY, CONNECTIONS, LIMITS);
 }

@@ -1,15 +1,17 @@
-package io.kubepods.measure.node;
+package io.kubepods.measure.readers;
 
-import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupReader;
 import io.kubepods.linux.procfs.InitProcess;
 import io.kubepods.linux.procfs.InitProcessReader;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeMemory;
+import io.kubepods.measure.node.NodeModel;
 import java.util.List;
 
 /** Reads the files of cgroups that an {@link Extra} names. */
 final class ExtraReader {
-    private static final CgroupFile[] ALL = NodeReader.allExcept(CgroupFile.IO_STAT);
+    private static final CgroupFile[] ALL = ScrapeReader.allExcept(CgroupFile.IO_STAT);
     private static final CgroupFile[] DISKS = {CgroupFile.IO_STAT};
     private static final CgroupFile[] PRESSURE = {CgroupFile.CPU_PRESSURE, CgroupFile.IO_PRESSURE};
     private static final CgroupFile[] IO_PRESSURE = {CgroupFile.IO_PRESSURE};
@@ -34,8 +36,15 @@ final class ExtraReader {
     private final NodeMemory memory;
     private final CgroupReader reader;
     private final SystemCgroups system;
+    private final InitProcessReader processes;
 
-    ExtraReader(NodeModel model, NodeMemory memory, CgroupReader reader, SystemCgroups system) {
+    ExtraReader(
+            NodeModel model,
+            NodeMemory memory,
+            CgroupReader reader,
+            SystemCgroups system,
+            InitProcessReader processes) {
+        this.processes = processes;
         this.model = model;
         this.memory = memory;
         this.reader = reader;
@@ -48,8 +57,7 @@ final class ExtraReader {
 
     void ioPressureWithoutHistory(List<ContainerState> containers, long now) {
         for (ContainerState container : containers) {
-            WaitsReader.Track track = container.waits;
-            if (!container.isSandbox() && (track == null || !track.hasHistory())) {
+            if (!container.isSandbox() && !container.waits().hasHistory()) {
                 reader.read(container.cgroup(), IO_PRESSURE, now);
             }
         }
@@ -57,13 +65,9 @@ final class ExtraReader {
 
     /** Parents first: a file is skipped if the parent's counters have not risen. */
     void swapEvents(long now) {
-        read(model.slices(), SWAP_EVENTS, now);
+        reader.read(model.slices(), SWAP_EVENTS, now);
         readPods(SWAP_EVENTS, now);
         readContainers(SWAP_EVENTS, now);
-    }
-
-    void sandboxMemory(long now) {
-        sandboxMemory(model.containers(), now);
     }
 
     void sandboxMemory(List<ContainerState> containers, long now) {
@@ -80,11 +84,11 @@ final class ExtraReader {
         readOthers(USAGE, CPU, now);
     }
 
-    void allOfOthers(InitProcessReader processes, long now) {
+    void allOfOthers(long now) {
         readOthers(ALL, OF_MACHINE, now);
         readPods(REST_OF_PODS, now);
         for (ContainerState container : model.containers()) {
-            InitProcess init = container.init;
+            InitProcess init = container.init();
             if (init != null) {
                 processes.readLimits(init, now);
             }
@@ -93,8 +97,8 @@ final class ExtraReader {
 
     void disks(long now) {
         reader.read(memory.root(), DISKS, now);
-        read(model.shownSystemCgroups(), DISKS, now);
-        read(model.slices(), DISKS, now);
+        reader.read(model.shownSystemCgroups(), DISKS, now);
+        reader.read(model.slices(), DISKS, now);
         model.containers().forEach(container -> reader.read(container.cgroup(), DISKS, now));
     }
 
@@ -103,18 +107,18 @@ final class ExtraReader {
     }
 
     private void readOthers(CgroupFile[] files, CgroupFile[] ofMachine, long now) {
-        read(model.slices(), files, now);
+        reader.read(model.slices(), files, now);
         reader.read(memory.root(), memory.isMachineRoot() ? ofMachine : files, now);
         model.setSystemCgroups(system.select(now));
-        read(model.shownSystemCgroups(), files, now);
+        reader.read(model.shownSystemCgroups(), files, now);
         for (ContainerState sandbox : model.shownSandboxes()) {
-            sandbox.read(reader, files, now);
-            sandbox.readThrottling();
+            reader.read(sandbox, files, now);
+            sandbox.updateThrottling();
         }
     }
 
     private void readPods(CgroupFile[] files, long now) {
-        model.pods().forEach(pod -> read(pod.cgroups, files, now));
+        model.pods().forEach(pod -> reader.read(pod.cgroups(), files, now));
     }
 
     private void readContainers(CgroupFile[] files, long now) {
@@ -122,12 +126,6 @@ final class ExtraReader {
             if (!container.isSandbox()) {
                 reader.read(container.cgroup(), files, now);
             }
-        }
-    }
-
-    private void read(List<Cgroup> cgroups, CgroupFile[] files, long now) {
-        for (int i = 0; i < cgroups.size(); i++) {
-            reader.read(cgroups.get(i), files, now);
         }
     }
 }

@@ -1,0 +1,77 @@
+package io.kubepods.measure.readers;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.cgroup.CgroupRoot;
+import io.kubepods.linux.kernel.PosixFiles;
+import io.kubepods.linux.kernel.Recheck;
+import io.kubepods.linux.kernel.ValueReader;
+import io.kubepods.linux.procfs.BlockDevices;
+import io.kubepods.linux.procfs.MemInfo;
+import io.kubepods.measure.audit.Auditor;
+import io.kubepods.measure.node.NodeMemory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** Reads the files of the whole machine for a scrape: its memory, its disks' names, and the options of the cgroup mount. */
+final class MachineReader {
+    private static final CgroupFile[] ROOT_FILES = {CgroupFile.MEMORY_STAT, CgroupFile.MEMORY_CURRENT};
+
+    final NodeMemory memory;
+    final Auditor auditor = new Auditor();
+
+    private final PosixFiles posix;
+    private final ValueReader values;
+    private final CgroupReader reader;
+    private final Path procfs;
+    private final MemInfo memInfo;
+    private final BlockDevices disks;
+    private final Recheck mountCheck = new Recheck(0);
+
+    MachineReader(PosixFiles posix, ValueReader values, CgroupReader reader, Path procfs, Cgroup root) {
+        this.posix = posix;
+        this.values = values;
+        this.reader = reader;
+        this.procfs = procfs;
+        memInfo = new MemInfo(procfs);
+        memory = new NodeMemory(memInfo, root);
+        disks = new BlockDevices(procfs);
+        readMountOptions();
+    }
+
+    void read(long now) {
+        if (mountCheck.isDue(Recheck.FIVE_MINUTES, now)) {
+            readMountOptions();
+        }
+        memInfo.read(values, now);
+        reader.read(memory.root(), ROOT_FILES, now);
+        reader.hasSwap(memory.swap() != 0);
+    }
+
+    /** Each mount of cgroup v2 on the host sets the options for all (apply_cgroup_root_flags of kernel/cgroup/cgroup.c). */
+    private void readMountOptions() {
+        CgroupRoot.MountOptions mount = CgroupRoot.MountOptions.read(procfs);
+        reader.hasLocalEvents(mount.localEvents());
+        auditor.hasRecursiveProtection(mount.recursiveProtection());
+    }
+
+    Map<Integer, String> readDiskNames(long now) {
+        disks.read(values, now);
+        return disks.names();
+    }
+
+    String kernel() {
+        try {
+            return Files.readString(procfs.resolve("sys/kernel/osrelease")).strip();
+        } catch (IOException e) {
+            return ""; // only shown, never used
+        }
+    }
+
+    void close() {
+        memInfo.close(posix);
+    }
+}

@@ -1,0 +1,194 @@
+package io.kubepods.measure.readers;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupName;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.cgroup.CgroupTree;
+import io.kubepods.linux.kernel.KernelDirectories;
+import io.kubepods.linux.kernel.PosixFiles;
+import io.kubepods.linux.kernel.ValueReader;
+import io.kubepods.linux.procfs.InitProcessReader;
+import io.kubepods.linux.procfs.NetworkReader;
+import io.kubepods.measure.host.HostReader;
+import io.kubepods.measure.host.OomHandlers;
+import io.kubepods.measure.limits.LimitsReader;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.PodState;
+import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the readers, tells them about new and deleted cgroups, and runs those that read in a tick. */
+public final class Readers {
+    private final PosixFiles posix;
+    private final CgroupTree tree;
+    private final CgroupReader cgroups;
+    private final NodeModel model;
+    private final EventsReader events;
+    private final CpuSchedule cpu;
+    private final PeriodSampler periods;
+    private final WaitsReader waits;
+    private final MemoryReader memories;
+    private final LimitsReader limits;
+    private final HostReader host;
+    private final InitProcessReader processes;
+    private final SystemCgroups system;
+    private final ScrapeReader scrapes;
+
+    // Fields, because a method reference in a tick would allocate.
+    private final BooleanSupplier doesAnyWaitForIo;
+    private final Consumer<Cgroup> limitWritten = this::limitWritten;
+
+    private long tickTime;
+
+    /** @param posix closes the descriptors that are kept open */
+    public Readers(
+            PosixFiles posix,
+            ValueReader values,
+            CgroupReader cgroups,
+            KernelDirectories directories,
+            Path procfs,
+            CgroupTree tree) {
+        this.posix = posix;
+        this.tree = tree;
+        this.cgroups = cgroups;
+        tree.findDeadCgroupsWith(cgroups::isEmpty);
+        host = new HostReader(posix, values, cgroups, procfs, MemoryReader::isService);
+        MachineReader machine = new MachineReader(posix, values, cgroups, procfs, tree.root());
+        model = new NodeModel(machine.kernel(), PosixFiles.pageSize(), machine.memory, machine.auditor, host);
+        events = new EventsReader(model, cgroups);
+        cpu = new CpuSchedule(new CpuReader(cgroups));
+        periods = new PeriodSampler(cgroups);
+        memories = new MemoryReader(cgroups);
+        waits = new WaitsReader(model, cgroups, memories);
+        doesAnyWaitForIo = waits::doesAnyWaitForIo;
+        limits = new LimitsReader(posix, values, directories, procfs);
+        processes = new InitProcessReader(values, directories, procfs);
+        system = new SystemCgroups(values, cgroups, processes);
+        scrapes = new ScrapeReader(
+                model,
+                cgroups,
+                machine,
+                events,
+                memories,
+                limits,
+                new ContainerProcesses(posix, tree, processes, machine.memory),
+                new Networks(model, processes, new NetworkReader(posix, values, procfs)),
+                new ExtraReader(model, machine.memory, cgroups, system, processes));
+    }
+
+    /** Reads what must be read in each tick: OOM kills and throttling, and what is due of the rest. */
+    public void tick(long now) {
+        tickTime = now;
+        tree.watches().drainWritten(limitWritten);
+        events.tick(now);
+        cpu.tick(now, host.waitingByStealTime());
+        waits.tick(now);
+        host.tick(doesAnyWaitForIo, now);
+        memories.tick(now);
+        limits.tick(tree.watches().takePidsEvent(), now);
+    }
+
+    private void limitWritten(Cgroup cgroup) {
+        PodState pod = model.podOf(cgroup);
+        if (pod != null) {
+            PodFiles.read(cgroups, pod, CgroupFile.oomLimits(), tickTime);
+            // Both of crun's levels, or the quota would seem to move.
+            PodFiles.read(cgroups, pod, CpuReader.LIMIT, tickTime);
+            events.check(pod);
+            cpu.update(pod);
+        }
+    }
+
+    /** Reads the CPU time of a few containers. Returns the time until the next call, in nanoseconds. */
+    public long samplePeriods(LongSupplier clock) {
+        return periods.sample(model.containers(), clock);
+    }
+
+    /** Adds a new cgroup. Returns the container if the cgroup is one. */
+    public @Nullable ContainerState add(Cgroup cgroup, long now) {
+        scrapes.cgroupAdded();
+        system.add(cgroup);
+        host.add(cgroup, cgroup.role() == CgroupName.Role.OUTSIDE && MemoryReader.mayBeService(cgroup.path()));
+        ContainerState container = model.add(cgroup);
+        memories.add(cgroup, container, now);
+        if (container != null) {
+            cpu.add(container);
+            waits.add(container, tickTime);
+            container.setLimits(limits.add(container, now));
+        } else {
+            limits.add(cgroup);
+        }
+        PodState pod = model.podOf(cgroup);
+        if (pod != null) {
+            events.check(pod);
+            cpu.update(pod);
+        }
+        return container;
+    }
+
+    /** Reads what the pod's files still show of a deleted container. Call before its measurements are kept. */
+    public void readEnd(Cgroup cgroup, long now) {
+        ContainerState container = model.containerOf(cgroup);
+        if (container != null) {
+            limits.ended(container, now);
+        }
+    }
+
+    /** Removes a deleted cgroup and closes its files. */
+    public void remove(Cgroup cgroup) {
+        PodState pod = model.podOf(cgroup);
+        ContainerState container = model.containerOf(cgroup);
+        if (container != null) {
+            scrapes.remove(container);
+            cpu.remove(container);
+            waits.remove(container);
+        }
+        periods.forget(cgroup);
+        memories.remove(cgroup);
+        host.remove(cgroup);
+        limits.remove(cgroup);
+        cgroup.close(posix);
+        system.remove(cgroup);
+        model.remove(cgroup);
+        if (pod != null) {
+            cpu.update(pod);
+        }
+    }
+
+    public NodeModel model() {
+        return model;
+    }
+
+    public ScrapeReader scrapes() {
+        return scrapes;
+    }
+
+    public MemoryReader memories() {
+        return memories;
+    }
+
+    public InitProcessReader processes() {
+        return processes;
+    }
+
+    public OomHandlers oomHandlers() {
+        return host.oomHandlers();
+    }
+
+    /** Closes all descriptors. Nothing may be read afterwards. */
+    public void close() {
+        scrapes.close();
+        host.close();
+        close(tree.root());
+    }
+
+    private void close(Cgroup cgroup) {
+        cgroup.children().forEach(this::close);
+        cgroup.close(posix);
+    }
+}

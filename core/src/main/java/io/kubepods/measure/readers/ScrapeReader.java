@@ -1,0 +1,245 @@
+package io.kubepods.measure.readers;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupName;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.cgroup.MemoryStat;
+import io.kubepods.measure.limits.LimitsReader;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.PodState;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+
+/** Reads the files that a scrape or report shows, such as memory.current and memory.stat for the working set. */
+public final class ScrapeReader {
+    /** The others are {@linkplain Extra read on demand}. */
+    private static final CgroupFile[] POD_FILES = allExcept(
+            CgroupFile.IO_STAT, CgroupFile.MEMORY_SWAP_EVENTS, CgroupFile.MEMORY_PEAK, CgroupFile.MEMORY_SWAP_CURRENT);
+
+    private static final CgroupFile[] CONTAINER_FILES = allExcept(
+            CgroupFile.IO_STAT, CgroupFile.MEMORY_SWAP_EVENTS, CgroupFile.CPU_PRESSURE, CgroupFile.IO_PRESSURE);
+
+    private static final CgroupFile[] SLICE_FILES = {
+        CgroupFile.CPU_MAX,
+        CgroupFile.CPU_WEIGHT,
+        CgroupFile.MEMORY_CURRENT,
+        CgroupFile.MEMORY_STAT,
+        CgroupFile.MEMORY_MAX,
+        CgroupFile.MEMORY_LOW,
+        CgroupFile.MEMORY_MIN,
+        CgroupFile.MEMORY_EVENTS,
+        CgroupFile.MEMORY_EVENTS_LOCAL,
+        CgroupFile.CPU_PRESSURE,
+        CgroupFile.MEMORY_PRESSURE,
+        CgroupFile.IO_PRESSURE
+    };
+
+    /** The files that identify a sandbox. It has no series of its own except in {@code /metrics/cadvisor}. */
+    private static final CgroupFile[] SANDBOX_FILES = {
+        CgroupFile.CPU_STAT, CgroupFile.MEMORY_EVENTS, CgroupFile.CGROUP_EVENTS, CgroupFile.PIDS_CURRENT
+    };
+
+    private static final CgroupFile[] PAUSE_FILES = {
+        CgroupFile.MEMORY_EVENTS, CgroupFile.CGROUP_EVENTS, CgroupFile.PIDS_CURRENT
+    };
+
+    private static final CgroupFile[] LIMIT_FILES = {CgroupFile.CPU_MAX, CgroupFile.MEMORY_LOW, CgroupFile.MEMORY_MIN};
+
+    private final NodeModel model;
+    private final CgroupReader reader;
+    private final MachineReader machine;
+    private final EventsReader events;
+    private final MemoryReader memories;
+    private final LimitsReader limits;
+    private final ContainerProcesses processes;
+    private final Networks networks;
+    private final ExtraReader extras;
+
+    /** Containers of which only the files that identify a sandbox were read. */
+    private final Set<ContainerState> readAsSandbox = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    /** The extras that were read since {@link #readAll}. */
+    private final Set<Extra> readExtras = EnumSet.noneOf(Extra.class);
+
+    private boolean hasNewCgroup = true;
+
+    /** The time of {@link #readAll}. All values of a sample count as read then. */
+    private long now;
+
+    ScrapeReader(
+            NodeModel model,
+            CgroupReader reader,
+            MachineReader machine,
+            EventsReader events,
+            MemoryReader memories,
+            LimitsReader limits,
+            ContainerProcesses processes,
+            Networks networks,
+            ExtraReader extras) {
+        this.model = model;
+        this.reader = reader;
+        this.machine = machine;
+        this.events = events;
+        this.memories = memories;
+        this.limits = limits;
+        this.processes = processes;
+        this.networks = networks;
+        this.extras = extras;
+    }
+
+    /** Also leaves out memory.swap.peak, which only {@link MemoryNeeds} needs. */
+    static CgroupFile[] allExcept(CgroupFile... others) {
+        return Arrays.stream(CgroupFile.values())
+                .filter(file ->
+                        file != CgroupFile.MEMORY_SWAP_PEAK && !List.of(others).contains(file))
+                .toArray(CgroupFile[]::new);
+    }
+
+    /** Reads all files that may have changed. Returns false if a cgroup was deleted meanwhile. */
+    public boolean readAll(long time) {
+        now = time;
+        hasNewCgroup = false;
+        readExtras.clear();
+        events.checkAll();
+        processes.beginSample();
+        machine.read(now);
+        List<Cgroup> slices = model.slices();
+        for (int i = 0; i < slices.size(); i++) {
+            reader.read(slices.get(i), SLICE_FILES, now);
+            if (slices.get(i).role() == CgroupName.Role.KUBEPODS) {
+                readLimitsAbove(slices.get(i));
+            }
+        }
+        boolean areAllThere = true;
+        List<PodState> pods = model.pods();
+        for (int i = 0; i < pods.size(); i++) {
+            areAllThere &= reader.read(pods.get(i).cgroups(), POD_FILES, now);
+        }
+        List<ContainerState> containers = model.containers();
+        for (int i = containers.size() - 1; i >= 0; i--) { // backwards, because reading one may remove it
+            areAllThere &= readContainer(containers.get(i));
+        }
+        memories.addScrape(readAsSandbox, now);
+        limits.readForScrape(now);
+        return areAllThere;
+    }
+
+    private boolean readContainer(ContainerState container) {
+        CgroupFile[] files = CONTAINER_FILES;
+        if (container.isSandbox()) {
+            readAsSandbox.add(container);
+            files = container.isOnlyPause() ? PAUSE_FILES : SANDBOX_FILES;
+        } else {
+            readAsSandbox.remove(container);
+        }
+        boolean isThere = reader.read(container.cgroup(), files, now);
+        if (container.cgroup().isOutsidePod()) {
+            readLimitsAbove(container.cgroup());
+        }
+        if (!processes.read(container, now)) {
+            return isThere;
+        }
+        if (container.inner() != null) {
+            isThere &= reader.read(container.processes(), CONTAINER_FILES, now);
+        }
+        container.updateThrottling();
+        if (container.hasOtherRole()) {
+            model.invalidateNames(container.pod());
+        }
+        return isThere;
+    }
+
+    private void readLimitsAbove(Cgroup cgroup) {
+        // Includes the root, which has limits if it is the root of a cgroup namespace (a node container of kind).
+        for (Cgroup above = cgroup.parent(); above != null; above = above.parent()) {
+            reader.read(above, LIMIT_FILES, now);
+        }
+    }
+
+    /** True if there is a new cgroup, which must be read before it is shown. */
+    public boolean hasNewCgroup() {
+        return hasNewCgroup;
+    }
+
+    /** A container that was taken for a sandbox was read only in part. Reads the rest once the API has named it. */
+    public void readFormerSandboxes() {
+        List<ContainerState> containers = model.containers();
+        for (int i = 0; i < containers.size(); i++) {
+            ContainerState container = containers.get(i);
+            if (!container.isSandbox() && readAsSandbox.remove(container)) {
+                reader.read(container.cgroup(), CONTAINER_FILES, now);
+                container.updateThrottling();
+                readExtras.clear();
+            }
+        }
+    }
+
+    /** Reads the extras that were not read since {@link #readAll}. */
+    public void readExtras(Set<Extra> wanted, long currentTime) {
+        for (Extra extra : Extra.values()) {
+            if (wanted.contains(extra) && readExtras.add(extra)) {
+                read(extra, currentTime);
+            }
+        }
+    }
+
+    private void read(Extra extra, long currentTime) {
+        switch (extra) {
+            case PROCESSES -> processes.rank(model.containers(), now);
+            case PRESSURE -> extras.pressure(now);
+            case SWAP_EVENTS -> extras.swapEvents(now);
+            case SANDBOX_MEMORY -> extras.sandboxMemory(model.containers(), now);
+            case USAGE_OF_OTHER_CGROUPS -> extras.usageOfOthers(now);
+            case ALL_OF_OTHER_CGROUPS -> {
+                extras.allOfOthers(now);
+                events.checkAll();
+            }
+            case DISKS -> {
+                model.setDiskNames(machine.readDiskNames(now));
+                extras.disks(now);
+            }
+            case DISKS_OF_PODS -> extras.disksOfPods(now);
+            case INTERFACES -> networks.readInterfaces(now);
+            case CONNECTIONS -> networks.readConnections(now);
+            case LIMITS -> {
+                limits.readForReport(currentTime);
+                model.containers().forEach(each -> limits.readSharedMemory(each, each.init(), currentTime));
+            }
+        }
+    }
+
+    /** Reads what only checks need. That is nothing, unless the pod has many files in memory or a container that was just found. */
+    public void readForChecks(PodState pod) {
+        extras.ioPressureWithoutHistory(pod.containers(), now);
+        Cgroup cgroup = pod.cgroup();
+        if (cgroup != null && cgroup.sample().memoryStat(MemoryStat.SHMEM) >= LimitsReader.MIN_SHMEM_BYTES) {
+            extras.sandboxMemory(pod.containers(), now);
+        }
+        pod.containers().forEach(each -> limits.readSharedMemory(each, each.init(), now));
+    }
+
+    /** Returns the addresses on which a pod listens. Only a report about that pod reads them. */
+    public List<String> readListeners(PodState pod, long currentTime) {
+        return networks.readListeners(pod, currentTime);
+    }
+
+    void cgroupAdded() {
+        hasNewCgroup = true;
+    }
+
+    void remove(ContainerState container) {
+        processes.remove(container);
+        readAsSandbox.remove(container);
+    }
+
+    void close() {
+        model.containers().forEach(processes::close);
+        machine.close();
+    }
+}

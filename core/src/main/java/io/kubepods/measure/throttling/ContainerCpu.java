@@ -1,0 +1,130 @@
+package io.kubepods.measure.throttling;
+
+import io.kubepods.linux.cgroup.CpuMax;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.history.CpuHistory;
+import io.kubepods.measure.history.HourlyIncrease;
+import org.jspecify.annotations.Nullable;
+
+/** Accounts for the CPU of one container. The counters of each tick go in, and the throttle ratio and the delay come out. */
+public final class ContainerCpu {
+    private final PodCpu pod;
+    private final ThrottleWindow window = new ThrottleWindow();
+    private final CpuHistory history = new CpuHistory();
+    private final HourlyIncrease bursts = new HourlyIncrease();
+    private final Contention contention = new Contention();
+
+    /** Null until the container has a quota. */
+    private @Nullable DelayHistory ownDelays;
+
+    /** Null unless the container shares its pod's quota with others. */
+    private @Nullable DelayHistory delaysByPod;
+
+    private long startEndsAt;
+
+    public ContainerCpu(PodCpu pod) {
+        this.pod = pod;
+    }
+
+    /**
+     * Call before the first {@link #add}.
+     *
+     * @param isNew true if the container was created after the previous tick, so that its counters were 0 then
+     */
+    public void begin(long now, long previousTick, boolean isNew) {
+        if (isNew) {
+            window.tick(previousTick, 0, 0, 0, 0, 0);
+        }
+        startEndsAt = isNew ? now + Delay.START.toNanos() : now;
+    }
+
+    /**
+     * Adds the counters of a tick.
+     *
+     * @param now {@link System#nanoTime()}
+     * @param sharesPodLimit true if the pod's limit can throttle the container while it stays within its own
+     */
+    public void add(long now, CpuCounters counters, CpuMax limit, boolean sharesPodLimit) {
+        if (window.useQuota(limit)) { // what was measured under another limit says nothing about this one
+            bursts.clear();
+            ownDelays = null;
+            pod.limitChanged(now);
+        }
+        window.tick(
+                now,
+                counters.periods,
+                counters.throttledPeriods,
+                counters.throttledMicros,
+                limit.periodMicros(),
+                pod.window().newStops());
+
+        boolean isStarting = now - startEndsAt < 0;
+        if (!isStarting) {
+            bursts.add(now, window.histogram().mostlyThrottled());
+        }
+        if (limit.hasQuota()) {
+            ownDelays = ownDelays == null ? new DelayHistory(new DelayEstimator()) : ownDelays;
+            // Of two equal quotas, either may run out first.
+            long throttledAbove = sharesPodLimit ? 0 : pod.window().newThrottled();
+            ownDelays.estimator.tick(window, limit, counters.usageMicros, throttledAbove);
+            ownDelays.tick(now, window, isStarting);
+        }
+        if (sharesPodLimit) {
+            delaysByPod = delaysByPod == null || pod.isLimitNew ? new DelayHistory(pod.estimator()) : delaysByPod;
+            delaysByPod.tick(now, window, isStarting);
+        } else {
+            delaysByPod = null;
+        }
+
+        history.tick(
+                now,
+                counters.usageMicros,
+                counters.periods,
+                counters.throttledPeriods,
+                sharesPodLimit ? pod.periods : Value.ABSENT,
+                sharesPodLimit ? pod.throttledPeriods : Value.ABSENT,
+                counters.throttledMicros);
+    }
+
+    /** The last minute, whose {@linkplain ThrottleWindow#ratio ratio} is the throttle ratio. */
+    public ThrottleWindow window() {
+        return window;
+    }
+
+    /** The longest delay by either limit in the last minute; NaN if there was none, or the container did not catch up. */
+    public double delaySeconds() {
+        double longest =
+                Math.max(ownDelays == null ? 0 : ownDelays.seconds(), delaysByPod == null ? 0 : delaysByPod.seconds());
+        return longest > 0 && window.hasThrottling() ? longest : Double.NaN;
+    }
+
+    public @Nullable Delay ownDelay() {
+        return ownDelays == null ? null : ownDelays.delay();
+    }
+
+    public @Nullable Delay delayByPod() {
+        return delaysByPod == null ? null : delaysByPod.delay();
+    }
+
+    /** The limit that its recurring bursts need; 0 if none was delayed. */
+    public double burstCores() {
+        return Math.max(ownDelays == null ? 0 : ownDelays.burstCores(), burstCoresOfPod());
+    }
+
+    public double burstCoresOfPod() {
+        return delaysByPod == null ? 0 : delaysByPod.burstCores();
+    }
+
+    /** The ticks of the last hour in which most periods were throttled, without the container's start. */
+    public int burstsOfHour() {
+        return bursts.get();
+    }
+
+    public CpuHistory history() {
+        return history;
+    }
+
+    public Contention contention() {
+        return contention;
+    }
+}

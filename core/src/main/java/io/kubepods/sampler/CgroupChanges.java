@@ -1,0 +1,80 @@
+package io.kubepods.sampler;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupName;
+import io.kubepods.linux.cgroup.CgroupTree;
+import io.kubepods.linux.kernel.KernelDirectory;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.PodState;
+import io.kubepods.model.kubelet.Pod;
+import java.util.List;
+
+/** Finds new, renamed and removed cgroups, and tells each part about them. */
+final class CgroupChanges implements CgroupTree.Listener {
+    /** How often cgroups outside the kubepods trees are listed. */
+    private static final int TICKS_BETWEEN_SEARCHES = 10;
+
+    private final Parts parts;
+    private int ticksToSearch;
+    private long walkedAt;
+
+    CgroupChanges(Parts parts) {
+        this.parts = parts;
+    }
+
+    void walkTree(long now) {
+        walkedAt = now;
+        boolean search = parts.tree.kubepodsTrees() == 0 || parts.tree.isPart() || ticksToSearch == 0;
+        ticksToSearch = search ? TICKS_BETWEEN_SEARCHES : ticksToSearch - 1;
+        parts.tree.refresh(search, now);
+        updateNames();
+        parts.namespaces.logProblems();
+    }
+
+    void updateNames() {
+        if (parts.model.mayNeedNames(parts.pods)) {
+            List<PodState> changed = parts.model.rename(parts.pods);
+            parts.oomLedger.updateNames(changed);
+            parts.advisor.changed(changed);
+        }
+    }
+
+    @Override
+    public void appeared(Cgroup cgroup) {
+        ContainerState container = parts.readers.add(cgroup, walkedAt);
+        if (container != null) {
+            parts.runtimeWatcher.add(container, walkedAt);
+        }
+        switch (cgroup.role()) {
+            case KUBEPODS, QOS, POD, CONTAINER -> parts.oomLedger.added(cgroup, container);
+            default -> {}
+        }
+    }
+
+    @Override
+    public void vanished(Cgroup cgroup) {
+        parts.readers.readEnd(cgroup, parts.clock.getAsLong());
+        parts.advisor.removed(cgroup, parts.clock.getAsLong());
+        parts.oomLedger.removed(cgroup);
+        parts.terminations.removed(cgroup);
+        parts.runtimeWatcher.remove(cgroup);
+        parts.readers.remove(cgroup);
+    }
+
+    @Override
+    public boolean isAbandoned(CgroupName pod, KernelDirectory directory) {
+        String uid = pod.podUid();
+        if (uid == null || parts.oomLedger.awaits(uid)) {
+            return false;
+        }
+        Pod known = parts.pods.find(uid);
+        return (known == null || known.info().hasEnded()) && parts.cgroups.isEmpty(directory);
+    }
+
+    @Override
+    public String namespaceOf(CgroupName cgroup) {
+        String uid = cgroup.podUid();
+        Pod pod = uid == null ? null : parts.pods.find(uid);
+        return pod == null ? "" : pod.namespace();
+    }
+}

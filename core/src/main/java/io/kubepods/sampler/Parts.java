@@ -1,0 +1,106 @@
+package io.kubepods.sampler;
+
+import io.kubepods.ends.oom.OomCauseReader;
+import io.kubepods.ends.oom.OomHistory;
+import io.kubepods.ends.oom.OomLedger;
+import io.kubepods.ends.termination.Terminations;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.cgroup.CgroupTree;
+import io.kubepods.linux.cgroup.HeapCapacity;
+import io.kubepods.linux.kernel.ErrorCounts;
+import io.kubepods.linux.kernel.KernelDirectories;
+import io.kubepods.linux.kernel.KernelFiles;
+import io.kubepods.linux.kernel.PosixFiles;
+import io.kubepods.linux.kernel.ValueReader;
+import io.kubepods.linux.procfs.RuntimeFinder;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.processes.RuntimeWatcher;
+import io.kubepods.measure.readers.Readers;
+import io.kubepods.measure.storage.DiskSpace;
+import io.kubepods.model.kubelet.PodSource;
+import io.kubepods.report.reporter.ProblemTracker;
+import io.kubepods.sizing.Advisor;
+import java.nio.file.Path;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** Creates and connects the parts that read and account. Use them only under the lock of {@link NodeSampler}. */
+final class Parts {
+    final ErrorCounts readErrors = new ErrorCounts("kubepods_agent_read_errors_total");
+    final ErrorCounts malformed = new ErrorCounts("kubepods_agent_malformed_files_total");
+    final PodSource pods;
+    final LongSupplier clock;
+    final CgroupChanges changes;
+    final CgroupTree tree;
+    final Readers readers;
+    final NodeModel model;
+    final Terminations terminations;
+    final OomHistory oomHistory;
+    final OomLedger oomLedger;
+    final OomCauseReader oomReader;
+    final NamespaceCheck namespaces;
+    final RuntimeWatcher runtimeWatcher;
+    final Advisor advisor;
+    final ProblemTracker problems;
+    final CgroupReader cgroups;
+    private final PosixFiles posix;
+    private final HeapCapacity room;
+
+    LongSupplier wallMillis = System::currentTimeMillis;
+    Supplier<DiskSpace> diskSpace = () -> DiskSpace.OFF;
+
+    Parts(
+            PosixFiles posix,
+            KernelFiles files,
+            KernelDirectories directories,
+            Path cgroupfs,
+            Path procfs,
+            PodSource pods,
+            LongSupplier clock,
+            HeapCapacity room) {
+        this.posix = posix;
+        this.clock = clock;
+        this.pods = pods;
+        this.room = room;
+        ValueReader values = new ValueReader(files, readErrors, malformed);
+        cgroups = new CgroupReader(files, readErrors, malformed);
+        changes = new CgroupChanges(this);
+        tree = new CgroupTree(directories, cgroupfs, readErrors, room, changes);
+        readers = new Readers(posix, values, cgroups, directories, procfs, tree);
+        model = readers.model();
+        terminations = new Terminations(model, readers.memories(), readers.oomHandlers(), pods);
+        oomHistory = new OomHistory(clock, () -> wallMillis.getAsLong(), terminations::add);
+        oomLedger = new OomLedger(oomHistory, pods);
+        oomReader = new OomCauseReader(oomLedger, cgroups, directories);
+        namespaces = new NamespaceCheck(cgroupfs, tree, readers.processes());
+        RuntimeFinder runtimes = new RuntimeFinder(values, procfs);
+        runtimeWatcher = new RuntimeWatcher(values, runtimes, procfs);
+        advisor = new Advisor(model, pods, cgroups, runtimes, terminations.log());
+        problems = new ProblemTracker(pods::find, readers.scrapes()::readForChecks);
+    }
+
+    Status status() {
+        return new Status(
+                tree.size(),
+                tree.kubepodsTrees(),
+                tree.unknown(),
+                model.unnamed(),
+                tree.cappedPods(),
+                readers.processes().cappedContainers(),
+                room.leftOut(),
+                model.podsQosMismatched(),
+                posix.keptFiles(),
+                posix.keptFilesAtMost(),
+                posix.keptDirectories(),
+                tree.watches().size(),
+                namespaces.areCgroupsHidden(),
+                readers.processes().areHidden(),
+                cgroups.totals(),
+                readErrors,
+                malformed,
+                oomHistory.lostLogRecords(),
+                model.checkFailures.count(),
+                problems.dropped(),
+                advisor.droppedInstances());
+    }
+}

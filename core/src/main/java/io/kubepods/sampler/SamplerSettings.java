@@ -1,0 +1,54 @@
+package io.kubepods.sampler;
+
+import io.kubepods.linux.kernel.Inotify;
+import io.kubepods.linux.kernel.KernelLog;
+import io.kubepods.measure.needs.AdviceSettings;
+import io.kubepods.measure.storage.DiskSpace;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** The options and optional inputs of a sampler. Set them before the first tick, while no other thread uses the sampler. */
+public final class SamplerSettings {
+    private final Parts parts;
+
+    SamplerSettings(Parts parts) {
+        this.parts = parts;
+    }
+
+    /** @param isCacheUseKnown false if the kernel's list of active pages does not show which files are in use */
+    public void adviseWith(AdviceSettings advice, boolean isCacheUseKnown) {
+        parts.advisor.configure(advice, isCacheUseKnown);
+    }
+
+    /** Sets the recurring delay by a CPU limit that is a warning. */
+    public void warnOfDelaysFrom(Duration threshold) {
+        parts.model.delayThreshold = threshold;
+    }
+
+    /** Uses inotify so that unchanged cgroups are not read again. */
+    public void watch(Inotify watches) {
+        parts.tree.watches().use(watches);
+    }
+
+    /** Adds details from the kernel log to OOM incidents. */
+    public void watch(KernelLog kernelLog) {
+        parts.oomHistory.watch(kernelLog, parts.oomLedger::containerOf, parts.readErrors, parts.malformed);
+    }
+
+    /** @param latest must not block */
+    public void useDiskSpace(Supplier<DiskSpace> latest) {
+        parts.diskSpace = latest;
+    }
+
+    /** For simulated time, in which a tick waits for its files. */
+    public void readCommandLinesOn(Executor executor) {
+        parts.runtimeWatcher.readCommandLinesOn(executor);
+    }
+
+    /** For simulated time. */
+    public void useWallClock(LongSupplier millis) {
+        parts.wallMillis = millis;
+    }
+}

@@ -1,0 +1,48 @@
+package io.kubepods.sampler;
+
+import io.kubepods.ends.oom.OomLedger;
+import io.kubepods.ends.oom.OomState;
+import io.kubepods.measure.growth.FloorHistories;
+import org.jspecify.annotations.Nullable;
+
+/** Takes from a sampler what must survive a restart of the agent, and gives it back to the next one. */
+public final class SavedState {
+    private final NodeSampler sampler;
+    private final Parts parts;
+
+    public SavedState(NodeSampler sampler) {
+        this.sampler = sampler;
+        parts = sampler.parts;
+    }
+
+    /** Continues the OOM counts of a saved state. Call before the first tick. */
+    public void restore(OomState state) {
+        sampler.exclusively(() -> parts.oomLedger.restore(state, parts.clock.getAsLong()));
+    }
+
+    /** Continues the containers' histories of memory. Call before the first tick. */
+    public void restore(FloorHistories.State state) {
+        sampler.exclusively(() -> parts.readers.memories().floors().restore(state));
+    }
+
+    /** Returns the OOM counts to save; null if they have not changed since the last call. */
+    public @Nullable OomState takeOoms(String bootId) {
+        return sampler.oomLedger(ledger -> ledger.save(bootId));
+    }
+
+    public FloorHistories.State floors() {
+        synchronized (sampler) {
+            return parts.readers.memories().saveFloors();
+        }
+    }
+
+    public boolean isUnsaved() {
+        return sampler.oomLedger(OomLedger::isUnsaved)
+                || sampler.terminations(all -> all.log().isUnsaved());
+    }
+
+    /** Call if the state could not be written, or was changed by a scrape: the next {@link #takeOoms} returns it. */
+    public void markUnsaved() {
+        sampler.exclusively(parts.oomLedger::markUnsaved);
+    }
+}
