@@ -21,6 +21,8 @@
   @else
     <th scope="row"><b>${row.container()}</b>${row.running() ? "" : " (not running)"}</th>
   @endif
+  @template.Cell("Delay by limit", HumanUnits.delay(row.cpu().throttleDelaySeconds()))
+  @template.Cell("Delay by others", HumanUnits.delay(row.cpu().contentionDelaySeconds()))
   @template.Cell("Throttled, last min", HumanUnits.percent(row.throttled()))
   @template.Cell("Worst second", HumanUnits.percent(row.throttledWorst()))
   <td>

@@ -3,6 +3,7 @@ steps:
 - until: type:Ready,[^}]*status:True
 - run: load 9209 'lambda run, t:[run.get(f"/orders/{t}/{i}") for i in range(2)] + [run.hang_up()]'
 until: type:Ready,[^}]*status:True
+also: [cpu_contention]
 ---
 kind: Deployment
 spec:

@@ -8,6 +8,7 @@ steps:
     kubectl patch statefulset main -p '{"spec": {"updateStrategy": {"rollingUpdate": {"partition": 0}}}}';
     sleep 120
 until: main-0 .*ready:true
+also: [cpu_contention]
 ---
 kind: StatefulSet
 spec:

@@ -2,6 +2,7 @@
 steps:
 - run: load 9002 'fill(300, 720, 300)'
 until: ready:true
+also: [cpu_contention]
 ---
 kind: Deployment
 spec:

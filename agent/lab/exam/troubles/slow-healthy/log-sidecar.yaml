@@ -4,6 +4,7 @@ steps:
 until: type:Ready,[^}]*status:True
 meanwhile: [throttled]
 within: 75
+also: [cpu_contention]
 ---
 kind: Deployment
 spec:

@@ -2,7 +2,7 @@
 steps:
 - run: load 9008 'memcached(40)'
 until: ready:true
-also: [throttled, throttled_in_bursts]
+also: [cpu_contention, throttled, throttled_in_bursts]
 ---
 kind: Deployment
 spec:

@@ -6,6 +6,7 @@ steps:
     sleep 240;
     kubectl patch pod main --subresource resize -p '{"spec": {"containers": [{"name": "main", "resources": {"limits": {"memory": "256Mi"}}}]}}'
 until: 'memory:256Mi'
+also: [cpu_contention]
 ---
 kind: Pod
 spec:

@@ -1,5 +1,6 @@
 # Has no requests and limits, like its chart.
 until: ready:true
+also: [cpu_contention]
 ---
 kind: Deployment
 spec:

@@ -2,7 +2,7 @@
 steps:
 - run: load 9001 'redis(lambda t:105, str)'
 until: ready:true
-also: [throttled, throttled_in_bursts]
+also: [cpu_contention, throttled, throttled_in_bursts]
 ---
 kind: StatefulSet
 spec:

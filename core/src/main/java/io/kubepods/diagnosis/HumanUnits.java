@@ -1,6 +1,8 @@
 package io.kubepods.diagnosis;
 
 import io.kubepods.model.kubelet.QuantityText;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -56,5 +58,20 @@ public final class HumanUnits {
     public static String listed(List<String> words) {
         int last = words.size() - 1;
         return last == 0 ? words.get(0) : String.join(", ", words.subList(0, last)) + " and " + words.get(last);
+    }
+
+    /** "150 ms" or "1.2 s"; "" for null. */
+    public static String delay(@Nullable Double seconds) {
+        if (seconds == null) {
+            return "";
+        }
+        return seconds < 0.995 ? twoDigits(Math.max(1, Math.rint(1_000 * seconds))) + " ms" : twoDigits(seconds) + " s";
+    }
+
+    public static String twoDigits(double number) {
+        return BigDecimal.valueOf(number)
+                .round(new MathContext(2))
+                .stripTrailingZeros()
+                .toPlainString();
     }
 }

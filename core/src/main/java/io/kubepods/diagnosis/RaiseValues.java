@@ -6,6 +6,7 @@ import io.kubepods.measure.needs.PodRecommendation;
 import io.kubepods.measure.needs.Recommendation;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.needs.ResourceSetting;
+import io.kubepods.model.kubelet.NodeStatus;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.QuantityText;
 import java.util.List;
@@ -18,7 +19,7 @@ public final class RaiseValues {
     private RaiseValues() {}
 
     /** Takes those of the advice, or else an estimate. */
-    public static Problem addTo(Problem problem, @Nullable PodRecommendation ofPod, PodSpec spec) {
+    public static Problem addTo(Problem problem, @Nullable PodRecommendation ofPod, PodSpec spec, NodeStatus node) {
         Raise raise = problem.raise().orElse(null);
         if (raise == null) {
             return problem;
@@ -33,13 +34,22 @@ public final class RaiseValues {
                 .distinct()
                 .toList();
         if (raise.isAmong(edits)) {
-            return problem.with(raise.with(edits, Raise.Source.ADVICE));
+            boolean isStep = advice.stream()
+                    .filter(each -> each.container().equals(problem.container()))
+                    .map(each -> raise.setting().endsWith(raise.resource().limitName)
+                            ? each.limit(raise.resource())
+                            : each.request(raise.resource()))
+                    .anyMatch(each -> each.reason().isStep());
+            return problem.with(raise.with(edits, isStep ? Raise.Source.ESTIMATE : Raise.Source.ADVICE));
         }
         if (!raise.edits().isEmpty()) {
             return problem;
         }
         boolean needsTime = advice.isEmpty() && problem.time() == null && problem.raisesFirst();
-        return estimated(needsTime ? problem.with(raise.with(List.of(), Raise.Source.NOT_YET)) : problem, spec);
+        return estimated(
+                needsTime ? problem.with(raise.with(List.of(), Raise.Source.NOT_YET)) : problem,
+                spec,
+                node.capacity().cpuMillis());
     }
 
     private static Stream<Edit> raises(
@@ -52,13 +62,17 @@ public final class RaiseValues {
                         each.text(each.recommended())));
     }
 
-    /** For a limit that has no advice, as in a container's first ten minutes. An OOM kill lacks advice only if its limit is out of date. */
-    public static Problem estimated(Problem problem, PodSpec spec) {
-        return problem.id().equals(OomKilled.ID) ? problem : withNextStep(problem, spec);
+    /**
+     * For a limit that has no advice, as in a container's first ten minutes. An OOM kill lacks advice only if its limit is out of date.
+     *
+     * @param nodeMillis the node's CPUs; not positive if unknown
+     */
+    public static Problem estimated(Problem problem, PodSpec spec, long nodeMillis) {
+        return problem.id().equals(OomKilled.ID) ? problem : withNextStep(problem, spec, nodeMillis);
     }
 
     /** Like {@link #estimated}, but also after an OOM kill. */
-    public static Problem withNextStep(Problem problem, PodSpec spec) {
+    public static Problem withNextStep(Problem problem, PodSpec spec, long nodeMillis) {
         Raise raise = problem.raise().orElse(null);
         if (raise == null || !problem.raisesFirst() || !raise.setting().endsWith(raise.resource().limitName)) {
             return problem;
@@ -69,15 +83,19 @@ public final class RaiseValues {
                                 ? spec.podLevel()
                                 : spec.container(String.valueOf(problem.container()))
                                         .resources());
-        return now <= 0 ? problem : problem.with(raise.with(List.of(nextStep(raise, now)), Raise.Source.ESTIMATE));
+        Edit step = now <= 0 ? null : nextStep(raise, now, nodeMillis);
+        return step == null ? problem : problem.with(raise.with(List.of(step), Raise.Source.ESTIMATE));
     }
 
-    /** Below one core, even a single thread can be throttled. */
-    private static Edit nextStep(Raise raise, long now) {
+    /** Returns null if the node has no more CPUs. Below one core, even a single thread can be throttled. */
+    private static @Nullable Edit nextStep(Raise raise, long now, long nodeMillis) {
         Resource resource = raise.resource();
         if (resource == Resource.CPU) {
             long next = now < Resource.CORE ? Resource.CORE : resource.roundLimit(2 * now);
-            return Edit.of(raise.setting(), QuantityText.milliCpu(now), QuantityText.milliCpu(next));
+            next = nodeMillis > 0 ? Math.min(next, resource.roundDown(nodeMillis)) : next;
+            return next <= now
+                    ? null
+                    : Edit.of(raise.setting(), QuantityText.milliCpu(now), QuantityText.milliCpu(next));
         }
         return Edit.of(
                 raise.setting(),

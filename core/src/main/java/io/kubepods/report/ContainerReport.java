@@ -48,6 +48,8 @@ public record ContainerReport(
      * @param throttledRatioWorst the share in the worst second of that minute
      * @param throttledSpans the share for each 10 s of the last ten minutes, oldest first, by the container's or its pod's limit
      * @param contentionRatio the share of the last minute in which it waited for CPUs that others used
+     * @param throttleDelaySeconds the longest delay by a CPU limit in that minute
+     * @param contentionDelaySeconds the longest delay by other work on the node in that minute
      */
     public record Cpu(
             @Nullable Double cores,
@@ -55,8 +57,10 @@ public record ContainerReport(
             @Nullable Double throttledRatio,
             @Nullable Double throttledRatioWorst,
             List<@Nullable Double> throttledSpans,
-            @Nullable Double contentionRatio) {
-        public static final Cpu UNKNOWN = new Cpu(null, null, null, null, List.of(), null);
+            @Nullable Double contentionRatio,
+            @Nullable Double throttleDelaySeconds,
+            @Nullable Double contentionDelaySeconds) {
+        public static final Cpu UNKNOWN = new Cpu(null, null, null, null, List.of(), null, null, null);
     }
 
     /** @param cacheBytes page cache without shmem */

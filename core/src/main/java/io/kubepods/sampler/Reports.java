@@ -83,7 +83,8 @@ public final class Reports {
             return RaiseValues.addTo(
                     problem,
                     model.recommendation(end.namespace(), end.pod()),
-                    pod == null ? PodSpec.NONE : pod.info().spec());
+                    pod == null ? PodSpec.NONE : pod.info().spec(),
+                    model.node().get(0).status());
         });
     }
 

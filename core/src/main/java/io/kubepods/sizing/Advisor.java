@@ -68,7 +68,7 @@ public final class Advisor {
             TerminationLog terminations) {
         this.model = model;
         this.source = source;
-        this.reader = new NeedsReader(reader, runtimes);
+        this.reader = new NeedsReader(model, reader, runtimes);
         kills = new KnownKills(model, terminations);
     }
 

@@ -9,11 +9,15 @@ import io.kubepods.linux.procfs.AdaptiveRuntime;
 import io.kubepods.linux.procfs.RuntimeFinder;
 import io.kubepods.measure.needs.AdviceSettings;
 import io.kubepods.measure.needs.Basis;
+import io.kubepods.measure.needs.CpuShortfall;
 import io.kubepods.measure.needs.MemoryObserver;
 import io.kubepods.measure.needs.Needs;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.needs.UsageObserver;
 import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.throttling.ContainerCpu;
+import io.kubepods.measure.throttling.ContentionDelay;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Resources;
@@ -27,13 +31,15 @@ final class NeedsReader {
         CgroupFile.MEMORY_PEAK, CgroupFile.MEMORY_STAT, CgroupFile.MEMORY_EVENTS,
     };
 
+    private final NodeModel model;
     private final CgroupReader reader;
     private final RuntimeFinder runtimes;
     private final CgroupSample sample = new CgroupSample();
     private AdviceSettings settings = AdviceSettings.DEFAULT;
     private boolean isCacheUseKnown = true;
 
-    NeedsReader(CgroupReader reader, RuntimeFinder runtimes) {
+    NeedsReader(NodeModel model, CgroupReader reader, RuntimeFinder runtimes) {
+        this.model = model;
         this.reader = reader;
         this.runtimes = runtimes;
     }
@@ -111,13 +117,21 @@ final class NeedsReader {
                 ? settings
                 : new AdviceSettings(settings.cpuMargin(), settings.memoryMargin(), 0, 0);
         Resources now = withPodsMemoryLimit(spec, container.name());
-        observer.cpu().setDelayedBursts(container.cpu().burstCores());
-        Needs measured = observer.needs(now, container.throttledAt(), own, isCacheUseKnown);
+        Needs measured = observer.needs(now, shortfall(container), own, isCacheUseKnown);
         Needs needs = RuntimeNeeds.add(measured, runtime, now, observer.memory().peakWithoutCache());
         if (container.forecast() != null) {
             return needs.withMemoryDoubted(Basis.Kind.MEMORY_GROWS);
         }
         return hasLeftovers(container, ofPod) ? needs.withMemoryDoubted(Basis.Kind.TMPFS_LEFT_BEHIND) : needs;
+    }
+
+    private CpuShortfall shortfall(ContainerState container) {
+        ContainerCpu cpu = container.cpu();
+        double delay = cpu.contentionDelay().recurringSeconds();
+        boolean matters = delay >= ContentionDelay.threshold(model.delayThreshold)
+                && !Advisor.isJob(container.pod().pod());
+        double bursts = cpu.burstCores() > 0 ? cpu.burstCores() : cpu.recentBurstCores();
+        return new CpuShortfall(container.throttledAt(), bursts, cpu.isAtLimit(), matters ? delay : 0);
     }
 
     /** The kubelet gives a container without a memory limit that of spec.resources. */

@@ -11,6 +11,7 @@ import io.kubepods.linux.procfs.AdaptiveRuntime;
 import io.kubepods.measure.needs.AdviceSettings;
 import io.kubepods.measure.needs.Basis;
 import io.kubepods.measure.needs.Basis.Kind;
+import io.kubepods.measure.needs.CpuShortfall;
 import io.kubepods.measure.needs.Needs;
 import io.kubepods.measure.needs.UsageObserver;
 import io.kubepods.measure.node.ContainerState;
@@ -171,7 +172,7 @@ class AdviceTest extends NodeScenario {
     }
 
     private Needs needs() {
-        return observer.needs(Resources.NONE, 0, AdviceSettings.DEFAULT, true);
+        return observer.needs(Resources.NONE, CpuShortfall.NONE, AdviceSettings.DEFAULT, true);
     }
 
     @Test

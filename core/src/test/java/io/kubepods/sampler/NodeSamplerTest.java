@@ -57,7 +57,15 @@ class NodeSamplerTest extends NodeScenario {
         if (Boolean.getBoolean("kubepods.unwatched")) { // then the pod may have a new quota
             assertEquals(5L, times.remove("cgroup/" + podPath(1) + "/cpu.stat"));
         }
-        assertEquals(Map.of("cgroup/kubepods.slice/memory.events", 5L, "cgroup/" + CONTAINER + "/cpu.stat", 5L), times);
+        assertEquals(
+                Map.of(
+                        "cgroup/cpu.pressure",
+                        5L,
+                        "cgroup/kubepods.slice/memory.events",
+                        5L,
+                        "cgroup/" + CONTAINER + "/cpu.stat",
+                        5L),
+                times);
     }
 
     @Test

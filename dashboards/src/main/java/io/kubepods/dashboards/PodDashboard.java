@@ -55,12 +55,13 @@ final class PodDashboard {
             .ifEmpty("No CPU limit, or too little work to tell.");
 
     private static final Graph DELAY = Graph.of(
-                    "Delay by the CPU limit",
+                    "Delay",
                     Unit.SECONDS,
-                    "An estimate of the longest delay that a CPU limit added to the container's work in the last minute. A container that is"
-                            + " always at its limit has no line, because its delay is unknown.",
-                    line("{{container}}", highest("kubepods_container_cpu_throttle_delay_seconds{@}")))
-            .ifEmpty("Not throttled, or always at its limit.");
+                    "Estimates of the longest delay in the last minute. A delay by the limit needs a higher CPU limit, and one by other work on"
+                            + " the node a higher request. A container that never catches up has no line, because its delay is unknown.",
+                    line("{{container}} by its limit", highest("kubepods_container_cpu_throttle_delay_seconds{@}")),
+                    line("{{container}} by others", highest("kubepods_container_cpu_contention_delay_seconds{@}")))
+            .ifEmpty("No known delay.");
 
     private static final Graph WAITING = Graph.of(
             "Waiting",
@@ -160,7 +161,7 @@ final class PodDashboard {
                             "{{pod}}/{{container}}: {{cause}}",
                             "max by (@container, cause) (kubepods_container_oom_last_timestamp_seconds{@}"
                                     + " or kubepods_pod_unattributed_oom_last_timestamp_seconds{@})")),
-            List.of(Problems.OF_A_POD.size(24, 8), MEMORY.size(12, 9), CPU.size(12, 9)),
+            List.of(Problems.OF_A_POD.size(24, 8), MEMORY.size(8, 9), CPU.size(8, 9), DELAY.size(8, 9)),
             List.of(
                     Row.of("Replicas", REPLICAS),
                     Row.of(
@@ -168,7 +169,7 @@ final class PodDashboard {
                             EndPanels.terminations("container", Column.CONTAINER)
                                     .size(12, 7),
                             EndPanels.oomBars(Ooms.SCRAPED.barsOfPods()).size(12, 7)),
-                    Row.of("Throttling and waiting", THROTTLED, DELAY, WAITING.size(24, 7)),
+                    Row.of("Throttling and waiting", THROTTLED, WAITING),
                     Row.of("Inside the memory", MEMORY_BY_TYPE, RECLAIM),
                     Row.of("Containers, their node and their threads", CONTAINERS, THREADS.size(24, 6))));
 

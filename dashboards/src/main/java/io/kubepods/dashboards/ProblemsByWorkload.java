@@ -17,6 +17,10 @@ final class ProblemsByWorkload {
     private static final String TERMINATIONS = terminations("problem=~\".*oom_killed\"", "cause=\"oom\"") + " or "
             + terminations("problem=~\"" + Problems.ends() + "\", problem!~\".*oom_killed\"", "cause!=\"oom\"");
 
+    private static final String DELAYS =
+            delays("problem=~\".*throttled.*\"", "kubepods_container_cpu_throttle_delay_seconds") + " or "
+                    + delays("problem=\"cpu_contention\"", "kubepods_container_cpu_contention_delay_seconds");
+
     private static final String PODS = "group by (@pod, problem) (" + ALL + ")";
 
     private static final String AGE =
@@ -25,7 +29,8 @@ final class ProblemsByWorkload {
 
     static final Table TABLE = Table.of(
                     "What is wrong",
-                    "One row for each workload and problem, at most 50. Click a workload to see its replicas. Times counts the OOM kills or"
+                    "One row for each workload and problem, at most 50. Click a workload to see its replicas. Delay is the longest one by a CPU limit or by other work"
+                            + " in the last six minutes. Times counts the OOM kills or"
                             + " other terminations of these pods. Since is when one of them first had the problem in the time range, in steps of five minutes."
                             + " Pods that have no node are not covered. [The manual](" + Problems.MANUAL
                             + ") explains each problem.",
@@ -34,6 +39,7 @@ final class ProblemsByWorkload {
                     Column.NAMESPACE,
                     Column.WORKLOAD,
                     Problems.PROBLEM,
+                    Column.value("Delay", Unit.SECONDS, ofRow("max", DELAYS)).with("custom.width", 75),
                     Column.value("Pods", Unit.COUNT, ofRow("count", PODS)).with("custom.width", 60),
                     Column.value("Times", Unit.COUNT, ofRow("sum", TERMINATIONS))
                             .with("custom.width", 65),
@@ -42,6 +48,12 @@ final class ProblemsByWorkload {
             .ifEmpty(Problems.NONE);
 
     private ProblemsByWorkload() {}
+
+    /** A warning lasts for six minutes after the last delay. */
+    private static String delays(String problems, String gauge) {
+        return Problems.where(problems) + " * on (@container) group_left () max by (@container) (max_over_time(" + gauge
+                + "{@}[6m]))";
+    }
 
     private static String terminations(String problems, String causes) {
         return Problems.where(problems)

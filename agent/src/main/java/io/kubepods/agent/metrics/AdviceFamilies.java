@@ -71,8 +71,7 @@ final class AdviceFamilies {
         all.add(
                         "kubepods_container_cpu_recommended_request_cores",
                         row -> cores(row.advice.request(CPU).need()))
-                .help("CPU request that was enough for 95 % of the last hour, including time that the container waited."
-                        + OF_AN_HOUR);
+                .help("CPU request that was enough for 95 % of the last hour." + OF_AN_HOUR);
         all.add("kubepods_container_cpu_recommended_limit_cores", row -> cores(cpuLimit.applyAsLong(row)))
                 .help(
                         "CPU limit that covers the container's start and 99 % of its periods in the last hour, with a margin."

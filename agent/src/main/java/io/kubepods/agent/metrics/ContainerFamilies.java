@@ -110,6 +110,14 @@ final class ContainerFamilies {
                 .help(
                         "Share of the last minute in which the container waited for CPUs that others used, 0 to 1: cpu.pressure without"
                                 + " throttling and without threads that wait for each other. No series if it was idle, or throttling hides the value.");
+        all.add(
+                        "kubepods_container_cpu_contention_delay_seconds",
+                        container -> Math.ceil(1_000
+                                        * container.cpu().contentionDelay().seconds())
+                                / 1_000)
+                .help(
+                        "Estimate of the longest delay that other work on the node added to the container's work in the last minute, without"
+                                + " throttling and steal time. No series below 100 ms, or while the container never catches up.");
         all.add("kubepods_container_cpu_effective_limit_cores", ContainerState::effectiveCpuLimit)
                 .help("Lowest CPU limit of the container and its ancestors (cpu.max).");
         all.cpuWeight();

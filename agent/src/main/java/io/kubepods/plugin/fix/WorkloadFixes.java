@@ -71,8 +71,13 @@ record WorkloadFixes(
         }
         WorkloadAdvice.Setting main = settings.get(raise.setting());
         if (main != null && main.isChanged()) {
-            return problem.with(
-                    raise.with(edits(settings), main.isEstimate() ? Raise.Source.ESTIMATE : Raise.Source.ADVICE));
+            // The agent knows whether its advice is only a first step.
+            boolean isStep = raise.source() == Raise.Source.ESTIMATE
+                    && raise.edits().stream()
+                            .limit(1)
+                            .anyMatch(edit -> edit.to().equals(main.recommended()));
+            return problem.with(raise.with(
+                    edits(settings), main.isEstimate() || isStep ? Raise.Source.ESTIMATE : Raise.Source.ADVICE));
         }
         if (main != null && main.blocked() != null) {
             String obstacle = "It needs " + raise.setting() + " of " + main.blocked() + ", but " + main.reason() + ". ";

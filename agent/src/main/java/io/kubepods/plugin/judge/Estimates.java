@@ -10,6 +10,7 @@ import io.kubepods.diagnosis.checks.runtime.HeapFixes;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.kubelet.ContainerSpec;
 import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.runtime.Heap;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.model.runtime.RuntimeState;
@@ -39,7 +40,8 @@ final class Estimates {
                         ? withActionsOf(
                                 problem, largerHeap(problem, spec.container(String.valueOf(problem.container()))))
                         : problem,
-                spec);
+                spec,
+                Quantities.ABSENT);
     }
 
     /** A better remedy does not replace going back to an earlier revision. */
@@ -76,7 +78,7 @@ final class Estimates {
                         "Unless the whole node ran out of memory, raise",
                         ". If it has a leak, that only delays the next kill.");
         return RaiseValues.withNextStep(
-                problem.toBuilder().lacks(Problem.MEMORY).fix(raise).build(), spec);
+                problem.toBuilder().lacks(Problem.MEMORY).fix(raise).build(), spec, Quantities.ABSENT);
     }
 
     private static @Nullable Long limit(ContainerSpec container) {

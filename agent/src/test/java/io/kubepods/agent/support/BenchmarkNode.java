@@ -246,6 +246,17 @@ public final class BenchmarkNode implements AutoCloseable {
         writePods();
     }
 
+    /** Tasks of the node wait for a CPU in 90 % of the time, so the agent reads the pressure of all containers in each second. */
+    public synchronized void makeShortOfCpu() throws IOException {
+        limitAllQuietly();
+        int pressureOfRoot = 1;
+        shared.set(pressureOfRoot, new CountingFile(cgroupfs().resolve("cpu.pressure"), seconds, now ->
+                """
+            some avg10=90.00 avg60=90.00 avg300=90.00 total=%d
+            full avg10=0.00 avg60=0.00 avg300=0.00 total=0
+            """.formatted(now * 900_000)));
+    }
+
     /** Makes the throttled container of each pod a JVM with 200 threads, of which eight collect garbage. */
     public void addJvms() throws IOException {
         for (int pod = 0; pod < pods; pod++) {

@@ -81,7 +81,8 @@ public record Termination(
         return containers.stream()
                 .map(each -> {
                     Measurements.Throttling own = new Measurements.Throttling(null, each.throttledRatio(), null, null);
-                    Measurements.Cpu cpu = new Measurements.Cpu(null, own, null, null, null, each.contentionRatio());
+                    Measurements.Cpu cpu =
+                            new Measurements.Cpu(null, own, null, null, null, each.contentionRatio(), null, null, null);
                     return new Measurements(each.container(), cpu, Measurements.Memory.UNKNOWN, null, null, null, null);
                 })
                 .toList();

@@ -16,11 +16,18 @@ import java.nio.charset.StandardCharsets;
 final class ProcessStat {
     static final KernelFile.Name FILE = new KernelFile.Name("stat");
 
-    /** The numbers of fields. All three are in clock ticks. */
+    /** The numbers of fields. All are in clock ticks. */
     static final int USER_TIME = 14;
 
     static final int SYSTEM_TIME = 15;
+
+    /** The system time of the children that it has waited for. Their user time is the field before. */
+    static final int CHILDREN_SYSTEM_TIME = 17;
+
     static final int START_TIME = 22;
+
+    /** USER_HZ, on all architectures that Kubernetes runs on. */
+    static final double TICKS_PER_SECOND = 100;
 
     private static final int FIRST_AFTER_NAME = 3;
 

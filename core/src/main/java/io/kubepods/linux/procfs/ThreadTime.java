@@ -8,9 +8,6 @@ import java.nio.file.Path;
 
 /** The name and CPU time of one thread, from /proc/PID/task/TID/stat. */
 public final class ThreadTime {
-    /** USER_HZ, on all architectures that Kubernetes runs on. */
-    private static final double TICKS_PER_SECOND = 100;
-
     private final KernelFile file;
     private String name = "";
     private long ticks = Value.ABSENT;
@@ -42,6 +39,6 @@ public final class ThreadTime {
         }
         long used = Math.max(0, total - ticks);
         ticks = total;
-        return used / TICKS_PER_SECOND;
+        return used / ProcessStat.TICKS_PER_SECOND;
     }
 }

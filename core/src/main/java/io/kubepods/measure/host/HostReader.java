@@ -63,6 +63,16 @@ public final class HostReader implements Host.Source {
         return steal.explainedWaiting();
     }
 
+    /** The number of the machine's CPUs; NaN if it is unknown. */
+    public double cpus() {
+        return steal.cpus();
+    }
+
+    /** Returns the steal time of an average CPU since /proc/stat was last read. */
+    public double readStolenSeconds(long now) {
+        return steal.readStolenSeconds(now);
+    }
+
     public OomHandlers oomHandlers() {
         return handlers;
     }

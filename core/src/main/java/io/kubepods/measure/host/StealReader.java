@@ -40,16 +40,32 @@ final class StealReader {
     }
 
     void read(long now) {
+        if (readFile(now)) {
+            counters.add(now, reading);
+        } else {
+            counters.clear();
+        }
+    }
+
+    /** Reads the file out of turn. Returns the time that an average CPU has lost since the last read; 0 if it is unknown. */
+    double readStolenSeconds(long now) {
+        long before = reading[STOLEN];
+        return cpus() > 0 && readFile(now) ? Math.max(0, reading[STOLEN] - before) / USER_HZ / cpus() : 0;
+    }
+
+    private boolean readFile(long now) {
         int length = values.readText(file, 0, now);
         posix.close(file);
-        if (length > 0 && parse(values.text(), length)) {
-            counters.add(now, reading);
-            return;
-        }
-        counters.clear();
-        if (length > 0) {
+        boolean isRead = length > 0 && parse(values.text(), length);
+        if (length > 0 && !isRead) {
             values.countMalformed(file, now);
         }
+        return isRead;
+    }
+
+    /** NaN before the second read. */
+    double cpus() {
+        return counters.rate(ALL) / USER_HZ;
     }
 
     /** Idle and iowait are added up, because time can move from one to the other. */
@@ -85,7 +101,7 @@ final class StealReader {
 
     /** Returns null before the second read, and if the file cannot be read. */
     Host.@Nullable Steal lastMinute() {
-        double cpus = counters.rate(ALL) / USER_HZ;
+        double cpus = cpus();
         return cpus > 0 ? new Host.Steal(counters.rate(STOLEN) / USER_HZ, counters.rate(USED) / USER_HZ, cpus) : null;
     }
 }

@@ -6,8 +6,9 @@ import io.kubepods.linux.cgroup.Value;
  * The observation or rule behind a recommended value.
  *
  * @param amount thousandths of a core, or bytes; {@link Value#ABSENT} if it is unknown, negligible or not used by this kind
+ * @param isStep true if the value is a bounded step, because the counters do not show the need
  */
-public record Basis(Kind kind, long amount) {
+public record Basis(Kind kind, long amount, boolean isStep) {
     public enum Kind {
         THROTTLED,
         THROTTLED_BY_POD,
@@ -69,6 +70,14 @@ public record Basis(Kind kind, long amount) {
         public boolean isShortage() {
             return isLowerBound() || this == RAISED_WITH_PROBLEM || this == HAS_PROBLEM;
         }
+    }
+
+    public static Basis step(Kind kind) {
+        return new Basis(kind, Value.ABSENT, true);
+    }
+
+    public Basis(Kind kind, long amount) {
+        this(kind, amount, false);
     }
 
     public Basis(Kind kind) {

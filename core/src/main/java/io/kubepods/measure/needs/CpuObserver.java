@@ -24,8 +24,17 @@ public final class CpuObserver {
     /** The smallest factor for a value that holds the container back. */
     public static final double LEAST_RAISE = 1.2;
 
-    /** Short requests that queue behind a long one stop many CPUs, but need little. A factor of the limit, or of one core. */
-    private static final double MOST_RAISE_FOR_DELAY = 2;
+    /** The largest factor for one step. A long streak may be one burst, or many requests that need little more than the limit. */
+    private static final double LARGEST_STEP = 4;
+
+    /** From one core on, a step is at most twice the limit and this many cores. Four times a large limit was up to three times too much. */
+    private static final double CORES_ABOVE_DOUBLE = 2;
+
+    /** The largest factor after a limit was rounded up to whole cores. */
+    private static final double LARGEST_ROUNDED_STEP = 4.5;
+
+    /** The factor for a container that never catches up. Nothing shows how much of its work waits. */
+    private static final double STEP_AT_LIMIT = 2;
 
     /** The most cores that inexact readings show for one busy thread. */
     private static final double ONE_THREAD = 1.15;
@@ -75,8 +84,6 @@ public final class CpuObserver {
 
     private double runnableCores;
     private double averagedMicros;
-
-    private double delayedCores;
 
     private boolean isStartSeen;
     private long startedAt;
@@ -131,12 +138,12 @@ public final class CpuObserver {
             runnableCores += (used + waited - runnableCores * micros) / averagedMicros;
             recentCores = Math.max(cores, recentCores * (1 - Math.min(1, micros / FADING_MICROS)));
             isBusierThanSampled |= recentCores > BUSIER * Math.max(sampledCores, sampledBefore);
-            double wanted = used + Math.min(used, waited);
-            history.add(micros, wanted);
+            history.add(micros, used);
             if (isStartSeen && now - startedAt <= UsageObserver.START_NANOS) {
-                startCores = Math.max(startCores, wanted / micros);
+                // This only keeps a limit from falling, so it may be too high after throttling.
+                startCores = Math.max(startCores, (used + Math.min(used, waited)) / micros);
             } else if (afterStart != null) {
-                afterStart.add(micros, wanted);
+                afterStart.add(micros, used);
                 if (now - startedAt >= UsageObserver.ENOUGH.toNanos()) {
                     history = afterStart;
                     afterStart = null;
@@ -163,11 +170,6 @@ public final class CpuObserver {
         sampledCores = Math.max(sampledCores, size == 0 ? 0 : sum / size);
     }
 
-    /** @param cores the limit that its delayed bursts need. Samples miss rare bursts. */
-    public void setDelayedBursts(double cores) {
-        delayedCores = cores;
-    }
-
     /** Call before the container is sampled. */
     public void beginSamples() {
         isBusierThanSampled = false;
@@ -183,7 +185,7 @@ public final class CpuObserver {
         return recentCores < IDLE_CORES;
     }
 
-    Need request(long now, Need limit, AdviceSettings settings) {
+    Need request(long now, Need limit, CpuShortfall shortfall, AdviceSettings settings) {
         double cores = history.exceeded(ABOVE_REQUEST);
         if (Double.isNaN(cores)) {
             return Need.UNKNOWN;
@@ -197,8 +199,26 @@ public final class CpuObserver {
             Basis basis = new Basis(Kind.CPU_CONTENTION, Math.round(100 * waitingShare));
             need = new Need(millis(cores + waitingShare) > now ? more : now, basis, null);
         }
+        if (shortfall.contentionSeconds() > 0) {
+            need = new Need(
+                    Math.max(need.amount(), requestForBursts(Math.max(0, now), cores)),
+                    Basis.step(Kind.CPU_CONTENTION),
+                    null);
+        }
         return need.settled(now, Math.max(FEW_MILLIS, 0.1 * now))
                 .atLeast(UsageObserver.withoutRaising(settings.minCpuMillis(), now), Kind.FLOOR);
+    }
+
+    /**
+     * On a busy node, a container gets about the CPUs that it requests. With half of its bursts' size, each takes two periods, and more than their
+     * size hardly helps. The largest bursts may only catch up with work that has waited, so all steps are bounded.
+     */
+    private long requestForBursts(long now, double usualCores) {
+        double bursts = Math.max(usualCores, periods.highest());
+        long step =
+                Math.min(Math.min((long) (LARGEST_STEP * now), 2 * now + millis(CORES_ABOVE_DOUBLE)), millis(bursts));
+        double forBursts = Math.min(bursts / 2, Math.max(1, 2 * usualCores));
+        return Math.max(step, millis(Math.max(forBursts, LEAST_RAISE * usualCores)));
     }
 
     /** The smallest limit that throttles fewer than 1 % of the periods in which the container runs, in cores; NaN if unknown. */
@@ -210,8 +230,7 @@ public final class CpuObserver {
         return Double.isNaN(cores) ? 0 : cores;
     }
 
-    /** @param throttledAt the limit that throttles the container now, in cores; 0 if none does */
-    Need limit(long now, double throttledAt, AdviceSettings settings) {
+    Need limit(long now, CpuShortfall shortfall, AdviceSettings settings) {
         double margin = 1 + settings.cpuMargin();
         double bursts = burstCores();
         Need need = Double.isNaN(bursts)
@@ -220,9 +239,8 @@ public final class CpuObserver {
                         millis(withMargin(bursts, margin)),
                         new Basis(Kind.CPU_BURSTS, millis(periods.highest())),
                         null);
-        if (throttledAt > 0) {
-            need = new Need(
-                    millis(unthrottled(Double.isNaN(bursts) ? 0 : bursts, throttledAt, margin)), Kind.THROTTLED);
+        if (shortfall.throttledAt() > 0) {
+            need = unthrottled(shortfall, margin);
         } else if (Double.isNaN(bursts)) {
             return need;
         }
@@ -242,15 +260,26 @@ public final class CpuObserver {
         return isOneThread ? Math.min(1, margin * bursts) : margin * bursts;
     }
 
-    private double unthrottled(double bursts, double throttledAt, double margin) {
-        boolean neverRests = runnableCores >= NEARLY_ALL && averageCores >= throttledAt / 2;
-        // Below its own limit, the pod's limit stops it or its threads wait in bursts. Then the sum of their waits is
-        // no demand.
-        double threads = averageCores >= NEARLY_ALL * throttledAt ? runnableCores : 1;
-        double delayed = Math.min(delayedCores, MOST_RAISE_FOR_DELAY * Math.max(1, throttledAt));
-        double demand = Math.max(bursts, neverRests ? threads : 0);
-        double limit = Math.max(Math.max(margin * demand, delayed), LEAST_RAISE * throttledAt);
-        return Math.max(demand, delayed) <= ONE_THREAD && throttledAt < 1 ? Math.min(1, limit) : limit;
+    /** Throttled time is no demand, because it is summed over all CPUs on which a thread waits. The delay of the bursts shows how much work waited. */
+    private Need unthrottled(CpuShortfall shortfall, double margin) {
+        double limit = shortfall.throttledAt();
+        boolean neverRests = runnableCores >= NEARLY_ALL && averageCores >= limit / 2;
+        if (neverRests && runnableCores <= ONE_THREAD && limit < 1) {
+            return new Need(Resource.CORE, Kind.THROTTLED); // one busy thread
+        }
+        boolean isAtLimit = shortfall.isAtLimit() || (neverRests && shortfall.burstCores() == 0);
+        double wanted = Math.max(Math.max(margin, LEAST_RAISE) * limit, shortfall.burstCores());
+        if (isAtLimit) {
+            wanted = Math.max(STEP_AT_LIMIT * limit, 1);
+        } else if (shortfall.burstCores() <= ONE_THREAD && limit < 1) {
+            wanted = Math.min(1, wanted);
+        }
+        double most = LARGEST_STEP * limit;
+        if (most > 1) {
+            most = Math.min(most, Math.floor(Math.min(LARGEST_ROUNDED_STEP * limit, 2 * limit + CORES_ABOVE_DOUBLE)));
+        }
+        Basis basis = isAtLimit || wanted > most ? Basis.step(Kind.THROTTLED) : new Basis(Kind.THROTTLED);
+        return new Need(millis(Math.min(wanted, most)), basis, null);
     }
 
     private static long millis(double cores) {

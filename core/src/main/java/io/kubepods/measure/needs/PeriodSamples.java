@@ -5,8 +5,7 @@ import io.kubepods.linux.cgroup.Value;
 /**
  * A container's CPU time in ten periods of 100 ms, from eleven readings.
  *
- * <p>If the container is throttled, it needs more than it uses. A burst that is throttled continues in the following periods, so that
- * consecutive throttled periods and the one after them are one burst.
+ * <p>A throttled period counts with what it used. Throttled time is no demand: it is summed over CPUs, on which threads may wait long for little work.
  *
  * <p>Reused for all containers.
  */
@@ -41,79 +40,26 @@ public final class PeriodSamples {
 
     private long lastTime;
     private long lastUsage;
-    private long lastThrottled;
-    private long lastMissed;
-
-    /** The current burst: throttled periods, and the CPU time used and missed in them. */
-    private int burstPeriods;
-
-    private double burstUsed;
-    private double burstMissed;
 
     /** Call before the first reading of a container. */
     public void begin() {
         size = 0;
         sequence = 0;
         lastUsage = Value.ABSENT;
-        forgetBurst();
     }
 
-    /**
-     * Adds a reading of cpu.stat.
-     *
-     * @param now {@link System#nanoTime()}
-     * @param missedMicros throttled time, summed over CPUs. The kernel adds it when the cgroup runs again.
-     */
-    public void add(long now, long usageMicros, long throttledPeriods, long missedMicros) {
+    /** @param now {@link System#nanoTime()} of a reading of cpu.stat */
+    public void add(long now, long usageMicros) {
         double nanos = now - lastTime;
-        boolean isPeriod = lastUsage != Value.ABSENT
+        if (lastUsage != Value.ABSENT
                 && usageMicros >= lastUsage
-                && throttledPeriods >= lastThrottled
-                && missedMicros >= lastMissed
-                && Math.abs(nanos - PERIOD_NANOS) <= TOLERANCE * PERIOD_NANOS;
-        if (isPeriod) {
-            double used = (usageMicros - lastUsage) * NANOS_PER_MICRO / nanos;
-            double missed = (missedMicros - lastMissed) * NANOS_PER_MICRO / nanos;
-            period(used, missed, throttledPeriods > lastThrottled);
+                && Math.abs(nanos - PERIOD_NANOS) <= TOLERANCE * PERIOD_NANOS) {
+            put((usageMicros - lastUsage) * NANOS_PER_MICRO / nanos);
         } else {
-            endBurst(burstUsed);
             endSequence();
         }
         lastTime = now;
         lastUsage = usageMicros;
-        lastThrottled = throttledPeriods;
-        lastMissed = missedMicros;
-    }
-
-    private void period(double used, double missed, boolean isThrottled) {
-        if (!isThrottled && burstPeriods == 0) {
-            put(used);
-            return;
-        }
-        burstPeriods++;
-        burstUsed += used;
-        burstMissed += missed;
-        if (!isThrottled) {
-            endBurst(burstUsed);
-        }
-    }
-
-    /** @param needed the CPU time that it would have used without throttling */
-    private void endBurst(double needed) {
-        // Its threads would have run for at most the time that they used and missed.
-        double most = (burstUsed + burstMissed) / burstPeriods;
-        double left = needed;
-        for (int i = 0; i < burstPeriods; i++) {
-            put(Math.min(left, most));
-            left -= Math.min(left, most);
-        }
-        forgetBurst();
-    }
-
-    private void forgetBurst() {
-        burstPeriods = 0;
-        burstUsed = 0;
-        burstMissed = 0;
     }
 
     private void put(double used) {
@@ -124,7 +70,6 @@ public final class PeriodSamples {
 
     /** Adds the periods to the container's advice. */
     public void end(UsageObserver observer) {
-        endBurst(burstUsed + burstMissed); // still throttled, so it would have run all the time
         endSequence();
         observer.cpu().sampled(cores, size);
     }

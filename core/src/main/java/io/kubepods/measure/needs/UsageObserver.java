@@ -89,18 +89,17 @@ public final class UsageObserver {
 
     /**
      * @param spec the container's resources while it was observed
-     * @param throttledAt the current limit in cores if it throttles more than 1 % of the periods; else 0
      * @param isCacheUseKnown false if the kernel's list of active pages does not show which files are in use
      */
-    public Needs needs(Resources spec, double throttledAt, AdviceSettings settings, boolean isCacheUseKnown) {
-        Needs.Need cpuLimit = cpu.limit(Resource.CPU.limit(spec), throttledAt, settings);
+    public Needs needs(Resources spec, CpuShortfall shortfall, AdviceSettings settings, boolean isCacheUseKnown) {
+        Needs.Need cpuLimit = cpu.limit(Resource.CPU.limit(spec), shortfall, settings);
         Needs.Need memoryLimit = memory.limit(Resource.MEMORY.limit(spec), settings, isCacheUseKnown);
         if (runtime != null && !isHeapFixed) {
             memoryLimit = memoryLimit.doubted(
                     runtime == AdaptiveRuntime.HIDDEN ? Kind.PROCESSES_HIDDEN : Kind.HEAP_FOLLOWS_LIMIT);
         }
         return new Needs(
-                cpu.request(Resource.CPU.request(spec), cpuLimit, settings),
+                cpu.request(Resource.CPU.request(spec), cpuLimit, shortfall, settings),
                 cpuLimit,
                 memory.request(Resource.MEMORY.request(spec), memoryLimit, settings),
                 memoryLimit,

@@ -51,6 +51,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
     private long processCount = Value.ABSENT;
     private long badness = Value.ABSENT;
     private int oomRank;
+    private double shareOfOwnProcesses = Double.NaN;
 
     private Waits waits = new Waits(false, 0);
     private @Nullable MeasuredLimits limits;
@@ -235,12 +236,23 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
 
     /** The share of the last minute in which it waited for CPUs that others used; NaN if unknown. */
     public double contention() {
+        return hasQuotaAbovePod() ? Double.NaN : cpu.contention().ratio();
+    }
+
+    /** Ticks do not read the throttling by such a quota, so it cannot be told from waiting for others. */
+    public boolean hasQuotaAbovePod() {
         Cgroup ofPod = cgroup.parent();
         Cgroup above = ofPod == null ? null : ofPod.parent();
-        // Ticks do not read the throttling by a quota above the pod.
-        return above == null || Double.isNaN(above.leastCpuLimit())
-                ? cpu.contention().ratio()
-                : Double.NaN;
+        return above != null && !Double.isNaN(above.leastCpuLimit());
+    }
+
+    /** The share of its CPU time that its present processes and their children have used; NaN unless an exec probe may have used the rest. */
+    public double shareOfOwnProcesses() {
+        return shareOfOwnProcesses;
+    }
+
+    public void setShareOfOwnProcesses(double share) {
+        shareOfOwnProcesses = share;
     }
 
     public Waits waits() {

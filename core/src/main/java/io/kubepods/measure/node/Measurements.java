@@ -44,6 +44,9 @@ public record Measurements(
      * @param waitSeconds how long these limits have held it back, summed over CPUs
      * @param burstsOfHour the ticks of the last hour in which most periods were throttled, without its start
      * @param contention the share of the time in which it waited for CPUs that others used
+     * @param contentionDelay by other work on the node; null also if there was none in the last minutes, and before an end
+     * @param coresInShortage its use in the seconds in which the node was short of CPU; null also before an end
+     * @param shareOfOwnProcesses of its CPU time; null unless it is throttled and has an exec probe
      */
     public record Cpu(
             @Nullable Double cores,
@@ -51,8 +54,11 @@ public record Measurements(
             @Nullable Throttling pods,
             @Nullable Double waitSeconds,
             @Nullable Integer burstsOfHour,
-            @Nullable Double contention) {
-        public static final Cpu UNKNOWN = new Cpu(null, null, null, null, null, null);
+            @Nullable Double contention,
+            @Nullable Delay contentionDelay,
+            @Nullable Double coresInShortage,
+            @Nullable Double shareOfOwnProcesses) {
+        public static final Cpu UNKNOWN = new Cpu(null, null, null, null, null, null, null, null, null);
 
         /** The share of periods in which either limit held it back. */
         public @Nullable Double throttled() {
@@ -226,7 +232,10 @@ public record Measurements(
                 pods,
                 container.throttle().throttledMicros() / 1e6,
                 container.cpu().burstsOfHour(),
-                Known.number(container.contention()));
+                Known.number(container.contention()),
+                isRunning ? container.cpu().contentionDelay().delay() : null,
+                isRunning ? Known.number(container.cpu().coresInShortage()) : null,
+                isRunning ? Known.number(container.shareOfOwnProcesses()) : null);
     }
 
     private static @Nullable Throttling throttling(CpuMax quota, double share, double worst, @Nullable Delay delay) {

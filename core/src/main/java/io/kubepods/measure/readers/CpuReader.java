@@ -5,11 +5,13 @@ import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupReader;
 import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.CpuStat;
+import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.needs.UsageObserver;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.measure.throttling.CpuCounters;
 import io.kubepods.measure.throttling.PodCpu;
+import io.kubepods.measure.throttling.ShortageStep;
 import io.kubepods.measure.throttling.ThrottleWindow;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,6 +65,9 @@ final class CpuReader {
         final ContainerState container;
         private int reads;
         private long readInTick;
+        private long readAt;
+        private long weight;
+        private boolean hasPressure;
         private long pressureReadAt;
 
         Track(ContainerState container) {
@@ -90,6 +95,7 @@ final class CpuReader {
     private long previousTick;
     private long now;
     private double waitingByStealTime;
+    private long throttledMicros;
 
     CpuReader(CgroupReader reader) {
         this.reader = reader;
@@ -129,6 +135,7 @@ final class CpuReader {
             return;
         }
         track.readInTick = ticks;
+        track.readAt = now;
         ContainerState container = track.container;
         long countBefore = throttleCount(container);
         reader.read(container, STAT, now);
@@ -148,10 +155,8 @@ final class CpuReader {
             container.updateOwnThrottling();
         }
         account(track);
-        if (track.reads++ == 0 || now - track.pressureReadAt >= PRESSURE_NANOS) {
-            track.pressureReadAt = now;
-            readPressure(container);
-        }
+        track.reads++;
+        throttledMicros += container.throttle().newMicros();
     }
 
     private void account(PodTrack track, Cgroup cgroup) {
@@ -203,11 +208,40 @@ final class CpuReader {
         }
     }
 
-    private void readPressure(ContainerState container) {
+    /**
+     * Reads cpu.pressure every ten seconds, and in each second in which the node is short of CPU.
+     *
+     * @param shortage null if the node has enough
+     */
+    void readPressure(Track track, @Nullable ShortageStep shortage) {
+        boolean isDue = !track.hasPressure || now - track.pressureReadAt >= PRESSURE_NANOS;
+        boolean hasCounters = track.reads > 0 && now - track.readAt < CpuShortageReader.MIN_STEP_NANOS;
+        if ((shortage == null && !(isDue && hasCounters)) || track.isKnownSandbox()) {
+            return;
+        }
+        if (shortage != null) {
+            read(track, false);
+        }
+        ContainerState container = track.container;
+        long weight = container.cgroup().sample().single(CgroupFile.CPU_WEIGHT); // scrapes read it
+        if (weight > 0 && track.weight > 0 && weight != track.weight) {
+            container.cpu().forgetContentionDelays();
+        }
+        track.weight = weight;
         reader.readInto(pressure, container.cgroup(), PRESSURE, now);
         long full = pressure.pressure(CgroupFile.CPU_PRESSURE).fullMicros();
         long throttled = Math.max(0, container.stalled().micros());
-        container.cpu().contention().add(now, full, throttled, container.usageMicros());
+        container.cpu().addPressure(now, container.hasQuotaAbovePod() ? Value.ABSENT : full, throttled, shortage);
+        if (isDue) {
+            track.hasPressure = true;
+            track.pressureReadAt = now;
+            container.cpu().contention().add(now, full, throttled, container.usageMicros());
+        }
+    }
+
+    /** The throttled time of all containers since the agent's start, summed over CPUs. */
+    long throttledMicros() {
+        return throttledMicros;
     }
 
     /** Reads cpu.max only if it is not known. */

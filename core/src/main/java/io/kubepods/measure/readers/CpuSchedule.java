@@ -5,13 +5,15 @@ import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.measure.readers.CpuReader.PodTrack;
 import io.kubepods.measure.readers.CpuReader.Track;
+import io.kubepods.measure.throttling.ShortageStep;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
  * Decides when the {@link CpuReader} reads a pod or container. One that may be throttled is read in every tick. Other containers are read in
- * every fifth tick, because only their CPU time is needed.
+ * every fifth tick, because only their CPU time is needed. While the node is short of CPU, all are read every second.
  */
 final class CpuSchedule {
     private static final int TICKS_PER_TURN = 5;
@@ -20,12 +22,15 @@ final class CpuSchedule {
     private static final long SLOW_TICK_NANOS = 2_000_000_000L;
 
     private final CpuReader reader;
+    private final CpuShortageReader shortages;
+    private final List<Track> all = new ArrayList<>();
     private final Map<PodState, PodTrack> tracks = new IdentityHashMap<>();
     private final PollSchedule<PodTrack> pods = new PollSchedule<>(TICKS_PER_TURN, this::mayBeThrottled, this::read);
     private final PollSchedule<Track> containers = new PollSchedule<>(TICKS_PER_TURN, this::mayBeThrottled, this::read);
     private boolean isSlow;
 
-    CpuSchedule(CpuReader reader) {
+    CpuSchedule(CpuReader reader, CpuShortageReader shortages) {
+        this.shortages = shortages;
         this.reader = reader;
     }
 
@@ -33,12 +38,14 @@ final class CpuSchedule {
         Track track = new Track(container);
         trackOf(container.pod()).containers.add(track);
         containers.add(track);
+        all.add(track);
     }
 
     void remove(ContainerState container) {
         List<Track> ofPod = trackOf(container.pod()).containers;
         ofPod.stream().filter(track -> track.container == container).forEach(containers::remove);
         ofPod.removeIf(track -> track.container == container);
+        all.removeIf(track -> track.container == container);
     }
 
     /** Call if one of the pod's cgroups was created or deleted, or a limit was written. */
@@ -66,6 +73,12 @@ final class CpuSchedule {
         }
         pods.tick();
         containers.tick();
+        if (shortages.isDue(now)) {
+            ShortageStep shortage = shortages.read(now, reader.throttledMicros());
+            for (int i = 0; i < all.size(); i++) {
+                reader.readPressure(all.get(i), shortage);
+            }
+        }
     }
 
     private void read(PodTrack track) {

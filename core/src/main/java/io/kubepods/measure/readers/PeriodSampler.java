@@ -116,11 +116,7 @@ final class PeriodSampler {
 
     private void read(Place place, Cgroup cgroup, long now) {
         if (reader.readInto(sample, cgroup, STAT, now)) {
-            place.samples.add(
-                    now,
-                    sample.cpuStat(CpuStat.USAGE_USEC),
-                    Math.max(0, sample.cpuStat(CpuStat.NR_THROTTLED)),
-                    Math.max(0, sample.cpuStat(CpuStat.THROTTLED_USEC)));
+            place.samples.add(now, sample.cpuStat(CpuStat.USAGE_USEC));
         }
     }
 }

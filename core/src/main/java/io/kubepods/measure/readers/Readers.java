@@ -10,6 +10,7 @@ import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.linux.kernel.ValueReader;
 import io.kubepods.linux.procfs.InitProcessReader;
 import io.kubepods.linux.procfs.NetworkReader;
+import io.kubepods.linux.procfs.ProcessTimeReader;
 import io.kubepods.measure.host.HostReader;
 import io.kubepods.measure.host.OomHandlers;
 import io.kubepods.measure.limits.LimitsReader;
@@ -61,7 +62,7 @@ public final class Readers {
         MachineReader machine = new MachineReader(posix, values, cgroups, procfs, tree.root());
         model = new NodeModel(machine.kernel(), PosixFiles.pageSize(), machine.memory, machine.auditor, host);
         events = new EventsReader(model, cgroups);
-        cpu = new CpuSchedule(new CpuReader(cgroups));
+        cpu = new CpuSchedule(new CpuReader(cgroups), new CpuShortageReader(cgroups, tree.root(), host));
         periods = new PeriodSampler(cgroups);
         memories = new MemoryReader(cgroups);
         waits = new WaitsReader(model, cgroups, memories);
@@ -76,7 +77,8 @@ public final class Readers {
                 events,
                 memories,
                 limits,
-                new ContainerProcesses(posix, tree, processes, machine.memory),
+                new ContainerProcesses(
+                        posix, tree, processes, new ProcessTimeReader(values, directories, procfs), machine.memory),
                 new Networks(model, processes, new NetworkReader(posix, values, procfs)),
                 new ExtraReader(model, machine.memory, cgroups, system, processes));
     }

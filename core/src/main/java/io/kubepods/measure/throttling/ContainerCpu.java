@@ -13,6 +13,7 @@ public final class ContainerCpu {
     private final CpuHistory history = new CpuHistory();
     private final HourlyIncrease bursts = new HourlyIncrease();
     private final Contention contention = new Contention();
+    private Crowding crowding = new Crowding();
 
     /** Null until the container has a quota. */
     private @Nullable DelayHistory ownDelays;
@@ -21,6 +22,12 @@ public final class ContainerCpu {
     private @Nullable DelayHistory delaysByPod;
 
     private long startEndsAt;
+
+    // From the last tick.
+    private long periodMicros;
+    private long lastTime;
+    private long lastUsage = Value.ABSENT;
+    private double lastCores = Double.NaN;
 
     public ContainerCpu(PodCpu pod) {
         this.pod = pod;
@@ -58,6 +65,12 @@ public final class ContainerCpu {
                 limit.periodMicros(),
                 pod.window().newStops());
 
+        periodMicros = limit.periodMicros();
+        boolean isUseKnown = (lastUsage | counters.usageMicros) >= 0 && now != lastTime;
+        lastCores = isUseKnown ? (counters.usageMicros - lastUsage) * 1e3 / (now - lastTime) : Double.NaN;
+        lastTime = now;
+        lastUsage = counters.usageMicros;
+
         boolean isStarting = now - startEndsAt < 0;
         if (!isStarting) {
             bursts.add(now, window.histogram().mostlyThrottled());
@@ -84,6 +97,26 @@ public final class ContainerCpu {
                 sharesPodLimit ? pod.periods : Value.ABSENT,
                 sharesPodLimit ? pod.throttledPeriods : Value.ABSENT,
                 counters.throttledMicros);
+    }
+
+    /**
+     * Adds "full" of cpu.pressure, after the counters of the same tick.
+     *
+     * @param throttledMicros by any quota, summed over CPUs
+     * @param shortage the last second; null if the node had enough CPU since the last call
+     */
+    public void addPressure(long now, long fullMicros, long throttledMicros, @Nullable ShortageStep shortage) {
+        // The kernel adds throttled time only when the container runs again, which may be several periods later.
+        long stops = window.hasThrottling()
+                ? 1 + Math.max(window.newThrottled(), pod.window().newThrottled())
+                : 0;
+        long openStop = stops * Math.max(periodMicros, 0);
+        crowding.add(now, fullMicros, throttledMicros, lastCores, openStop, shortage, now - startEndsAt < 0);
+    }
+
+    /** Call if its request has changed. Delays under another request say nothing about this one. */
+    public void forgetContentionDelays() {
+        crowding = new Crowding();
     }
 
     /** The last minute, whose {@linkplain ThrottleWindow#ratio ratio} is the throttle ratio. */
@@ -113,6 +146,27 @@ public final class ContainerCpu {
 
     public double burstCoresOfPod() {
         return delaysByPod == null ? 0 : delaysByPod.burstCores();
+    }
+
+    /** Like {@link #burstCores}, for bursts that have not recurred yet. */
+    public double recentBurstCores() {
+        return Math.max(
+                ownDelays == null ? 0 : ownDelays.recentBurstCores(),
+                delaysByPod == null ? 0 : delaysByPod.recentBurstCores());
+    }
+
+    /** True if a limit keeps the container from catching up with its work. */
+    public boolean isAtLimit() {
+        return (ownDelays != null && ownDelays.isAtLimit()) || (delaysByPod != null && delaysByPod.isAtLimit());
+    }
+
+    public ContentionDelay contentionDelay() {
+        return crowding.delay();
+    }
+
+    /** Its use in the seconds of the last minutes in which the node was short of CPU; NaN if there was none. */
+    public double coresInShortage() {
+        return crowding.cores();
     }
 
     /** The ticks of the last hour in which most periods were throttled, without the container's start. */

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long one CPU limit delays a container's work.
+ * How long one CPU limit, or other work on the node, delays a container's work.
  *
  * @param seconds the longest delay of the last minute; null if there was none, or it is unknown
  * @param isAtLimit true if the container does not catch up with its work
@@ -23,6 +23,9 @@ public record Delay(@Nullable Double seconds, boolean isAtLimit, double pausedSh
     public static final Duration START = Duration.ofMinutes(5);
 
     public static final int MINUTES = 15;
+
+    /** A delay that has stayed away for longer is over. */
+    public static final int RECENT_MINUTES = 6;
 
     /** A delay recurs if so many of the {@link #MINUTES} have it. One burst can fall into two. */
     public static final int RECURRING = 3;

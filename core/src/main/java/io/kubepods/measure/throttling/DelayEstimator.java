@@ -152,7 +152,8 @@ public final class DelayEstimator {
         double spare = Math.max(0, Math.min(1, 1 - calmUsage / calmPeriods / quota));
         double pauses = 1 + Math.max(0, length - 1) * spare;
         seconds = pauses * pause(stopped) / 1e6;
-        burstCores = Math.min(cpus(stopped), (pauses + 1) * quota / period);
+        // More CPUs than had work would not help.
+        burstCores = Math.min(cpus(stopped), quota / period * (1 + seconds * 1e6 / period));
     }
 
     /** A long step has several streaks. Each is followed by a calm period, and then by one in which the kernel's timer stops. */

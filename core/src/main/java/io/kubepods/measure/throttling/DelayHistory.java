@@ -1,7 +1,6 @@
 package io.kubepods.measure.throttling;
 
 import java.time.Duration;
-import java.util.Comparator;
 
 /** The delays that one CPU limit has caused for one container. */
 public final class DelayHistory {
@@ -14,6 +13,7 @@ public final class DelayHistory {
     private final RecentMaxima lastMinute = new RecentMaxima(13, Duration.ofSeconds(5));
     private final RecentMaxima minutes = new RecentMaxima(Delay.MINUTES, Duration.ofMinutes(1));
     private final RecentMaxima burstCores = new RecentMaxima(Delay.MINUTES, Duration.ofMinutes(1));
+    private final RecentMaxima coresOfLastMinute = new RecentMaxima(2, Duration.ofMinutes(1));
     private long now;
     private boolean isAtLimit;
 
@@ -39,6 +39,9 @@ public final class DelayHistory {
             return;
         }
         lastMinute.add(now, seconds);
+        if (estimator.burstCores() > 0) {
+            coresOfLastMinute.add(now, estimator.burstCores());
+        }
         if (!isStarting) {
             minutes.add(now, seconds);
             if (seconds >= SLIGHT_SECONDS && estimator.burstCores() > 0) {
@@ -61,13 +64,17 @@ public final class DelayHistory {
 
     /** The limit that its recurring bursts need; 0 if none was delayed. */
     public double burstCores() {
-        if (burstCores.highest(now) == 0) {
-            return 0;
-        }
-        return burstCores.toList(now).stream()
-                .sorted(Comparator.reverseOrder())
-                .toList()
-                .get(Delay.RECURRING - 1);
+        return burstCores.recurring(now);
+    }
+
+    /** The limit that its largest burst of the last minute or two needed, also during its start; 0 if none was delayed. */
+    public double recentBurstCores() {
+        return coresOfLastMinute.highest(now);
+    }
+
+    /** True if the container does not catch up with its work. */
+    public boolean isAtLimit() {
+        return Double.isNaN(seconds());
     }
 
     public Delay delay() {

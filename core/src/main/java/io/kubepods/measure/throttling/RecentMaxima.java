@@ -2,6 +2,7 @@ package io.kubepods.measure.throttling;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -37,6 +38,14 @@ final class RecentMaxima {
             highest = Math.max(highest, values[i]);
         }
         return highest;
+    }
+
+    /** The highest value that {@link Delay#RECURRING} spans have reached. */
+    double recurring(long now) {
+        if (highest(now) == 0) {
+            return 0;
+        }
+        return toList(now).stream().sorted(Comparator.reverseOrder()).toList().get(Delay.RECURRING - 1);
     }
 
     /** The newest first; empty if no span has a value. */

@@ -205,6 +205,11 @@ public final class ThrottleWindow {
         return newThrottled;
     }
 
+    /** Throttled time that was added in the last tick, in microseconds. */
+    public long newMicros() {
+        return newMicros;
+    }
+
     /** False for an idle container, even if its pod is throttled in every period. */
     public boolean hasWaited() {
         return sumMicros >= MIN_WAIT_MICROS;

@@ -53,6 +53,7 @@ public record Lifecycle(
      * @param policy its own, or else the pod's
      * @param version a hash of the settings whose change makes the kubelet restart it. The state file has it
      * @param canRestartAll true if it has a rule with the action RestartAllContainers
+     * @param hasExecProbe true if its liveness or readiness probe runs a command
      * @param started of the running instance: false until its startup probe has succeeded; null if none runs
      * @param hasFailedHook true if its last instance was stopped because the postStart hook failed
      * @param wasReset true if its last instance was removed to restart all containers
@@ -63,10 +64,12 @@ public record Lifecycle(
             boolean restartsOnResize,
             boolean canRestartAll,
             boolean hasPostStartHook,
+            boolean hasExecProbe,
             @Nullable Boolean started,
             boolean hasFailedHook,
             boolean wasReset) {
-        static final Container UNKNOWN = new Container(RestartPolicy.NEVER, 0, false, false, false, null, false, false);
+        static final Container UNKNOWN =
+                new Container(RestartPolicy.NEVER, 0, false, false, false, false, null, false, false);
 
         public boolean restartsAfter(ContainerExit exit) {
             return exit.ruleAction() != null

@@ -12,6 +12,12 @@ public final class AdviceSentences {
     private AdviceSentences() {}
 
     public static String of(Basis basis) {
+        if (basis.isStep()) {
+            String reason = basis.kind() == Basis.Kind.THROTTLED
+                    ? "throttling hides how much it needs"
+                    : "other work on the node keeps delaying it";
+            return "a first step, because " + reason + ". Look again after the change";
+        }
         long amount = basis.amount();
         return switch (basis.kind()) {
             case THROTTLED -> "at least, because it is throttled now";

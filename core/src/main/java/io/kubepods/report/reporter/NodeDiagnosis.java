@@ -58,7 +58,11 @@ final class NodeDiagnosis {
 
     Diagnosis of(PodState pod) {
         return guarded(() -> withoutValues(pod)
-                .map(each -> RaiseValues.addTo(each, model.recommendation(pod.namespace(), pod.name()), pod.spec())));
+                .map(each -> RaiseValues.addTo(
+                        each,
+                        model.recommendation(pod.namespace(), pod.name()),
+                        pod.spec(),
+                        model.node().get(0).status())));
     }
 
     /** Its fixes lack the recommended values. Call within {@link #guarded}. */
@@ -69,7 +73,11 @@ final class NodeDiagnosis {
     /** For a pod without a cgroup. */
     Diagnosis ofEnded(String uid, String namespace, String name) {
         return guarded(() -> Diagnosis.ordered(ends(uid, namespace, name), List.of())
-                .map(each -> RaiseValues.addTo(each, model.recommendation(namespace, name), PodSpec.NONE)));
+                .map(each -> RaiseValues.addTo(
+                        each,
+                        model.recommendation(namespace, name),
+                        PodSpec.NONE,
+                        model.node().get(0).status())));
     }
 
     /** A bug outside the checks costs only the verdicts on one pod. */

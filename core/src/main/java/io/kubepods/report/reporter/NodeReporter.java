@@ -260,7 +260,9 @@ public final class NodeReporter {
                 Known.number(container.throttle().ratio()),
                 Known.number(container.throttle().worst()),
                 Collections.unmodifiableList(spans),
-                Known.number(container.contention()));
+                Known.number(container.contention()),
+                Known.number(Math.ceil(1_000 * container.cpu().delaySeconds()) / 1_000),
+                Known.number(Math.ceil(1_000 * container.cpu().contentionDelay().seconds()) / 1_000));
     }
 
     private static Memory memory(ContainerState container) {

@@ -126,7 +126,11 @@ public final class PodReporter {
     /** Returns the problems that last now, without ends. */
     public static List<Problem> problems(NodeModel model, PodState pod, Instant now) {
         return Diagnosis.of(new FactsCollector(model, List.of(), now).of(pod), List.of())
-                .map(each -> RaiseValues.addTo(each, model.recommendation(pod.namespace(), pod.name()), pod.spec()))
+                .map(each -> RaiseValues.addTo(
+                        each,
+                        model.recommendation(pod.namespace(), pod.name()),
+                        pod.spec(),
+                        model.node().get(0).status()))
                 .problems();
     }
 

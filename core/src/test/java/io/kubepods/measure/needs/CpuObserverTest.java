@@ -3,6 +3,7 @@ package io.kubepods.measure.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.needs.Basis.Kind;
 import io.kubepods.measure.needs.Needs.Need;
 import org.junit.jupiter.api.Test;
@@ -30,8 +31,7 @@ class CpuObserverTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "waiting threads at most double it, 1, 15, 0, 100, 2000, USUAL_CPU",
-        "throttled time counts once, 1, 0.3, NaN, 100, 1300, USUAL_CPU",
+        "waiting threads are no demand, 1, 15, 0, 100, 1000, USUAL_CPU",
         "a full node, 0.1, 0, 0.84, 100, 200, CPU_CONTENTION",
         "a full node that gives less than the request, 0.02, 0, 0.84, 100, 120, CPU_CONTENTION",
         "waiting lowers nothing, 0.1, 0, 0.4, 2000, 2000, CPU_CONTENTION",
@@ -42,7 +42,7 @@ class CpuObserverTest {
     void request(
             String name, double cores, double missedCores, double contention, long spec, double expected, Kind kind) {
         run(600, cores, missedCores, contention);
-        Need need = observer.request(spec, Need.UNKNOWN, AdviceSettings.DEFAULT);
+        Need need = observer.request(spec, Need.UNKNOWN, CpuShortfall.NONE, AdviceSettings.DEFAULT);
         assertEquals(expected, (double) need.amount(), 0.056 * expected);
         assertEquals(kind, need.basis().kind());
     }
@@ -53,19 +53,56 @@ class CpuObserverTest {
         observer.started(0);
         run(3, startCores, 0, 0);
         run(20_000, 0.01, 0, 0);
-        Need need = observer.limit(spec, 0, AdviceSettings.DEFAULT);
+        Need need = observer.limit(spec, CpuShortfall.NONE, AdviceSettings.DEFAULT);
         assertEquals(expected, need.amount());
         assertNull(need.doubt());
     }
 
+    private static CpuShortfall throttledAt(double limit) {
+        return new CpuShortfall(limit, 0, false, 0);
+    }
+
+    /** Waiting threads do not show the need, except that one thread cannot use more than a core. */
     @ParameterizedTest
-    @CsvSource({"0.05, 1, 1000", "0.9, 1, 1000", "0.5, 4, 4800"})
-    void threadsThatNeverRestGetTheirLimitAtOnce(double limit, int threads, long expected) {
+    @CsvSource({
+        "0.05, 1, 1000, false",
+        "0.9, 1, 1000, false",
+        "0.1, 16, 400, true",
+        "0.5, 4, 1000, true",
+        "1, 32, 2000, true"
+    })
+    void threadsThatNeverRest(double limit, int threads, long expected, boolean isStep) {
         run(5, limit, threads - limit, 0);
-        assertEquals(
-                expected,
-                observer.limit(Math.round(limit * 1e3), limit, AdviceSettings.DEFAULT)
-                        .amount());
+        Need need = observer.limit(Math.round(limit * 1e3), throttledAt(limit), AdviceSettings.DEFAULT);
+        assertEquals(expected, need.amount());
+        assertEquals(new Basis(Kind.THROTTLED, Value.ABSENT, isStep), need.basis());
+    }
+
+    /** The last two are held below the whole cores to which a limit is rounded. */
+    @ParameterizedTest
+    @CsvSource({
+        "1, 2.5, 2500, false",
+        "1, 1.05, 1200, false",
+        "1, 15, 4000, true",
+        "2.5, 15, 7000, true",
+        "0.2, 2.1, 800, true",
+        "0.3, 1.1, 1000, false",
+        "0.35, 29, 1000, true"
+    })
+    void delayedBurstsRaiseALimitByAtMostFourTimes(double limit, double burstCores, long expected, boolean isStep) {
+        run(60, limit / 4, 0.5, 0);
+        Need need = observer.limit(
+                Math.round(limit * 1e3), new CpuShortfall(limit, burstCores, false, 0), AdviceSettings.DEFAULT);
+        assertEquals(expected, need.amount());
+        assertEquals(new Basis(Kind.THROTTLED, Value.ABSENT, isStep), need.basis());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, 1, 1200", "500, 1, 1200", "100, 0.05, 100", "4000, 1, 4000"})
+    void aDelayByOthersRaisesTheRequestOnlyAsFarAsThatCanHelp(long spec, double cores, double expected) {
+        run(600, cores, 0, 0);
+        Need need = observer.request(spec, Need.UNKNOWN, new CpuShortfall(0, 0, false, 0.5), AdviceSettings.DEFAULT);
+        assertEquals(expected, (double) need.amount(), 0.06 * expected);
     }
 
     @ParameterizedTest
@@ -74,7 +111,7 @@ class CpuObserverTest {
         observer.started(0);
         run(90, 2, 0, 0);
         run(calmSeconds, 0.1, 0, 0);
-        Need need = observer.request(100, Need.UNKNOWN, AdviceSettings.DEFAULT);
+        Need need = observer.request(100, Need.UNKNOWN, CpuShortfall.NONE, AdviceSettings.DEFAULT);
         assertEquals(expected, (double) need.amount(), 0.056 * expected);
     }
 
@@ -82,16 +119,21 @@ class CpuObserverTest {
     void aBurstInTheLastPollIsNoWorkWithoutRest() {
         run(60, 0.001, 0, 0);
         run(2, 0.2, 7.8, 0);
-        long inBurst = observer.limit(200, 0.2, AdviceSettings.DEFAULT).amount();
+        long inBurst =
+                observer.limit(200, throttledAt(0.2), AdviceSettings.DEFAULT).amount();
         run(10, 0.001, 0, 0);
-        assertEquals(inBurst, observer.limit(200, 0.2, AdviceSettings.DEFAULT).amount());
+        assertEquals(
+                inBurst,
+                observer.limit(200, throttledAt(0.2), AdviceSettings.DEFAULT).amount());
     }
 
     @ParameterizedTest
     @CsvSource({"0.25, 1000", "0.01, 480"})
     void onlyABusyThreadThatThePodsLimitStopsGetsACore(double cores, long expected) {
         run(60, cores, 1 - cores, 0);
-        assertEquals(expected, observer.limit(400, 0.4, AdviceSettings.DEFAULT).amount());
+        assertEquals(
+                expected,
+                observer.limit(400, throttledAt(0.4), AdviceSettings.DEFAULT).amount());
     }
 
     /** A throttled thread gets one core too. The periods of one thread show a little more or less than a core. */
@@ -104,9 +146,18 @@ class CpuObserverTest {
             observer.sampled(new double[] {inOnePeriod, inTheNext}, 2);
         }
 
-        Need need = observer.limit(4_000, 0, AdviceSettings.DEFAULT);
+        Need need = observer.limit(4_000, CpuShortfall.NONE, AdviceSettings.DEFAULT);
 
         assertEquals(expected, Resource.CPU.roundLimit(need.amount()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 1800", "500, 2000", "2000, 6000"})
+    void catchingUpAfterADelayIsNoDemand(long spec, double expected) {
+        run(600, 0.9, 0, 0);
+        observer.sampled(new double[] {11}, 1);
+        Need need = observer.request(spec, Need.UNKNOWN, new CpuShortfall(0, 0, false, 1), AdviceSettings.DEFAULT);
+        assertEquals(expected, (double) need.amount(), 100);
     }
 
     @Test
@@ -114,6 +165,6 @@ class CpuObserverTest {
         run(600, 0.1, 0, 0);
         assertEquals(
                 Kind.START_NOT_SEEN,
-                observer.limit(2_000, 0, AdviceSettings.DEFAULT).doubt());
+                observer.limit(2_000, CpuShortfall.NONE, AdviceSettings.DEFAULT).doubt());
     }
 }

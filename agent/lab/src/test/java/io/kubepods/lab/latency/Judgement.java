@@ -8,6 +8,7 @@ import io.kubepods.agent.support.Fixtures;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.linux.kernel.KernelFile;
 import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.throttling.ContainerCpu;
 import io.kubepods.report.OngoingProblem.Level;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.sampler.Reports;
@@ -16,7 +17,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -24,19 +27,28 @@ import tools.jackson.databind.JsonNode;
 /**
  * What the real agent says after it has watched the counters of a run, repeated for eleven minutes.
  *
- * @param estimate the gauge; NaN without a series
+ * @param estimate the gauge of the delay by a limit; NaN without a series
+ * @param contentionEstimate the gauge of the delay by other work
  * @param hasWarned true if a warning was exported at any time
- * @param advisedMillis the recommended CPU limit
+ * @param advisedMillis the recommended CPU limit; the request in a run with a neighbour
  */
-record Judgement(Run run, double estimate, boolean hasWarned, List<Problem> problems, long advisedMillis) {
+record Judgement(
+        Run run,
+        double estimate,
+        double contentionEstimate,
+        boolean hasWarned,
+        List<Problem> problems,
+        long advisedMillis) {
     private static final Duration STEP = Duration.ofMillis(100);
     private static final int STEPS = 6_600;
     private static final int STEPS_PER_SCRAPE = 300;
     private static final String POD = PlainNode.podPath(1);
     private static final String CONTAINER = PlainNode.containerPath(1, 1);
+    private static final String NEIGHBOUR = PlainNode.containerPath(2, 2);
 
     boolean isWithinFactorOfTwo() {
-        return estimate >= run.delay() / 2 && estimate <= 2 * run.delay();
+        double seconds = run.hasNeighbour() ? contentionEstimate : estimate;
+        return seconds >= run.delay() / 2 && seconds <= 2 * run.delay();
     }
 
     boolean warns() {
@@ -45,9 +57,11 @@ record Judgement(Run run, double estimate, boolean hasWarned, List<Problem> prob
 
     static Judgement of(Run run, Duration tick, Path directory) throws IOException {
         SimulatedNode node = node(run, Files.createTempDirectory(directory, "node"));
+        int phase = (int) (run.neighbourMillis() / 50 + run.requestMillis() / 50)
+                % 10; // ticks do not keep step with the neighbour
         try (NodeSampler sampler = node.samplerBuilder()
                 .files(real -> (file, offset, into) -> {
-                    String text = counters(run, file, (int) (node.clock.nanos() / STEP.toNanos()));
+                    String text = counters(run, file, (int) (node.clock.nanos() / STEP.toNanos()) + phase);
                     if (text == null) {
                         return real.read(file, offset, into);
                     }
@@ -56,11 +70,21 @@ record Judgement(Run run, double estimate, boolean hasWarned, List<Problem> prob
                 })
                 .build(Fixtures.pods(node.root))) {
             boolean hasWarned = watch(node, sampler, tick);
+            ContainerCpu cpu = sampler.sample(model -> Objects.requireNonNull(model.findPod(PlainNode.uid(1)))
+                    .containers()
+                    .get(0)
+                    .cpu());
+            List<Problem> problems = new Reports(sampler)
+                    .node().containers().stream()
+                            .filter(each -> each.pod().equals("web"))
+                            .flatMap(each -> each.problems().stream())
+                            .toList();
             return new Judgement(
                     run,
-                    sampler.sample(model -> model.shownContainers().get(0).cpu().delaySeconds()),
+                    cpu.delaySeconds(),
+                    cpu.contentionDelay().seconds(),
                     hasWarned,
-                    new Reports(sampler).node().containers().get(0).problems(),
+                    problems,
                     advised(sampler, run));
         }
     }
@@ -78,16 +102,19 @@ record Judgement(Run run, double estimate, boolean hasWarned, List<Problem> prob
             }
             if (step % STEPS_PER_SCRAPE == 0) {
                 hasWarned |= sampler.sample(model -> new Reports(sampler).problems()).stream()
-                        .anyMatch(each -> each.level() != Level.INFO);
+                        .anyMatch(each -> each.pod().equals("web") && each.level() != Level.INFO);
             }
         }
         return hasWarned;
     }
 
     private static long advised(NodeSampler sampler, Run run) {
-        return sampler.recentSample(Long.MAX_VALUE, NodeModel::recommendations).get(0).containers().stream()
+        return sampler.recentSample(Long.MAX_VALUE, NodeModel::recommendations).stream()
+                .filter(each -> each.pod().equals("web"))
+                .flatMap(each -> each.containers().stream())
                 .flatMap(each -> Stream.concat(each.settings().stream(), each.podSettings().stream()))
-                .filter(each -> each.name().equals("limits.cpu") && each.now() > 0)
+                .filter(each ->
+                        each.name().equals(run.hasNeighbour() ? "requests.cpu" : "limits.cpu") && each.now() > 0)
                 .mapToLong(each -> each.recommended())
                 .max()
                 .orElse(run.limitMillis());
@@ -99,23 +126,32 @@ record Judgement(Run run, double estimate, boolean hasWarned, List<Problem> prob
         node.init(CONTAINER, 100, "server");
         String level = run.setup().level();
         String period = " " + run.setup().periodMicros() + "\n";
-        node.write(POD, "cpu.max", (level.equals("container") ? "max" : run.quotaMicros()) + period);
-        node.write(CONTAINER, "cpu.max", (level.equals("pod") ? "max" : run.quotaMicros()) + period);
-        String resources = "\"resources\": {\"requests\": {\"cpu\": \"10m\"}, \"limits\": {\"cpu\": \""
-                + run.limitMillis() + "m\"}},";
-        // The files need not be those that a kubelet would write.
-        String pod = """
-                {"metadata": {"namespace": "shop", "name": "web", "uid": "%s", "annotations": {"kubepods-exporter/accept": "drift"}},
+        node.write(
+                POD, "cpu.max", (level.equals("container") || run.hasNeighbour() ? "max" : run.quotaMicros()) + period);
+        node.write(
+                CONTAINER, "cpu.max", (level.equals("pod") || run.hasNeighbour() ? "max" : run.quotaMicros()) + period);
+        node.write(CONTAINER, "cpu.max.burst", run.line().path("burst_usec").asLong(0) + "\n");
+        String limits = run.hasNeighbour() ? "" : ", \"limits\": {\"cpu\": \"" + run.limitMillis() + "m\"}";
+        String resources = "\"resources\": {\"requests\": {\"cpu\": \"" + run.requestMillis() + "m\"}" + limits + "},";
+        List<String> pods = new ArrayList<>();
+        pods.add(level.equals("pod") ? pod(1, "web", resources, "") : pod(1, "web", "", resources));
+        if (run.hasNeighbour()) {
+            node.add(PlainNode.uid(2), PlainNode.id(2));
+            node.init(NEIGHBOUR, 200, "batch");
+            pods.add(pod(2, "batch", "", "\"resources\": {\"requests\": {\"cpu\": \"8\"}},"));
+        }
+        node.writePods(pods.stream(), Instant.EPOCH);
+        return node;
+    }
+
+    /** The files need not be those that a kubelet would write, so the pod accepts drift. */
+    private static String pod(int number, String name, String podResources, String resources) {
+        return """
+                {"metadata": {"namespace": "shop", "name": "%s", "uid": "%s", "annotations": {"kubepods-exporter/accept": "drift"}},
                  "spec": {%s "containers": [{%s "name": "server"}]},
                  "status": {"phase": "Running", "qosClass": "Burstable", "containerStatuses": [
                    {"name": "server", "containerID": "containerd://%s", "ready": true, "state": {"running": {"startedAt": "2026-01-01T00:00:00Z"}}}]}}
-                """.formatted(
-                        PlainNode.uid(1),
-                        level.equals("pod") ? resources : "",
-                        level.equals("pod") ? "" : resources,
-                        PlainNode.id(1));
-        node.writePods(Stream.of(pod), Instant.EPOCH);
-        return node;
+                """.formatted(name, PlainNode.uid(number), podResources, resources, PlainNode.id(number));
     }
 
     /** Returns null for a file that was not recorded. */
@@ -123,6 +159,18 @@ record Judgement(Run run, double estimate, boolean hasWarned, List<Problem> prob
         String path = file.toString();
         if (path.endsWith(CONTAINER + "/cpu.stat.local") && run.line().has("stalled_usec")) {
             return "throttled_usec " + repeated(run.line().get("stalled_usec"), step, "") + "\n";
+        }
+        if (run.line().has("node_some_usec")) {
+            if (path.endsWith("/cgroup/cpu.pressure")) {
+                return pressure(repeated(run.line().get("node_some_usec"), step, ""), 0);
+            } else if (path.endsWith(CONTAINER + "/cpu.pressure")) {
+                JsonNode counters = run.line().get("counters");
+                return pressure(repeated(counters, step, "/4"), repeated(counters, step, "/5"));
+            } else if (path.endsWith(NEIGHBOUR + "/cpu.pressure")) {
+                return pressure(0, 0);
+            } else if (path.endsWith(NEIGHBOUR + "/cpu.stat")) {
+                return PlainNode.cpuStat(repeated(run.line().get("neighbour_usage_usec"), step, ""), 0, 0, 0);
+            }
         }
         JsonNode rows = path.endsWith(POD + "/cpu.stat") ? run.line().get("pod_counters") : null;
         rows = path.endsWith(CONTAINER + "/cpu.stat") ? run.line().get("counters") : rows;
@@ -133,6 +181,11 @@ record Judgement(Run run, double estimate, boolean hasWarned, List<Problem> prob
                         repeated(rows, step, "/1"),
                         repeated(rows, step, "/2"),
                         repeated(rows, step, "/3"));
+    }
+
+    private static String pressure(long some, long full) {
+        String averages = " avg10=0.00 avg60=0.00 avg300=0.00 total=";
+        return "some" + averages + some + "\nfull" + averages + full + "\n";
     }
 
     private static long repeated(JsonNode rows, int step, String column) {

@@ -29,7 +29,6 @@ class LatencyBenchmark {
     private static final long SEED = Long.getLong("latency.seed", 1);
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final int CPUS = Runtime.getRuntime().availableProcessors();
-    private static final int EMULATED_CPUS = Math.max(4, CPUS + 1);
     private static final int LIMITS = 3;
 
     private static final double CURED = 0.05;
@@ -71,20 +70,14 @@ class LatencyBenchmark {
         }
     }
 
-    /** Each shape runs twice on this machine, and most run in QEMU. Only Go and nginx are fast enough there. */
+    /** Each shape runs twice. */
     private List<Run> recordAll() throws Exception {
         List<Run> runs = new ArrayList<>();
         Random random = new Random(SEED);
-        for (int i = 0; i < 2 * SHAPES.size() + 5; i++) {
-            boolean isEmulated = i >= 2 * SHAPES.size();
+        for (int i = 0; i < 2 * SHAPES.size(); i++) {
             Shape shape = turn(SHAPES, i);
             Run.Setup setup = new Run.Setup(
-                    turn(isEmulated ? List.of("go", "nginx") : SERVERS, i),
-                    shape.name,
-                    100 * SEED + i,
-                    isEmulated ? EMULATED_CPUS : CPUS,
-                    turn(LEVELS, i),
-                    turn(PERIODS, i));
+                    turn(SERVERS, i), shape.name, 100 * SEED + i, CPUS, turn(LEVELS, i), turn(PERIODS, i));
             String limits = IntStream.range(0, LIMITS)
                     .mapToDouble(step -> shape.lowest
                             * Math.pow(shape.highest / shape.lowest, (step + random.nextDouble()) / LIMITS))
@@ -111,10 +104,8 @@ class LatencyBenchmark {
     }
 
     private void record(Run.Setup setup, String limits) throws Exception {
-        List<String> command = new ArrayList<>(
-                List.of(Repository.path("agent/lab/latency/record").toString()));
-        command.addAll(setup.cpus() == CPUS ? List.of() : List.of("-q", "" + setup.cpus()));
-        command.add(setup.with(limits));
+        List<String> command =
+                List.of(Repository.path("agent/lab/latency/record").toString(), setup.with(limits));
         Process recorder = new ProcessBuilder(command)
                 .redirectOutput(Redirect.appendTo(file.toFile()))
                 .redirectError(Redirect.INHERIT)
@@ -139,11 +130,6 @@ class LatencyBenchmark {
             }
         }
         print("Tick of " + tick.toMillis() + " ms", judged);
-        if (tick.equals(TICK)) {
-            judged.stream()
-                    .collect(Collectors.groupingBy(each -> each.run().setup().cpus()))
-                    .forEach((cpus, some) -> print("  with " + cpus + " CPUs", some));
-        }
     }
 
     private static void print(String title, List<Judgement> judged) {
@@ -155,7 +141,7 @@ class LatencyBenchmark {
                 share(judged, each -> each.run().delay() < UNHURT, Judgement::hasWarned));
     }
 
-    private static String share(List<Judgement> all, Predicate<Judgement> among, Predicate<Judgement> counted) {
+    static String share(List<Judgement> all, Predicate<Judgement> among, Predicate<Judgement> counted) {
         return all.stream().filter(among.and(counted)).count() + " of "
                 + all.stream().filter(among).count();
     }

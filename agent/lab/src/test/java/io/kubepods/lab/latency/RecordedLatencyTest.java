@@ -8,12 +8,13 @@ import io.kubepods.Repository;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs of real servers from {@code agent/lab/latency/record}, with the delays that their client saw. */
+/** Runs of real servers and of models on 16 CPUs, from {@code agent/lab/latency}, with the delays that their client saw. */
 class RecordedLatencyTest {
     @TempDir
     Path directory;
@@ -41,6 +42,53 @@ class RecordedLatencyTest {
 
         assertEquals(Double.NaN, agent.estimate());
         assertTrue(agent.warns());
+    }
+
+    /** The limits that are enough come from further runs. Throttled time as demand gave nearly all 16 CPUs. */
+    @ParameterizedTest
+    @CsvSource({"web, 970, 1382", "collector, 1140, 3921", "scraped, 120, 434"})
+    void aRecommendedLimitFitsOnManyCpus(String load, long limitMillis, long enoughMillis) throws IOException {
+        Judgement agent = judgeModel(load, run -> run.limitMillis() == limitMillis);
+
+        assertTrue(
+                agent.advisedMillis() >= enoughMillis && agent.advisedMillis() <= 2.5 * enoughMillis,
+                agent.advisedMillis() + "m");
+        assertEquals(Double.NaN, agent.contentionEstimate());
+    }
+
+    /** Without CPU burst, the same limit delays a request by 92 ms. */
+    @Test
+    void useAboveTheLimitByCpuBurstIsNoDelay() throws IOException {
+        Judgement agent =
+                judgeModel("scraped", run -> run.line().path("burst_usec").asLong(0) > 0);
+
+        assertEquals(0, agent.run().delay(), 0.01);
+        assertEquals(Double.NaN, agent.estimate());
+        assertFalse(agent.hasWarned());
+    }
+
+    @Test
+    void burstsOfANeighbourGetAnEstimateAndAWarning() throws IOException {
+        Judgement agent = judgeModel("collector", run -> run.hasNeighbour() && run.requestMillis() == 100);
+
+        assertTrue(
+                agent.isWithinFactorOfTwo(),
+                agent.contentionEstimate() + " s for " + agent.run().delay());
+        assertTrue(agent.warns());
+    }
+
+    @Test
+    void aHighRequestBesideTheSameNeighbourGetsNoWarning() throws IOException {
+        assertFalse(judgeModel("collector", run -> run.requestMillis() == 2_000).hasWarned());
+    }
+
+    private Judgement judgeModel(String load, Predicate<Run> which) throws IOException {
+        Run run = Run.read(Repository.path("agent/lab/src/test/resources/latency/models.jsonl.gz")).stream()
+                .filter(each -> each.setup().shape().equals(load))
+                .filter(which)
+                .findFirst()
+                .orElseThrow();
+        return Judgement.of(run, Duration.ofSeconds(1), directory);
     }
 
     private Judgement judge(String server, String shape) throws IOException {

@@ -18,9 +18,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /**
- * One line from {@code agent/lab/latency/record}: a server under a CPU limit.
+ * One line from {@code agent/lab/latency/record} or {@code record-model}: a server under a CPU limit, or beside a busy neighbour.
  *
- * @param delay the most seconds that one request took longer than in the run without a limit
+ * @param delay the most seconds that one request took longer than in the undisturbed run
  */
 record Run(Setup setup, long quotaMicros, double delay, JsonNode line) {
     /** @param level the cgroup with the limit: container, pod or both */
@@ -31,11 +31,15 @@ record Run(Setup setup, long quotaMicros, double delay, JsonNode line) {
         }
     }
 
-    /** Returns the runs with a limit. Each must come after the run without one. */
+    /** Returns the disturbed runs. Each must come after the undisturbed one. */
     static List<Run> read(Path file) throws IOException {
+        return of(lines(file));
+    }
+
+    static List<Run> of(List<JsonNode> lines) {
         Map<Setup, JsonNode> unlimited = new HashMap<>();
         List<Run> runs = new ArrayList<>();
-        for (JsonNode line : lines(file)) {
+        for (JsonNode line : lines) {
             Setup setup = new Setup(
                     line.get("server").asString(),
                     line.get("shape").asString(),
@@ -44,7 +48,7 @@ record Run(Setup setup, long quotaMicros, double delay, JsonNode line) {
                     line.path("level").asString("container"),
                     line.path("period_usec").asLong(100_000));
             long quota = line.get("quota_usec").asLong();
-            if (quota < 0) {
+            if (quota < 0 && !line.has("request_millis")) {
                 unlimited.put(setup, line.get("requests"));
             } else {
                 runs.add(new Run(
@@ -54,7 +58,7 @@ record Run(Setup setup, long quotaMicros, double delay, JsonNode line) {
         return runs;
     }
 
-    private static List<JsonNode> lines(Path file) throws IOException {
+    static List<JsonNode> lines(Path file) throws IOException {
         try (InputStream raw = Files.newInputStream(file);
                 InputStream text = file.toString().endsWith(".gz") ? new GZIPInputStream(raw) : raw) {
             return new BufferedReader(new InputStreamReader(text, StandardCharsets.UTF_8))
@@ -77,8 +81,23 @@ record Run(Setup setup, long quotaMicros, double delay, JsonNode line) {
         return Math.round(1e3 * quotaMicros / setup.periodMicros);
     }
 
+    boolean hasNeighbour() {
+        return line.has("request_millis");
+    }
+
+    long requestMillis() {
+        return line.path("request_millis").asLong(10);
+    }
+
+    long neighbourMillis() {
+        return line.path("neighbour_busy_ms").asLong(0);
+    }
+
     @Override
     public String toString() {
-        return setup.with(limitMillis() + "m") + " on " + setup.cpus + " CPUs";
+        String resources = hasNeighbour()
+                ? "request " + requestMillis() + "m, neighbour " + neighbourMillis() + " ms"
+                : limitMillis() + "m";
+        return setup.with(resources) + " on " + setup.cpus + " CPUs";
     }
 }

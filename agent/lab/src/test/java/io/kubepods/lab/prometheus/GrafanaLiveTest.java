@@ -175,11 +175,18 @@ class GrafanaLiveTest {
         Seen seen = draw(json("kubepods-cluster"), view(END, "", ""));
         String first = seen.firstScreen.get(0);
         assertTrue(
-                first.matches("critical . shop . checkout . OOM killed . 1 . 2 . \\d+ minutes . Look for a leak.*"),
+                first.matches("critical . shop . checkout . OOM killed . – . 1 . 2 . \\d+ minutes . Look for a leak.*"),
                 first);
         seen.assertHas("pricing", "Probe failed (suspected)");
         assertFalse(seen.has("gateway"), "a healthy pod");
         assertFalse(seen.has("…"), seen::toString);
+    }
+
+    @Test
+    void theClusterShowsTheDelayBesideItsProblem() throws Exception {
+        // Among all problems, the row is below the first screen.
+        String ofOnePod = json("kubepods-cluster").toString().replace(PROBLEM + "{", PROBLEM + "{pod=~'search-.*', ");
+        draw((ObjectNode) JSON.readTree(ofOnePod), view(END, "", "")).assertHas("search", "Throttled", " s |");
     }
 
     @Test

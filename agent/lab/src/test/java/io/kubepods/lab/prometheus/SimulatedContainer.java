@@ -1,6 +1,7 @@
 package io.kubepods.lab.prometheus;
 
 import io.kubepods.measure.needs.AdviceSettings;
+import io.kubepods.measure.needs.CpuShortfall;
 import io.kubepods.measure.needs.MemoryUse;
 import io.kubepods.measure.needs.Needs;
 import io.kubepods.measure.needs.PeriodSamples;
@@ -74,7 +75,7 @@ final class SimulatedContainer {
     private final Settings settings;
     private final SplittableRandom random;
     private final UsageObserver advice = new UsageObserver();
-    private double throttledAt;
+    private CpuShortfall shortfall = CpuShortfall.NONE;
     private final MemoryUse memory = new MemoryUse();
     private final PeriodSamples samples = new PeriodSamples();
     private double usedMicros;
@@ -97,7 +98,7 @@ final class SimulatedContainer {
 
     Recommendation recommendation() {
         Resources resources = settings.resources();
-        Needs needs = advice.needs(resources, throttledAt, AdviceSettings.DEFAULT, true);
+        Needs needs = advice.needs(resources, shortfall, AdviceSettings.DEFAULT, true);
         long limit = Resource.MEMORY.limit(resources);
         PodSizer sizer = new PodSizer(
                 PodSpec.of(List.of(), List.of(new ContainerSpec("c", resources, false))), Quantities.NONE, 0);
@@ -122,9 +123,9 @@ final class SimulatedContainer {
         throttledPeriods += isThrottled ? need.burst : 0;
         long now = second * SECOND;
         advice.poll(now, (long) usedMicros, (long) missedMicros);
-        throttledAt = isThrottled ? settings.cpuLimit : 0;
+        shortfall = isThrottled ? new CpuShortfall(settings.cpuLimit, inBurst, wanted > used, 0) : CpuShortfall.NONE;
         if (second % SECONDS_BETWEEN_SAMPLES == 0) {
-            samplePeriods(now, inBurst, isThrottled);
+            samplePeriods(now, inBurst);
         }
         memory(second, now);
         if (second % 3_600 == 0) {
@@ -134,18 +135,14 @@ final class SimulatedContainer {
         }
     }
 
-    private void samplePeriods(long now, double wantedInBurst, boolean isThrottled) {
+    private void samplePeriods(long now, double wantedInBurst) {
         double inBurst = Math.min(wantedInBurst, settings.cpuLimit());
         samples.begin();
         double micros = usedMicros;
-        double missed = missedMicros;
-        int throttled = 0;
         for (int i = 0; i <= PERIODS; i++) {
-            samples.add(now + i * SECOND / PERIODS, (long) micros, throttled, (long) missed);
+            samples.add(now + i * SECOND / PERIODS, (long) micros);
             if (random.nextDouble() < need.burst) {
                 micros += inBurst * 1e5;
-                throttled += isThrottled ? 1 : 0;
-                missed += isThrottled ? (wantedInBurst - inBurst) * 1e5 : 0;
             }
         }
         samples.end(advice);

@@ -80,6 +80,8 @@ public final class LifecycleReader {
                 !restarting.isEmpty(),
                 RestartRules.canRestartAll(container),
                 container.path("lifecycle").has("postStart"),
+                container.path("livenessProbe").has("exec")
+                        || container.path("readinessProbe").has("exec"),
                 isStartedKnown ? status.path("started").asBoolean() : null,
                 text(state.path("waiting"), "reason").equals("PostStartHookError"),
                 text(status.path("lastState").path("terminated"), "reason").equals(ContainerExit.RESET));

@@ -50,7 +50,8 @@ final class PodFields {
                     "periodSeconds",
                     "initialDelaySeconds",
                     "failureThreshold",
-                    "successThreshold");
+                    "successThreshold")
+            .with(object(), "exec");
     private static final Fields CONTAINER = object().with(WORD, "name", "restartPolicy")
             .with(RestartRules.FIELDS, "restartPolicyRules")
             .with(IMAGE, "image")

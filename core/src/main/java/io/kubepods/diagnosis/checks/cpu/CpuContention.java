@@ -5,6 +5,7 @@ import static io.kubepods.diagnosis.HumanUnits.percent;
 
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.Trait;
@@ -13,14 +14,13 @@ import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.host.CpuStolen;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Measurements;
-import java.util.Comparator;
-import java.util.List;
+import io.kubepods.measure.throttling.ContentionDelay;
+import io.kubepods.measure.throttling.Delay;
+import io.kubepods.measure.throttling.DelayEstimator;
+import java.util.Objects;
 import java.util.Set;
 
 public final class CpuContention implements Check {
-    private static final double MIN_EXCESS_CORES = 0.05;
-    private static final int MAX_NEIGHBOURS = 3;
-
     /** An idle container has no share of waiting. */
     private static final double IDLE_CORES = 0.001;
 
@@ -29,7 +29,9 @@ public final class CpuContention implements Check {
         return new Kind(
                         "cpu_contention",
                         Scope.RUNNING_CONTAINER,
-                        "In at least a quarter of the last minute, the container waited for CPUs that others used. Throttling does not count. If steal time explains it, that is reported instead.",
+                        "Other work on the node delayed the container by 200 ms in 3 of the last 15 minutes, or it waited for CPUs in a quarter of the last minute."
+                                + " The 200 ms are a third more than `--throttle.delay-threshold`. Delays of a Job, and those in a container's first five minutes, do not count."
+                                + " Neither does throttling. If steal time explains the wait, that is reported instead.",
                         "Raise `requests.cpu`, which decides its share of a busy node, or limit the pods that use more than they request.",
                         Set.of(ListenOverflows.class))
                 .with(Trait.SLOWS_PROGRAM, Trait.OF_NODE);
@@ -39,6 +41,14 @@ public final class CpuContention implements Check {
     public Result run(Facts facts) {
         Measurements measured = facts.measured();
         Double share = measured.cpu().contention();
+        Delay delay = measured.cpu().contentionDelay();
+        if (delay != null && !RecurringDelay.isJob(facts)) {
+            RecurringDelay recurring =
+                    new RecurringDelay(facts, delay, ContentionDelay.threshold(facts.delayThreshold()));
+            if (recurring.exists()) {
+                return Result.of(delayed(facts, recurring));
+            }
+        }
         if (share == null) {
             return unknown(measured);
         }
@@ -47,9 +57,24 @@ public final class CpuContention implements Check {
         }
         return Result.of(Problem.titled("waited " + percent(share) + " of the time for CPUs that others used")
                 .severity(60 * share)
-                .evidence(facts.end() == null ? neighbours(facts.neighbours()) : "")
+                .evidence(facts.end() == null ? BusyNeighbours.onAverage(facts.neighbours()) : "")
                 .fix(Raise.request(Resource.CPU))
                 .lacks(Problem.CPU));
+    }
+
+    private static Problem.Builder delayed(Facts facts, RecurringDelay recurring) {
+        double share = Objects.requireNonNullElse(facts.measured().cpu().contention(), 0.0);
+        boolean waitsMuch = CpuStolen.waitsForNeighbours(facts.measured());
+        String how = recurring.seconds() >= DelayEstimator.AT_LIMIT_SECONDS
+                ? "for ten seconds or more at a time"
+                : "by up to about " + HumanUnits.delay(recurring.seconds());
+        return Problem.titled("other work on the node delays it " + how)
+                .severity(Math.max(recurring.severity(recurring.seconds()), waitsMuch ? 60 * share : 0))
+                .evidence(recurring.evidence())
+                .evidence(waitsMuch ? "It waited " + percent(share) + " of the last minute for CPUs." : "")
+                .evidence(BusyNeighbours.inShortages(facts.neighbours()))
+                .fix(Raise.request(Resource.CPU))
+                .lacks(Problem.CPU);
     }
 
     private static Result unknown(Measurements measured) {
@@ -58,22 +83,5 @@ public final class CpuContention implements Check {
             return IoWait.NO_PRESSURE;
         }
         return cores != null && cores < IDLE_CORES ? Result.FINE : Result.unknown("waits for CPU", "no value yet");
-    }
-
-    private static String neighbours(List<Facts.Neighbour> all) {
-        List<String> busiest = all.stream()
-                .filter(each -> excess(each) >= MIN_EXCESS_CORES)
-                .sorted(Comparator.comparingDouble(CpuContention::excess).reversed())
-                .limit(MAX_NEIGHBOURS)
-                .map(each -> each.pod() + " uses " + cores(each.cores()) + " and requests "
-                        + (each.requestCores() == 0 ? "none" : cores(each.requestCores())))
-                .toList();
-        return busiest.isEmpty()
-                ? "No other pod is known to use much more than it requests. Look at this pod's other containers and at system services."
-                : "Furthest above their requests: " + String.join("; ", busiest) + ".";
-    }
-
-    private static double excess(Facts.Neighbour pod) {
-        return pod.cores() - pod.requestCores();
     }
 }

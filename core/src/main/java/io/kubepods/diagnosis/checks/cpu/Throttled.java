@@ -38,7 +38,8 @@ public final class Throttled implements Check {
                         "The container used up its own CPU limit in at least 5 % of the periods of the last minute, and waited for at least 0.6 s."
                                 + " It is a warning if the limit delayed its work by 150 ms (`--throttle.delay-threshold`) in 3 of the last 15 minutes,"
                                 + " or if it never catches up. Its first five minutes do not count. A Job must also run 25 % longer.",
-                        "Raise `limits.cpu`, or let the program run fewer threads at once. `advise` has a value.",
+                        "Raise `limits.cpu`, or let the program run fewer threads at once. `advise` has a value."
+                                + " If its only work is an exec probe, make that cheaper or rarer. [More remedies](README.md#remedies).",
                         Set.of(ListenOverflows.class))
                 .with(Trait.SLOWS_PROGRAM, Trait.STEADY_THROTTLING);
     }
@@ -58,7 +59,7 @@ public final class Throttled implements Check {
         if (BusySidecar.isCapped(facts.spec(), facts.measured().container())) {
             problem.fix("Find out why this sidecar is so busy. With a higher limit, it may use up that of the pod.");
         }
-        return Result.of(RuntimeEvidence.addToThrottling(problem, facts.measured(), own));
+        return Result.of(ExecProbeEvidence.addTo(RuntimeEvidence.addToThrottling(problem, facts.measured(), own), cpu));
     }
 
     static Problem.Builder problem(LimitDelay delay, Measurements.Throttling limit, Measurements.Cpu cpu) {

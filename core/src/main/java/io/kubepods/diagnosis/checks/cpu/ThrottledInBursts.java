@@ -62,7 +62,8 @@ public final class ThrottledInBursts implements Check {
         if (isOwnWarning || (!isTooEarly && (Throttled.hasBurst(cpu, own) || seconds(cpu) >= MANY_SECONDS))) {
             Problem.Builder problem = problem(byOwn, cpu, own)
                     .fix(Raise.limit(Resource.CPU).between("Raise", ", so that it covers the bursts."));
-            return Result.of(RuntimeEvidence.addToThrottling(problem, facts.measured(), own));
+            return Result.of(
+                    ExecProbeEvidence.addTo(RuntimeEvidence.addToThrottling(problem, facts.measured(), own), cpu));
         }
         return Result.FINE;
     }

@@ -1,0 +1,219 @@
+package io.kubepods.lab.latency;
+
+import static io.kubepods.lab.latency.LatencyBenchmark.share;
+
+import io.kubepods.lab.latency.ModelServer.Case;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tries the agent's delays and recommendations on models of servers with many CPUs. The system properties are {@code latency.seed}, {@code
+ * latency.cpus} (16), and {@code latency.loads} with names from {@code model-loads.h}.
+ */
+class ModelLatencyBenchmark {
+    private static final long SEED = Long.getLong("latency.seed", 1);
+    private static final int CPUS = Integer.getInteger("latency.cpus", 16);
+    private static final Duration TICK = Duration.ofSeconds(1);
+
+    private static final String WITH_NEIGHBOURS = "web,collector,fan-out,sidecar,event-loop,thumbnails,consumer";
+    private static final String WITH_LIMITS = WITH_NEIGHBOURS + ",many-queries,spikes,compaction,scraped";
+
+    /** A limit is enough if it delays no request by this many seconds. */
+    private static final double CURED = 0.05;
+
+    private static final double WARNING = 0.15;
+
+    /** The search for the limit that is enough ends at this factor. */
+    private static final double PRECISION = 1.2;
+
+    private static final List<Case> NEIGHBOURS = List.of(
+            new Case(0, 100, 1_000),
+            new Case(0, 100, 400),
+            new Case(0, 250, 150),
+            new Case(0, 400, 2_000),
+            new Case(0, 500, 700),
+            new Case(0, 2_000, 1_000));
+
+    /** One for each CPU of this machine. */
+    private static final BlockingQueue<ModelGuest> GUESTS = Stream.generate(() -> new ModelGuest(CPUS))
+            .limit(Runtime.getRuntime().availableProcessors())
+            .collect(Collectors.toCollection(LinkedBlockingQueue::new));
+
+    @TempDir
+    Path directory;
+
+    @AfterAll
+    static void stopGuests() throws IOException {
+        for (ModelGuest guest : GUESTS) {
+            guest.close();
+        }
+    }
+
+    /** @param cured the run after the steps of advice; the same run if none was needed */
+    private record Trial(Judgement agent, long enoughMillis, Run cured) {
+        double factor() {
+            return (double) agent.advisedMillis() / enoughMillis;
+        }
+    }
+
+    private interface Experiment {
+        List<Trial> run(ModelServer server) throws IOException;
+    }
+
+    @Test
+    @Timeout(value = 3, unit = TimeUnit.HOURS)
+    void limits() throws Exception {
+        List<Trial> all = onEach(WITH_LIMITS, this::limits);
+        List<Judgement> judged = all.stream().map(Trial::agent).toList();
+        List<Trial> raised =
+                all.stream().filter(each -> each.agent.run().delay() >= CURED).toList();
+        List<Trial> warned =
+                all.stream().filter(each -> each.agent.run().delay() >= WARNING).toList();
+        print(
+                "limit is 0.5 to 2.5 times what is enough",
+                count(raised, each -> each.factor() >= 0.5 && each.factor() <= 2.5));
+        print("limit is above four times", count(raised, each -> each.factor() > 4));
+        print("two steps bring the delay below 150 ms", count(warned, each -> each.cured.delay() < WARNING));
+        print(
+                "estimate is within a factor of two",
+                share(judged, each -> each.run().delay() >= 0.1, Judgement::isWithinFactorOfTwo));
+        print("warned from 200 ms", share(judged, each -> each.run().delay() >= 0.2, Judgement::warns));
+        print("warned under 100 ms", share(judged, each -> each.run().delay() < 0.1, Judgement::hasWarned));
+        print("throttling counted as contention", share(judged, each -> true, each -> each.contentionEstimate() > 0));
+    }
+
+    @Test
+    @Timeout(value = 3, unit = TimeUnit.HOURS)
+    void neighbours() throws Exception {
+        List<Trial> all = onEach(WITH_NEIGHBOURS, this::neighbours);
+        List<Judgement> judged = all.stream().map(Trial::agent).toList();
+        List<Trial> warned = all.stream().filter(each -> each.agent.warns()).toList();
+        print("warned from 300 ms", share(judged, each -> each.run().delay() >= 0.3, Judgement::warns));
+        print("warned under 100 ms", share(judged, each -> each.run().delay() < 0.1, Judgement::hasWarned));
+        print(
+                "estimate is within a factor of two",
+                share(
+                        judged,
+                        each -> each.run().delay() >= 0.1 && each.run().delay() <= 2,
+                        Judgement::isWithinFactorOfTwo));
+        print(
+                "request halves the delay",
+                count(warned, each -> each.cured.delay() <= each.agent.run().delay() / 2));
+    }
+
+    /** Tries three limits between the average use and what is enough. */
+    private List<Trial> limits(ModelServer server) throws IOException {
+        double lowest = Math.max(50, 1.05 * server.usedMillis());
+        long enough = enough(server, lowest);
+        List<Case> cases = DoubleStream.of(0, 0.4, 0.8)
+                .mapToObj(part -> Case.limit(10 * Math.round(lowest * Math.pow(enough / lowest, part) / 10)))
+                .toList();
+        List<Trial> trials = new ArrayList<>();
+        for (Case each : cases) {
+            Run run = server.run(each);
+            Judgement agent = Judgement.of(run, TICK, directory);
+            Run cured = run.delay() < WARNING ? run : withAdvice(server, agent);
+            cured = cured.delay() < WARNING ? cured : withAdvice(server, Judgement.of(cured, TICK, directory));
+            trials.add(new Trial(agent, enough, cured));
+        }
+        return trials;
+    }
+
+    private static long enough(ModelServer server, double lowest) throws IOException {
+        double tooLow = lowest;
+        long enough = 1_000L * Math.min(CPUS, 16);
+        while (enough > PRECISION * tooLow) {
+            long middle = Math.round(Math.sqrt(tooLow * enough));
+            if (server.run(Case.limit(middle)).delay() < CURED) {
+                enough = middle;
+            } else {
+                tooLow = middle;
+            }
+        }
+        return enough;
+    }
+
+    private List<Trial> neighbours(ModelServer server) throws IOException {
+        List<Trial> trials = new ArrayList<>();
+        for (Case each : NEIGHBOURS) {
+            Run run = server.run(each);
+            Judgement agent = Judgement.of(run, TICK, directory);
+            trials.add(new Trial(agent, 0, agent.warns() ? withAdvice(server, agent) : run));
+        }
+        return trials;
+    }
+
+    private static Run withAdvice(ModelServer server, Judgement agent) throws IOException {
+        return server.run(Case.of(agent.run()).withAdvice(agent.advisedMillis()));
+    }
+
+    private static List<Trial> onEach(String loads, Experiment experiment) throws Exception {
+        ExecutorService threads = Executors.newFixedThreadPool(GUESTS.size());
+        try {
+            List<Future<List<Trial>>> results = Stream.of(
+                            System.getProperty("latency.loads", loads).split(",", -1))
+                    .<Callable<List<Trial>>>map(load -> () -> onFreeGuest(load, experiment))
+                    .map(threads::submit)
+                    .toList();
+            List<Trial> all = new ArrayList<>();
+            for (Future<List<Trial>> result : results) {
+                result.get().forEach(ModelLatencyBenchmark::print);
+                all.addAll(result.get());
+            }
+            return all;
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private static List<Trial> onFreeGuest(String load, Experiment experiment)
+            throws IOException, InterruptedException {
+        ModelGuest guest = GUESTS.take();
+        try {
+            return experiment.run(new ModelServer(load, SEED, guest));
+        } finally {
+            GUESTS.add(guest);
+        }
+    }
+
+    private static void print(Trial trial) {
+        Judgement agent = trial.agent;
+        System.out.printf(
+                Locale.ROOT,
+                "%-76s client %6.3f s, agent %6.3f s, advice %5dm, enough %5dm, then %6.3f s %s%n",
+                agent.run(),
+                agent.run().delay(),
+                agent.run().hasNeighbour() ? agent.contentionEstimate() : agent.estimate(),
+                agent.advisedMillis(),
+                trial.enoughMillis,
+                trial.cured.delay(),
+                agent.warns() ? "warning" : "");
+    }
+
+    private static void print(String what, String share) {
+        System.out.println(CPUS + " CPUs, " + what + ": " + share);
+    }
+
+    private static String count(List<Trial> trials, Predicate<Trial> which) {
+        return trials.stream().filter(which).count() + " of " + trials.size();
+    }
+}

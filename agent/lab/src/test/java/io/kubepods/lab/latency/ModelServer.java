@@ -1,0 +1,77 @@
+package io.kubepods.lab.latency;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Locale;
+import tools.jackson.databind.JsonNode;
+
+/** The runs of one load of {@code agent/lab/latency/record-model}. It records those that its file in {@code target} lacks. */
+final class ModelServer {
+    private final String load;
+    private final long seed;
+    private final ModelGuest guest;
+    private final Path file;
+
+    /** A limit, or a request beside a neighbour. The others are 0. */
+    record Case(long limitMillis, long requestMillis, long neighbourMillis) {
+        static Case limit(long millis) {
+            return new Case(millis, 0, 0);
+        }
+
+        static Case of(Run run) {
+            return run.hasNeighbour()
+                    ? new Case(0, run.requestMillis(), run.neighbourMillis())
+                    : limit(run.limitMillis());
+        }
+
+        Case withAdvice(long millis) {
+            return limitMillis > 0 ? limit(millis) : new Case(0, millis, neighbourMillis);
+        }
+    }
+
+    ModelServer(String load, long seed, ModelGuest guest) {
+        this.load = load;
+        this.seed = seed;
+        this.guest = guest;
+        file = Path.of("target/model-" + guest.cpus + "-" + seed + "-" + load + ".jsonl");
+    }
+
+    /** The average use without a limit and without a neighbour, in millicores. */
+    double usedMillis() throws IOException {
+        recorded();
+        JsonNode rows = Run.lines(file).get(0).get("counters");
+        return rows.get(rows.size() - 1).get(0).asLong() / 100.0 / rows.size();
+    }
+
+    Run run(Case wanted) throws IOException {
+        if (recorded().stream().map(Case::of).noneMatch(wanted::equals)) {
+            record(wanted);
+        }
+        return recorded().stream()
+                .filter(run -> Case.of(run).equals(wanted))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private List<Run> recorded() throws IOException {
+        if (!Files.exists(file)) {
+            record(Case.limit(0));
+        }
+        return Run.read(file);
+    }
+
+    private void record(Case wanted) throws IOException {
+        String line = guest.record(String.format(
+                Locale.ROOT,
+                "%s,%d,limit=%d,request=%d,neighbour=%d",
+                load,
+                seed,
+                wanted.limitMillis,
+                wanted.requestMillis,
+                wanted.neighbourMillis));
+        Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+}

@@ -1,0 +1,64 @@
+package io.kubepods.agent.view;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kubepods.PlainNode;
+import io.kubepods.SimulatedNode;
+import io.kubepods.agent.support.Fixtures;
+import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A sidecar with a limit of 10m uses 50 ms every ten seconds. */
+class ExecProbeTest {
+    private static final String SIDECAR = PlainNode.containerPath(1, 1);
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "exec": {"command": ["true"]} | 1 0 0 0    | Use a cheaper probe
+            "exec": {"command": ["true"]} | 20 10 0 0  | Raise limits.cpu
+            "exec": {"command": ["true"]} | 1 0 20 10  | Raise limits.cpu
+            "tcpSocket": {"port": 80}     | 1 0 0 0    | Raise limits.cpu
+            """)
+    void theProbeComesFirstIfTheContainersProcessesHardlyRan(String probe, String ticks, String fix, @TempDir Path root)
+            throws IOException {
+        SimulatedNode node = SimulatedNode.withKubepods(root);
+        node.add(PlainNode.uid(1), PlainNode.id(1));
+        node.init(SIDECAR, 100, "sleep");
+        node.write(SIDECAR, "cpu.max", "1000 100000\n");
+        Files.writeString(
+                node.procfs.resolve("100/stat"), "100 (sleep) S 1 1 1 0 -1 0 1 0 0 0 " + ticks + " 20 0 1 0 200 0 0\n");
+        node.writePods(Stream.of("""
+                {"metadata": {"namespace": "shop", "name": "web", "uid": "%s"},
+                 "spec": {"containers": [{"name": "sidecar", "readinessProbe": {%s}, "resources": {"limits": {"cpu": "10m"}}}]},
+                 "status": {"phase": "Running", "containerStatuses": [
+                   {"name": "sidecar", "containerID": "containerd://%s", "ready": true, "state": {"running": {"startedAt": "2026-01-01T00:00:00Z"}}}]}}
+                """.formatted(PlainNode.uid(1), probe, PlainNode.id(1))), Instant.EPOCH);
+        try (NodeSampler sampler = node.sampler(Fixtures.pods(node.root))) {
+            long busySeconds = 0;
+            for (int second = 0; second < 70; second++) {
+                busySeconds += second % 10 < 5 ? 1 : 0;
+                node.write(
+                        SIDECAR,
+                        "cpu.stat",
+                        PlainNode.cpuStat(
+                                10_000 * busySeconds, 10 * busySeconds, 10 * busySeconds, 990_000 * busySeconds));
+                node.ticks(sampler, 1);
+            }
+            List<String> fixes = new Reports(sampler)
+                    .node().containers().get(0).problems().stream()
+                            .filter(each -> each.id().equals("throttled"))
+                            .map(each -> each.fix().substring(0, fix.length()))
+                            .toList();
+            assertEquals(List.of(fix), fixes);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.kubepods.measure.readers;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.host.HostReader;
+import io.kubepods.measure.throttling.ShortageStep;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the seconds in which the node is short of CPU, from cpu.pressure of the root cgroup. On a calm node, that is its only read. */
+final class CpuShortageReader {
+    /** Shorter ticks are added up to steps of about a second. */
+    static final long MIN_STEP_NANOS = 950_000_000L;
+
+    /** In a longer step, one long wait cannot be told from many short ones. */
+    private static final long MAX_STEP_NANOS = 2_500_000_000L;
+
+    /** Half of the shortest delay that is estimated. */
+    private static final double MIN_WAIT_SECONDS = 0.05;
+
+    private static final CgroupFile[] PRESSURE = {CgroupFile.CPU_PRESSURE};
+
+    private final CgroupReader reader;
+    private final Cgroup root;
+    private final HostReader host;
+    private final CgroupSample sample = new CgroupSample();
+    private final ShortageStep step = new ShortageStep();
+    private boolean hasBegun;
+    private long lastTime;
+    private long lastSome = Value.ABSENT;
+    private long lastThrottled;
+    private boolean wasShort;
+
+    CpuShortageReader(CgroupReader reader, Cgroup root, HostReader host) {
+        this.reader = reader;
+        this.root = root;
+        this.host = host;
+    }
+
+    boolean isDue(long now) {
+        return !hasBegun || now - lastTime >= MIN_STEP_NANOS;
+    }
+
+    /**
+     * Ends a step. Returns null if the node had enough CPU in it and in the step before, whose waits may end in this one.
+     *
+     * @param throttledMicros of all containers so far, summed over CPUs
+     */
+    @Nullable
+    ShortageStep read(long now, long throttledMicros) {
+        reader.readInto(sample, root, PRESSURE, now);
+        long some = sample.pressure(CgroupFile.CPU_PRESSURE).someMicros();
+        boolean isKnown = some != Value.ABSENT && lastSome != Value.ABSENT && now - lastTime <= MAX_STEP_NANOS;
+        double seconds = (now - lastTime) / 1e9;
+        // Pressure includes throttling, and is an average of the CPUs.
+        double throttled = host.cpus() > 0 ? (throttledMicros - lastThrottled) / host.cpus() : 0;
+        double waited = isKnown ? Math.max(0, some - lastSome - throttled) / 1e6 : 0;
+        boolean isShort = waited >= MIN_WAIT_SECONDS;
+        boolean mustRead = isShort || (wasShort && isKnown);
+        hasBegun = true;
+        lastTime = now;
+        lastSome = some;
+        lastThrottled = throttledMicros;
+        wasShort = isShort;
+        if (!mustRead) {
+            return null;
+        }
+        double stolen = Math.max(host.readStolenSeconds(now), host.waitingByStealTime() * seconds);
+        return step.set(seconds, waited / seconds, stolen);
+    }
+}
