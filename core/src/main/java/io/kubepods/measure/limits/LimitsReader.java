@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +46,7 @@ public final class LimitsReader {
     private final OpenFilesReader files;
     private final SharedMemoryReader sharedMemory;
     private final List<LimitsTrack> tracks = new ArrayList<>();
-    private final Map<LimitedContainer, LimitsTrack> byContainer = new IdentityHashMap<>();
+    private final IdentityHashMap<LimitedContainer, LimitsTrack> byContainer = new IdentityHashMap<>();
 
     public LimitsReader(PosixFiles posix, ValueReader values, KernelDirectories directories, Path procfs) {
         this.posix = posix;

@@ -31,7 +31,7 @@ final class ShownPods {
     private final Map<String, List<PodState>> byName = new HashMap<>();
 
     /** The key under which each pod is in {@link #byName}. */
-    private final Map<PodState, String> names = new IdentityHashMap<>();
+    private final IdentityHashMap<PodState, String> names = new IdentityHashMap<>();
 
     private @Nullable List<PodState> pods;
     private @Nullable List<ContainerState> containers;

@@ -9,7 +9,6 @@ import io.kubepods.measure.throttling.ShortageStep;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Decides when the {@link CpuReader} reads a pod or container. One that may be throttled is read in every tick. Other containers are read in
@@ -24,7 +23,7 @@ final class CpuSchedule {
     private final CpuReader reader;
     private final CpuShortageReader shortages;
     private final List<Track> all = new ArrayList<>();
-    private final Map<PodState, PodTrack> tracks = new IdentityHashMap<>();
+    private final IdentityHashMap<PodState, PodTrack> tracks = new IdentityHashMap<>();
     private final PollSchedule<PodTrack> pods = new PollSchedule<>(TICKS_PER_TURN, this::mayBeThrottled, this::read);
     private final PollSchedule<Track> containers = new PollSchedule<>(TICKS_PER_TURN, this::mayBeThrottled, this::read);
     private boolean isSlow;
