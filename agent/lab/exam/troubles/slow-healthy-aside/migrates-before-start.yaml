@@ -4,6 +4,7 @@ steps:
 - until: type:Ready,[^}]*status:True
 - run: load 9203 'fill(50, 120, 20)'
 until: type:Ready,[^}]*status:True
+also: [cpu_contention]
 ---
 kind: Deployment
 spec:
