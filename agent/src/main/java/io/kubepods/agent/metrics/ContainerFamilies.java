@@ -12,6 +12,7 @@ import io.kubepods.measure.audit.EnforcedFile;
 import io.kubepods.measure.audit.Finding;
 import io.kubepods.measure.growth.Forecast;
 import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.throttling.Delay;
 import io.kubepods.measure.throttling.TickHistogram;
 import io.kubepods.model.kubelet.Pod;
 import java.time.Instant;
@@ -83,7 +84,7 @@ final class ContainerFamilies {
                 .with("most", container -> ticks(container, hasHistogram, TickHistogram::mostlyThrottled));
         all.add(
                         "kubepods_container_cpu_throttle_delay_seconds",
-                        container -> Math.ceil(1_000 * container.cpu().delaySeconds()) / 1_000)
+                        container -> Delay.roundUp(container.cpu().delaySeconds()))
                 .help(
                         "Estimate of the longest delay that its own or its pod's CPU limit added to the container's work in the last minute."
                                 + " No series without throttling, or while the container is always at its limit: then its delay is unknown.");
@@ -112,9 +113,8 @@ final class ContainerFamilies {
                                 + " throttling and without threads that wait for each other. No series if it was idle, or throttling hides the value.");
         all.add(
                         "kubepods_container_cpu_contention_delay_seconds",
-                        container -> Math.ceil(1_000
-                                        * container.cpu().contentionDelay().seconds())
-                                / 1_000)
+                        container ->
+                                Delay.roundUp(container.cpu().contentionDelay().seconds()))
                 .help(
                         "Estimate of the longest delay that other work on the node added to the container's work in the last minute, without"
                                 + " throttling and steal time. No series below 100 ms, or while the container never catches up.");

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class CpuReader {
     static final CgroupFile[] LIMIT = {CgroupFile.CPU_MAX, CgroupFile.CPU_MAX_BURST};
+    static final CgroupFile[] PRESSURE = {CgroupFile.CPU_PRESSURE};
     private static final CgroupFile[] STAT = {CgroupFile.CPU_STAT};
     private static final CgroupFile[] LOCAL = {CgroupFile.CPU_STAT_LOCAL};
-    private static final CgroupFile[] PRESSURE = {CgroupFile.CPU_PRESSURE};
 
     /** Limits of a new cgroup are read in its first ticks, because the runtime sets them shortly after it creates the cgroup. */
     private static final int TICKS_AS_NEW = 3;

@@ -20,8 +20,6 @@ final class CpuShortageReader {
     /** Half of the shortest delay that is estimated. */
     private static final double MIN_WAIT_SECONDS = 0.05;
 
-    private static final CgroupFile[] PRESSURE = {CgroupFile.CPU_PRESSURE};
-
     private final CgroupReader reader;
     private final Cgroup root;
     private final HostReader host;
@@ -50,7 +48,7 @@ final class CpuShortageReader {
      */
     @Nullable
     ShortageStep read(long now, long throttledMicros) {
-        reader.readInto(sample, root, PRESSURE, now);
+        reader.readInto(sample, root, CpuReader.PRESSURE, now);
         long some = sample.pressure(CgroupFile.CPU_PRESSURE).someMicros();
         boolean isKnown = some != Value.ABSENT && lastSome != Value.ABSENT && now - lastTime <= MAX_STEP_NANOS;
         double seconds = (now - lastTime) / 1e9;

@@ -125,11 +125,11 @@ public final class ContentionDelay {
 
     /** The longest delay that has recurred and is not over; 0 if there is none. */
     public double recurringSeconds() {
-        double recurring = history == null ? 0 : history.minutes.recurring(now);
-        return history == null || recurring == 0
-                ? 0
-                : Math.min(
-                        recurring, Collections.max(history.minutes.toList(now).subList(0, Delay.RECENT_MINUTES)));
+        if (history == null || history.minutes.highest(now) == 0) {
+            return 0;
+        }
+        double recent = Collections.max(history.minutes.toList(now).subList(0, Delay.RECENT_MINUTES));
+        return Math.min(history.minutes.recurring(now), recent);
     }
 
     /** Returns null if there was no delay in the last minutes. */

@@ -29,4 +29,9 @@ public record Delay(@Nullable Double seconds, boolean isAtLimit, double pausedSh
 
     /** A delay recurs if so many of the {@link #MINUTES} have it. One burst can fall into two. */
     public static final int RECURRING = 3;
+
+    /** Rounds seconds up to whole milliseconds, as the metrics and reports show them. NaN stays NaN. */
+    public static double roundUp(double seconds) {
+        return Math.ceil(1_000 * seconds) / 1_000;
+    }
 }

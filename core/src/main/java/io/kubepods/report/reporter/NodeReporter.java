@@ -23,6 +23,7 @@ import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.NodeState;
 import io.kubepods.measure.node.PodState;
+import io.kubepods.measure.throttling.Delay;
 import io.kubepods.model.Code;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Pod;
@@ -261,8 +262,8 @@ public final class NodeReporter {
                 Known.number(container.throttle().worst()),
                 Collections.unmodifiableList(spans),
                 Known.number(container.contention()),
-                Known.number(Math.ceil(1_000 * container.cpu().delaySeconds()) / 1_000),
-                Known.number(Math.ceil(1_000 * container.cpu().contentionDelay().seconds()) / 1_000));
+                Known.number(Delay.roundUp(container.cpu().delaySeconds())),
+                Known.number(Delay.roundUp(container.cpu().contentionDelay().seconds())));
     }
 
     private static Memory memory(ContainerState container) {

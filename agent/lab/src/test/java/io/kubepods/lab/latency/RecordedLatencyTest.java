@@ -44,7 +44,7 @@ class RecordedLatencyTest {
         assertTrue(agent.warns());
     }
 
-    /** The limits that are enough come from further runs. Throttled time as demand gave nearly all 16 CPUs. */
+    /** The limits that are enough come from further runs. */
     @ParameterizedTest
     @CsvSource({"web, 970, 1382", "collector, 1140, 3921", "scraped, 120, 434"})
     void aRecommendedLimitFitsOnManyCpus(String load, long limitMillis, long enoughMillis) throws IOException {
@@ -83,18 +83,17 @@ class RecordedLatencyTest {
     }
 
     private Judgement judgeModel(String load, Predicate<Run> which) throws IOException {
-        Run run = Run.read(Repository.path("agent/lab/src/test/resources/latency/models.jsonl.gz")).stream()
-                .filter(each -> each.setup().shape().equals(load))
-                .filter(which)
-                .findFirst()
-                .orElseThrow();
-        return Judgement.of(run, Duration.ofSeconds(1), directory);
+        return judgeFirst("models.jsonl.gz", load, which);
     }
 
     private Judgement judge(String server, String shape) throws IOException {
-        Run run = Run.read(Repository.path("agent/lab/src/test/resources/latency/runs.jsonl.gz")).stream()
-                .filter(each -> each.setup().server().equals(server)
-                        && each.setup().shape().equals(shape))
+        return judgeFirst("runs.jsonl.gz", shape, run -> run.setup().server().equals(server));
+    }
+
+    private Judgement judgeFirst(String file, String shape, Predicate<Run> which) throws IOException {
+        Run run = Run.read(Repository.path("agent/lab/src/test/resources/latency/" + file)).stream()
+                .filter(each -> each.setup().shape().equals(shape))
+                .filter(which)
                 .findFirst()
                 .orElseThrow();
         return Judgement.of(run, Duration.ofSeconds(1), directory);

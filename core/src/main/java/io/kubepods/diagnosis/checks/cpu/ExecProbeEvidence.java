@@ -20,7 +20,7 @@ final class ExecProbeEvidence {
         if (share == null || share > MOST_OF_OWN_PROCESSES || cpu.cores() == null || cpu.cores() > MOST_CORES) {
             return problem;
         }
-        return problem.evidence("Its exec probe is probably nearly its only work: its own processes have used "
+        return problem.evidence("It probably does little but run its exec probe: its own processes have used "
                         + HumanUnits.percent(share) + " of its CPU time.")
                 .fix(
                         "Use a cheaper probe, such as httpGet or tcpSocket, or run it less often with a higher periodSeconds.")
